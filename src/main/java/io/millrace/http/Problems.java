@@ -21,10 +21,7 @@ public final class Problems {
 
     /** Returns an outcome's value or throws its error, which the resource's caller turns into a response. */
     public static <T> T valueOf(Outcome<T> outcome) {
-        if (outcome instanceof Outcome.Done<T> done) {
-            return done.value();
-        }
-        throw new RequestRejectedException(of(((Outcome.Refused<T>) outcome).error()));
+        return outcome.orElseThrow(error -> new RequestRejectedException(of(error)));
     }
 
     private static ProblemCode code(OperationError.Reason reason) {

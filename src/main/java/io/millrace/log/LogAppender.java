@@ -95,7 +95,7 @@ final class LogAppender {
         if (checked instanceof Outcome.Refused<ByteBuffer> refused) {
             return reject(refused.error());
         }
-        ByteBuffer bytes = ((Outcome.Done<ByteBuffer>) checked).value();
+        ByteBuffer bytes = checked.orElseThrow();
         try {
             AppendOutcome early = validateAndAssign(bytes, leaderEpoch, origin);
             if (early != null) {

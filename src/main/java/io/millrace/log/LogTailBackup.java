@@ -34,7 +34,7 @@ final class LogTailBackup {
                 Outcome<RecordSlice> read = log.read(next, CHUNK_BYTES, end, true);
                 if (!(read instanceof Outcome.Done<RecordSlice> done)) {
                     throw new IOException(log.topicPartition() + " cannot be copied from offset " + next + ": "
-                            + ((Outcome.Refused<RecordSlice>) read).error().message());
+                            + read.error().message());
                 }
                 try (RecordSlice slice = done.value()) {
                     ByteBuffer bytes = RecordSlice.copyOf(slice);

@@ -102,7 +102,7 @@ public final class KeyRanking {
             while (more && next < end.offset() && bytes < 2L * maxBytes) {
                 Outcome<RecordSlice> read = hosted.log().read(next, CHUNK_BYTES, end, true);
                 if (!(read instanceof Outcome.Done<RecordSlice> done)) {
-                    return new Outcome.Refused<>(((Outcome.Refused<RecordSlice>) read).error());
+                    return read.propagate();
                 }
                 more = scanSlice(done.value());
             }

@@ -74,7 +74,7 @@ public class ReadBenchmark {
 
     private int read(long offset) throws IOException {
         Outcome<RecordSlice> outcome = bench.log.read(offset, fetchBytes, bench.log.logEnd(), true);
-        try (RecordSlice slice = ((Outcome.Done<RecordSlice>) outcome).value()) {
+        try (RecordSlice slice = outcome.orElseThrow()) {
             return slice.sizeBytes();
         }
     }

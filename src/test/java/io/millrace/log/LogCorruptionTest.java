@@ -169,7 +169,7 @@ class LogCorruptionTest {
     private OperationError refusal(long offset) throws IOException {
         Outcome<RecordSlice> outcome = log.log().read(offset, 1000, log.log().logEnd(), true);
         assertThat(outcome).isInstanceOf(Outcome.Refused.class);
-        return ((Outcome.Refused<RecordSlice>) outcome).error();
+        return outcome.error();
     }
 
     private long scrub(boolean all) throws IOException {

@@ -254,7 +254,7 @@ public final class LogFixture implements AutoCloseable {
     private static RecordSlice slice(PartitionLog log, long offset, int maxBytes) throws IOException {
         Outcome<RecordSlice> outcome = log.read(offset, maxBytes, log.logEnd(), true);
         assertThat(outcome).isInstanceOf(Outcome.Done.class);
-        return ((Outcome.Done<RecordSlice>) outcome).value();
+        return outcome.orElseThrow();
     }
 
     List<String> files() throws IOException {

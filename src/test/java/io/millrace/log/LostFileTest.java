@@ -106,7 +106,7 @@ class LostFileTest {
         Outcome<RecordSlice> lost = log.log().read(90, 1000, log.log().logEnd(), true);
 
         assertThat(lost).isInstanceOf(Outcome.Refused.class);
-        OperationError operationError = ((Outcome.Refused<RecordSlice>) lost).error();
+        OperationError operationError = lost.error();
         assertThat(operationError.reason()).isEqualTo(OperationError.Reason.CORRUPT_MESSAGE);
         assertThat(operationError.message()).contains(SEGMENT_90);
         assertThat(log.firstBatch(135)).isEqualTo("135-139");

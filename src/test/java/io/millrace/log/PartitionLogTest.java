@@ -118,8 +118,7 @@ class PartitionLogTest {
         Outcome<RecordSlice> outcome = fixture.log().read(4, 100, fixture.log().logEnd(), true);
 
         assertThat(outcome).isInstanceOf(Outcome.Refused.class);
-        assertThat(((Outcome.Refused<RecordSlice>) outcome).error().reason())
-                .isEqualTo(OperationError.Reason.OFFSET_OUT_OF_RANGE);
+        assertThat(outcome.error().reason()).isEqualTo(OperationError.Reason.OFFSET_OUT_OF_RANGE);
     }
 
     @Test
@@ -177,7 +176,7 @@ class PartitionLogTest {
     }
 
     private static RecordSlice done(Outcome<RecordSlice> outcome) {
-        return ((Outcome.Done<RecordSlice>) outcome).value();
+        return outcome.orElseThrow();
     }
 
     @Test

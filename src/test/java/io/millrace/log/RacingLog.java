@@ -196,7 +196,7 @@ final class RacingLog {
             if (outcome instanceof Outcome.Refused<RecordSlice> refused) {
                 return refused.error().reason().name();
             }
-            try (RecordSlice slice = ((Outcome.Done<RecordSlice>) outcome).value()) {
+            try (RecordSlice slice = outcome.orElseThrow()) {
                 List<AbortedTransaction> aborted = log.abortedTransactions(offset, slice, upperBound.offset());
                 ByteBuffer bytes = ByteBuffer.allocate(slice.sizeBytes());
                 slice.read(bytes, 0);

@@ -47,7 +47,7 @@ final class PeerMessages {
                 out.writeByte(DONE);
                 kind.responseCodec().write(out, done.value());
             } else {
-                OperationError operationError = ((Outcome.Refused<R>) outcome).error();
+                OperationError operationError = outcome.error();
                 String sentence = operationError.message();
                 out.writeByte(REJECTED);
                 out.writeUTF(operationError.reason().name());

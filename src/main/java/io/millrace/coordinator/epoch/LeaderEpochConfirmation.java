@@ -104,7 +104,7 @@ public final class LeaderEpochConfirmation implements LeadershipCheck {
                 .timeout(leftMs, TimeUnit.MILLISECONDS)
                 .map(outcome -> outcome instanceof Outcome.Refused<Optional<OperationError>> refused
                         ? Optional.of(refused.error())
-                        : ((Outcome.Done<Optional<OperationError>>) outcome).value());
+                        : outcome.orElseThrow());
     }
 
     private static Decision<Optional<OperationError>> decide(ClusterState state, PartitionEpoch term) {

@@ -100,9 +100,7 @@ public final class CoordinatorLookup {
                         : Outcome.refused(
                                 Reason.COORDINATOR_NOT_AVAILABLE,
                                 name + " could not be created: "
-                                        + ((Outcome.Refused<TopicRegistration>) outcome)
-                                                .error()
-                                                .message()));
+                                        + outcome.error().message()));
     }
 
     private Outcome<BrokerRegistration> leader(TopicRegistration topic, String key) {

@@ -68,7 +68,7 @@ final class LogReplay<E> {
         }
         // Not retained between slices: all shards of a broker load concurrently and would hold one buffer each.
         ByteBuffer buffer;
-        try (RecordSlice slice = ((Outcome.Done<RecordSlice>) outcome).value()) {
+        try (RecordSlice slice = outcome.orElseThrow()) {
             buffer = read(slice);
         }
         if (!buffer.hasRemaining()) {

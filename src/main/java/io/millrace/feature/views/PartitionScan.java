@@ -87,7 +87,7 @@ final class PartitionScan {
     /** Filters the result of {@link #nextRead}, and closes its slice. Never fails. */
     Future<Void> accept(Outcome<FetchedPartition> outcome, FilterRound round) {
         if (!(outcome instanceof Outcome.Done<FetchedPartition> done)) {
-            error = ((Outcome.Refused<FetchedPartition>) outcome).error();
+            error = outcome.error();
             return Future.succeededFuture();
         }
         FetchedPartition fetched = done.value();

@@ -155,7 +155,7 @@ public final class AdminReassignmentResource {
         if (outcome instanceof Outcome.Done<PartitionChanged> done) {
             return Partitions.toJson(cluster.image(), topic, done.value().partition());
         }
-        Problem problem = Problems.of(((Outcome.Refused<PartitionChanged>) outcome).error());
+        Problem problem = Problems.of(outcome.error());
         return new JsonObject()
                 .put("topic", topic)
                 .put("partition", partition)

@@ -21,6 +21,6 @@ final class Outcomes {
                                     OperationError.Reason.UNKNOWN_SERVER_ERROR,
                                     "A broker returned " + outcomes.size() + " results for " + count + " requests."));
         }
-        return Collections.nCopies(count, new Outcome.Refused<>(((Outcome.Refused<List<Outcome<T>>>) outcome).error()));
+        return Collections.nCopies(count, outcome.propagate());
     }
 }

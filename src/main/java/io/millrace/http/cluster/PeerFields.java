@@ -102,7 +102,7 @@ public final class PeerFields {
                 if (outcome instanceof Outcome.Done<T> done) {
                     codec.write(out, done.value());
                 } else {
-                    OperationError operationError = ((Outcome.Refused<T>) outcome).error();
+                    OperationError operationError = outcome.error();
                     writeText(out, operationError.reason().name());
                     writeText(out, operationError.message());
                 }

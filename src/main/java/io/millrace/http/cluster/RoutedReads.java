@@ -156,7 +156,7 @@ public final class RoutedReads {
     /** Copies the fetched data from its file into memory and closes the slice. */
     private static Outcome<InMemoryFetchResult> inMemory(Outcome<FetchedPartition> outcome) {
         if (!(outcome instanceof Outcome.Done<FetchedPartition> done)) {
-            return new Outcome.Refused<>(((Outcome.Refused<FetchedPartition>) outcome).error());
+            return outcome.propagate();
         }
         FetchedPartition found = done.value();
         try (RecordSlice slice = found.records()) {

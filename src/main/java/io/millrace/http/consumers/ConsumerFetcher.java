@@ -128,7 +128,7 @@ final class ConsumerFetcher {
             }
         } else {
             lastReadFailed = true;
-            OperationError operationError = ((Outcome.Refused<InMemoryFetchResult>) outcome).error();
+            OperationError operationError = outcome.error();
             Problem problem = Problems.of(operationError);
             if (problem.code() == ProblemCode.OFFSET_OUT_OF_RANGE) {
                 positions.forget(place);

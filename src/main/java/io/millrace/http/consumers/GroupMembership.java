@@ -160,9 +160,7 @@ final class GroupMembership {
             done.value().assignment().ifPresent(this::applyAssignment);
             return;
         }
-        OperationError.Reason reason = ((Outcome.Refused<ConsumerGroupHeartbeat.Reply>) outcome)
-                .error()
-                .reason();
+        OperationError.Reason reason = outcome.error().reason();
         if (reason == OperationError.Reason.UNKNOWN_MEMBER_ID || reason == OperationError.Reason.FENCED_MEMBER_EPOCH) {
             joined = false; // The member was removed from the group. It rejoins and owns nothing until then.
             owned = Set.of();

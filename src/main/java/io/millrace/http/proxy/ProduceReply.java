@@ -70,7 +70,7 @@ final class ProduceReply {
                     .put("offset", done.value().offset());
             return everyField ? placed.putNull("error_code").putNull("error") : placed;
         }
-        Problem problem = Problems.of(((Outcome.Refused<RecordLocation>) outcome).error());
+        Problem problem = Problems.of(outcome.error());
         JsonObject nowhere = everyField ? new JsonObject().putNull("partition").putNull("offset") : new JsonObject();
         return nowhere.put("error_code", problem.codeIn(errorFormat))
                 .put(everyField ? "error" : "message", problem.detail());

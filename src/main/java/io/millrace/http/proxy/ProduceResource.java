@@ -170,6 +170,6 @@ public final class ProduceResource {
                 .ifPresent(refused -> log.warn(
                         "{}: records produced with async=true were rejected: {}",
                         topic.name(),
-                        ((Outcome.Refused<RecordLocation>) refused).error().message()));
+                        refused.error().message()));
     }
 }

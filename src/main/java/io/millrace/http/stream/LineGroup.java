@@ -85,7 +85,7 @@ final class LineGroup {
                     .append(done.value().offset())
                     .append("}\n");
         } else {
-            append(text, Problems.of(((Outcome.Refused<RecordLocation>) outcome).error()));
+            append(text, Problems.of(outcome.error()));
         }
     }
 

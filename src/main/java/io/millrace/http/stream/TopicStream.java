@@ -223,7 +223,7 @@ final class TopicStream {
     }
 
     private void failIfNotRetriable(Outcome<InMemoryFetchResult> outcome) {
-        OperationError operationError = ((Outcome.Refused<InMemoryFetchResult>) outcome).error();
+        OperationError operationError = outcome.error();
         Problem problem = Problems.of(operationError);
         if (operationError.reason() == OperationError.Reason.RECORDS_UNREADABLE
                 || problem.code() == ProblemCode.TOPIC_NOT_FOUND

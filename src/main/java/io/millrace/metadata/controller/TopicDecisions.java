@@ -54,7 +54,7 @@ final class TopicDecisions {
         if (configs instanceof Outcome.Refused<Map<String, String>> refused) {
             return new Outcome.Refused<>(refused.error());
         }
-        Map<String, String> overrides = ((Outcome.Done<Map<String, String>>) configs).value();
+        Map<String, String> overrides = configs.orElseThrow();
         if (command.isView()) {
             return ViewDecisions.create(image, command, overrides, TopicId.random(random));
         }

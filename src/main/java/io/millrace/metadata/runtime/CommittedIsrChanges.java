@@ -31,7 +31,7 @@ public final class CommittedIsrChanges implements IsrChanges {
         if (outcome instanceof Outcome.Done<IsrOutcome> done) {
             return Future.succeededFuture(done.value());
         }
-        OperationError operationError = ((Outcome.Refused<IsrOutcome>) outcome).error();
+        OperationError operationError = outcome.error();
         return operationError.reason() == Reason.STORAGE_ERROR || operationError.reason() == Reason.TIMED_OUT
                 ? Future.failedFuture(operationError.message())
                 : Future.succeededFuture(new IsrOutcome.Rejected(operationError));

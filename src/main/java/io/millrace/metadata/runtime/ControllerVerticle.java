@@ -286,7 +286,7 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
                     command.reject(refused.error().reason(), refused.error().message());
                     continue;
                 }
-                List<MetadataChange> decided = ((Outcome.Done<List<MetadataChange>>) admitted).value();
+                List<MetadataChange> decided = admitted.orElseThrow();
                 ClusterState next = decided.isEmpty() ? current : current.apply(decided);
                 if (next.brokerChangesSince(state) > 1) {
                     command.reject(

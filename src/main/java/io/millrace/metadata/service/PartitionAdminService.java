@@ -113,9 +113,7 @@ public final class PartitionAdminService {
                 acceptDataLoss ? Future.succeededFuture(List.of()) : dataCheck.obstacles(nodeId, Departure.REMOVE);
         return checked.compose(obstacles -> metadata.submit(state -> unlessNeeded(
                         BrokerDecisions.unregister(state, nodeId, metadata.liveBrokers(state)), nodeId, obstacles)))
-                .map(outcome -> outcome instanceof Outcome.Done<Outcome<BrokerRegistration>> done
-                        ? done.value()
-                        : new Outcome.Refused<>(((Outcome.Refused<Outcome<BrokerRegistration>>) outcome).error()));
+                .map(Outcome::flatten);
     }
 
     /** The controller's own objections take precedence, because accepting data loss does not overcome them. */

@@ -1,7 +1,6 @@
 package io.millrace.metadata.service;
 
 import io.millrace.common.Clock;
-import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.config.DelegationTokenConfig;
@@ -83,7 +82,7 @@ public final class TokenService {
         long maxMs = nowMs + atMost(config.maxLifetimeMs(), lifetimeMs);
         long expiryMs = Math.min(maxMs, nowMs + config.expiryTimeMs());
         DelegationToken token = new DelegationToken(newId(), owner, requester, renewers, nowMs, maxMs, expiryMs);
-        return metadata.submit(state -> TokenDecisions.create(state, token)).map(TokenService::flatten);
+        return metadata.submit(state -> TokenDecisions.create(state, token)).map(Outcome::flatten);
     }
 
     /** Returns an ID that cannot be mistaken for a command-line option. */
@@ -127,19 +126,10 @@ public final class TokenService {
                 .map(DelegationToken::id)
                 .orElse("");
         return metadata.submit(state -> TokenDecisions.changeExpiry(state, id, principal, untilMs, clock.nowMs()))
-                .map(TokenService::flatten);
+                .map(Outcome::flatten);
     }
 
     private static long atMost(long mostMs, long wantedMs) {
         return wantedMs > 0 ? Math.min(mostMs, wantedMs) : mostMs;
-    }
-
-    /** Merges the failure to submit a command and the command's own error into one outcome. */
-    private static <T> Outcome<T> flatten(Outcome<Outcome<T>> outcome) {
-        if (outcome instanceof Outcome.Done<Outcome<T>> done) {
-            return done.value();
-        }
-        OperationError operationError = ((Outcome.Refused<Outcome<T>>) outcome).error();
-        return new Outcome.Refused<>(operationError);
     }
 }

@@ -87,7 +87,6 @@ public final class TopicService {
     static <T> List<Outcome<T>> perItemOutcomes(Outcome<List<Outcome<T>>> outcome, int count) {
         return outcome instanceof Outcome.Done<List<Outcome<T>>> done
                 ? done.value()
-                : Collections.nCopies(
-                        count, new Outcome.Refused<>(((Outcome.Refused<List<Outcome<T>>>) outcome).error()));
+                : Collections.nCopies(count, outcome.propagate());
     }
 }

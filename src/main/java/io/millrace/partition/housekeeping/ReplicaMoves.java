@@ -140,7 +140,7 @@ public final class ReplicaMoves {
                         return Future.failedFuture(
                                 new IOException(refused.error().message()));
                     }
-                    return ((Outcome.Done<Boolean>) outcome).value() ? Future.succeededFuture() : runMove(hosted, copy);
+                    return outcome.orElseThrow() ? Future.succeededFuture() : runMove(hosted, copy);
                 })
                 .recover(failure -> abort(hosted, copy, failure));
     }

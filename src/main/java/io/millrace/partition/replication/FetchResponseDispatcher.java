@@ -108,9 +108,7 @@ final class FetchResponseDispatcher {
             }
             scheduleNextFetch(partition, applied.value(), sizeBytes);
         } else {
-            String why = done.succeeded()
-                    ? ((Outcome.Refused<Boolean>) done.result()).error().message()
-                    : String.valueOf(done.cause());
+            String why = done.succeeded() ? done.result().error().message() : String.valueOf(done.cause());
             if (partition.failing(true)) {
                 log.warn(
                         "{}: failed to replicate from broker {}, retrying every {} ms: {}",

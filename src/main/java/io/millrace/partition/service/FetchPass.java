@@ -238,7 +238,7 @@ final class FetchPass {
             addError(damaged ? lookup.corruptionError(hosted, refused.error()) : refused.error());
             return;
         }
-        RecordSlice records = ((Outcome.Done<RecordSlice>) slice).value();
+        RecordSlice records = slice.orElseThrow();
         addResult(snapshot, records, aborted(hosted, records, read, bound), Optional.empty());
         countFetched(hosted, records);
     }

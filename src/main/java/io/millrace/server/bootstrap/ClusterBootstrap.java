@@ -114,7 +114,7 @@ public final class ClusterBootstrap {
         if (outcome instanceof Outcome.Refused<BrokerRegistration> refused) {
             throw new StorageException(refused.error().message());
         }
-        BrokerRegistration registered = ((Outcome.Done<BrokerRegistration>) outcome).value();
+        BrokerRegistration registered = outcome.orElseThrow();
         log.info(
                 "Registered as broker {} in cluster {} with broker epoch {}",
                 config.nodeId(),

@@ -69,7 +69,7 @@ final class MetadataStartup {
         if (outcome instanceof Outcome.Refused<Decision<List<String>>> refused) {
             throw new StorageException(refused.error().message());
         }
-        Decision<List<String>> decision = ((Outcome.Done<Decision<List<String>>>) outcome).value();
+        Decision<List<String>> decision = outcome.orElseThrow();
         commit(decision);
         if (!tookOver) {
             removeDeletedTopics(logs);

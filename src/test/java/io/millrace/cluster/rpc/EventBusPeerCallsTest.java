@@ -68,7 +68,7 @@ class EventBusPeerCallsTest {
     }
 
     private static Reason reason(Outcome<String> outcome) {
-        return ((Outcome.Refused<String>) outcome).error().reason();
+        return outcome.error().reason();
     }
 
     @Test

@@ -364,7 +364,7 @@ class CoordinatorShardTest {
     }
 
     private static Reason reason(Outcome<Long> outcome) {
-        return ((Outcome.Refused<Long>) outcome).error().reason();
+        return outcome.error().reason();
     }
 
     private HostedPartition partition() {

@@ -206,7 +206,7 @@ final class CompactedLog implements AutoCloseable {
 
     private ByteBuffer slice(long offset) throws IOException {
         Outcome<RecordSlice> outcome = log.read(offset, Integer.MAX_VALUE, log.logEnd(), true);
-        try (RecordSlice slice = ((Outcome.Done<RecordSlice>) outcome).value()) {
+        try (RecordSlice slice = outcome.orElseThrow()) {
             ByteBuffer bytes = ByteBuffer.allocate(slice.sizeBytes());
             while (bytes.hasRemaining() && slice.read(bytes, bytes.position()) > 0) {
                 // Until all is there.

@@ -3,7 +3,6 @@ package io.millrace.log.compaction;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.millrace.common.Outcome;
 import io.millrace.log.PartitionLog;
 import io.millrace.log.SegmentDeletedException;
 import io.millrace.log.record.ControlRecord;
@@ -67,7 +66,7 @@ class ReadDuringCleanupTest {
     }
 
     private RecordSlice readFirst() throws IOException {
-        return ((Outcome.Done<RecordSlice>) log.read(0, 1 << 20, log.logEnd(), true)).value();
+        return log.read(0, 1 << 20, log.logEnd(), true).orElseThrow();
     }
 
     private void deleteBefore(long offset) throws IOException {

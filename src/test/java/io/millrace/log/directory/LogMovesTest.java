@@ -407,7 +407,7 @@ class LogMovesTest {
 
     private RecordSlice read(long offset) throws IOException {
         Outcome<RecordSlice> outcome = log.read(offset, 1, log.logEnd(), true);
-        return ((Outcome.Done<RecordSlice>) outcome).value();
+        return outcome.orElseThrow();
     }
 
     private static ByteBuffer bytes(RecordSlice slice) throws IOException {

@@ -181,7 +181,7 @@ class RecordBatchValidatorTest {
 
         Outcome<ByteBuffer> outcome = validator.validateClient(batch(Compression.NONE, keys), compacted, NOW_MS);
 
-        OperationError operationError = ((Outcome.Refused<ByteBuffer>) outcome).error();
+        OperationError operationError = outcome.error();
         assertThat(operationError.recordErrors()).hasSize(1_000);
         assertThat(operationError.message())
                 .startsWith("record 0 of the batch has no key")
@@ -195,7 +195,7 @@ class RecordBatchValidatorTest {
 
         Outcome<ByteBuffer> outcome = validator.validateClient(lying, PLAIN, NOW_MS);
 
-        RecordBatch batch = new RecordBatch().wrap(((Outcome.Done<ByteBuffer>) outcome).value(), 0);
+        RecordBatch batch = new RecordBatch().wrap(outcome.orElseThrow(), 0);
         assertThat(batch.maxTimestampMs()).isEqualTo(NOW_MS);
         assertThat(batch.crcIsValid()).isTrue();
     }
@@ -217,7 +217,7 @@ class RecordBatchValidatorTest {
 
         Outcome<ByteBuffer> outcome = validator.validateClient(batch(source, "a", "b", "c"), rules, NOW_MS);
 
-        RecordBatch batch = new RecordBatch().wrap(((Outcome.Done<ByteBuffer>) outcome).value(), 0);
+        RecordBatch batch = new RecordBatch().wrap(outcome.orElseThrow(), 0);
         assertThat(batch.crcIsValid()).isTrue();
         assertThat(batch.compressionId()).isEqualTo(target.id());
         assertThat(batch.baseSequence()).isEqualTo(9);
@@ -250,7 +250,7 @@ class RecordBatchValidatorTest {
 
         Outcome<ByteBuffer> outcome = validator.validateClient(builder.build(), rules, NOW_MS);
 
-        assertThat(((Outcome.Refused<ByteBuffer>) outcome).error())
+        assertThat(outcome.error())
                 .satisfies(operationError ->
                         assertThat(operationError.reason()).isEqualTo(OperationError.Reason.INVALID_RECORD))
                 .satisfies(operationError ->
@@ -338,10 +338,9 @@ class RecordBatchValidatorTest {
 
     private List<Integer> blamed(ByteBuffer batch, Rules rules) {
         Outcome<ByteBuffer> outcome = validator.validateClient(batch, rules, NOW_MS);
-        return ((Outcome.Refused<ByteBuffer>) outcome)
-                .error().recordErrors().stream()
-                        .map(OperationError.RecordError::index)
-                        .toList();
+        return outcome.error().recordErrors().stream()
+                .map(OperationError.RecordError::index)
+                .toList();
     }
 
     private static ByteBuffer batch(Compression compression, @Nullable String... keys) {

@@ -537,6 +537,6 @@ class ClusterDecisionsTest {
 
     private static Reason reason(Outcome<?> outcome) {
         assertThat(outcome).isInstanceOf(Outcome.Refused.class);
-        return ((Outcome.Refused<?>) outcome).error().reason();
+        return outcome.error().reason();
     }
 }

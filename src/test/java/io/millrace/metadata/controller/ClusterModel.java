@@ -120,7 +120,7 @@ final class ClusterModel {
                         List.of(new CreateTopic(name, partitions, replicationFactor, Map.of(), List.of())),
                         false))
                 .get(0);
-        return ((Outcome.Done<TopicRegistration>) created).value();
+        return created.orElseThrow();
     }
 
     /** A topic of one partition on these replicas, all in sync, led by the first. */

@@ -71,7 +71,7 @@ class ControllerScaleTest {
 
             Outcome<TopicCreated> created =
                     cluster.topics.create(cluster.state.image(), command).map(TopicCreated.class::cast);
-            MetadataDelta delta = cluster.commit(List.of(((Outcome.Done<TopicCreated>) created).value()));
+            MetadataDelta delta = cluster.commit(List.of(created.orElseThrow()));
 
             assertThat(delta.changedTopics()).hasSize(1);
         });

@@ -352,6 +352,6 @@ class ControllerTest {
 
     private static Reason reasonOf(Outcome<?> outcome) {
         assertThat(outcome).isInstanceOf(Outcome.Refused.class);
-        return ((Outcome.Refused<?>) outcome).error().reason();
+        return outcome.error().reason();
     }
 }

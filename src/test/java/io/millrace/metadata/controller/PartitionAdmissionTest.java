@@ -92,7 +92,7 @@ class PartitionAdmissionTest {
 
     private static void assertRejected(Outcome<?> outcome) {
         assertThat(outcome).isInstanceOf(Outcome.Refused.class);
-        OperationError operationError = ((Outcome.Refused<?>) outcome).error();
+        OperationError operationError = outcome.error();
         assertThat(operationError.reason()).isEqualTo(OperationError.Reason.POLICY_VIOLATION);
         assertThat(operationError.message()).contains("heap.partitions.max.bytes");
     }

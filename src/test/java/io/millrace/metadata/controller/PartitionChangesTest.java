@@ -151,6 +151,6 @@ class PartitionChangesTest {
 
     private static Reason reason(Outcome<?> outcome) {
         assertThat(outcome).isInstanceOf(Outcome.Refused.class);
-        return ((Outcome.Refused<?>) outcome).error().reason();
+        return outcome.error().reason();
     }
 }

@@ -76,7 +76,7 @@ final class PlacementModel {
         while (true) {
             Decision<Outcome<ResizeDecisions.Step>> decision = controller.resize(state, resize, maxMoves);
             assertThat(decision.reply()).isInstanceOf(Outcome.Done.class);
-            ResizeDecisions.Step step = ((Outcome.Done<ResizeDecisions.Step>) decision.reply()).value();
+            ResizeDecisions.Step step = decision.reply().orElseThrow();
             assertThat(step.started()).isLessThanOrEqualTo(maxMoves);
             complete(decision.changes());
             if (step.started() == 0) {

@@ -75,6 +75,6 @@ class StandaloneStartupTest {
     private List<MetadataChange> changes(boolean stoppedCleanly, List<FoundLog> found) {
         Outcome<Decision<List<String>>> outcome =
                 StandaloneStartup.decide(state, "here", stoppedCleanly, NODE, found, new Random(1));
-        return ((Outcome.Done<Decision<List<String>>>) outcome).value().changes();
+        return outcome.orElseThrow().changes();
     }
 }

@@ -53,7 +53,7 @@ class TokenJournalTest {
     }
 
     private static Reason reason(Outcome<Long> outcome) {
-        return ((Outcome.Refused<Long>) outcome).error().reason();
+        return outcome.error().reason();
     }
 
     @Test

@@ -125,7 +125,7 @@ class ClusteredControllerTest {
 
         Set<Long> claimed = new HashSet<>();
         for (Future<Outcome<Long>> claim : claims) {
-            assertThat(claimed.add(((Outcome.Done<Long>) await(claim)).value())).isTrue();
+            assertThat(claimed.add(await(claim).orElseThrow())).isTrue();
         }
     }
 
@@ -279,7 +279,7 @@ class ClusteredControllerTest {
                 await(node(nodeId).metadata().submit(creation(nodeId, name, replicationFactor)));
         return outcome instanceof Outcome.Done<List<Outcome<TopicRegistration>>> done
                 ? done.value().get(0)
-                : new Outcome.Refused<>(((Outcome.Refused<?>) outcome).error());
+                : outcome.propagate();
     }
 
     private MetadataCommands.Command<List<Outcome<TopicRegistration>>> creation(

@@ -7,7 +7,6 @@ import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.coordinator.transaction.service.BlockProducerIds;
-import io.millrace.coordinator.transaction.service.ProducerIdService;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
@@ -267,9 +266,7 @@ class ControllerVerticleTest {
         for (int restart = 0; restart < 2; restart++) {
             BlockProducerIds producerIds = new BlockProducerIds(verticle, controller, () -> 0);
             for (int count = 0; count < 1_500; count++) {
-                long id = ((Outcome.Done<ProducerIdService.ProducerIdentity>) await(producerIds.next()))
-                        .value()
-                        .producerId();
+                long id = await(producerIds.next()).orElseThrow().producerId();
                 assertThat(ids.add(id)).as("id %d", id).isTrue();
                 assertThat(id).isLessThan(store.state.nextProducerId());
             }
@@ -307,7 +304,7 @@ class ControllerVerticleTest {
     }
 
     private static Reason reason(Outcome<?> outcome) {
-        return ((Outcome.Refused<?>) outcome).error().reason();
+        return outcome.error().reason();
     }
 
     /** A store without a disk that can fail, and in whose way somebody else can come. */

@@ -161,8 +161,7 @@ class ReplicationTest {
 
         for (Outcome<AppendReply> outcome : List.of(await(parked), await(nodes.append(1, 0, 10, -1, TIMEOUT_MS)))) {
             assertThat(outcome).isInstanceOf(Outcome.Refused.class);
-            assertThat(((Outcome.Refused<AppendReply>) outcome).error().reason())
-                    .isEqualTo(OperationError.Reason.NOT_LEADER);
+            assertThat(outcome.error().reason()).isEqualTo(OperationError.Reason.NOT_LEADER);
         }
         value(await(nodes.append(1, 0, 10, 1, TIMEOUT_MS)));
     }
@@ -246,8 +245,7 @@ class ReplicationTest {
         Await.until(
                 "node 1 is in sync again", PATIENCE, () -> nodes.registration(0).isr(), isr -> isr.contains(1));
 
-        assertThat(((Outcome.Refused<AppendReply>) refused).error().reason())
-                .isEqualTo(OperationError.Reason.STORAGE_ERROR);
+        assertThat(refused.error().reason()).isEqualTo(OperationError.Reason.STORAGE_ERROR);
         assertThat(without).doesNotContain(1);
         nodes.awaitCommitted(0, 10);
         assertThat(nodes.log(1, 0)).isEqualTo(nodes.log(2, 0));
@@ -264,8 +262,7 @@ class ReplicationTest {
         Outcome<AppendReply> behind = await(nodes.append(1, 0, numbered(2), -1, TIMEOUT_MS));
 
         for (Outcome<AppendReply> outcome : List.of(failed, behind)) {
-            assertThat(((Outcome.Refused<AppendReply>) outcome).error().reason())
-                    .isEqualTo(OperationError.Reason.STORAGE_ERROR);
+            assertThat(outcome.error().reason()).isEqualTo(OperationError.Reason.STORAGE_ERROR);
         }
         value(await(nodes.append(1, 0, numbered(1), -1, TIMEOUT_MS)));
         value(await(nodes.append(1, 0, numbered(2), -1, TIMEOUT_MS)));
@@ -305,8 +302,7 @@ class ReplicationTest {
         appendAll(nodes, 2, 0, 3);
 
         assertThat(refused).isInstanceOf(Outcome.Refused.class);
-        assertThat(((Outcome.Refused<AppendReply>) refused).error().reason())
-                .isEqualTo(OperationError.Reason.NOT_LEADER);
+        assertThat(refused.error().reason()).isEqualTo(OperationError.Reason.NOT_LEADER);
         nodes.awaitCommitted(0, 15);
         for (int id = 1; id <= 3; id++) {
             assertThat(nodes.log(id, 0)).as("node %d", id).isEqualTo(nodes.log(2, 0));
@@ -337,10 +333,8 @@ class ReplicationTest {
         Outcome<AppendReply> afterAppend = await(nodes.append(1, 0, 10, -1, TIMEOUT_MS));
         Outcome<AppendReply> before = await(nodes.append(1, 0, 10, -1, TIMEOUT_MS));
 
-        assertThat(((Outcome.Refused<AppendReply>) afterAppend).error().reason())
-                .isEqualTo(OperationError.Reason.NOT_ENOUGH_REPLICAS_AFTER_APPEND);
-        assertThat(((Outcome.Refused<AppendReply>) before).error().reason())
-                .isEqualTo(OperationError.Reason.NOT_ENOUGH_REPLICAS);
+        assertThat(afterAppend.error().reason()).isEqualTo(OperationError.Reason.NOT_ENOUGH_REPLICAS_AFTER_APPEND);
+        assertThat(before.error().reason()).isEqualTo(OperationError.Reason.NOT_ENOUGH_REPLICAS);
         nodes.heal(2);
     }
 
@@ -454,7 +448,7 @@ class ReplicationTest {
         nodes.heal(3);
 
         assertThat(late).isInstanceOf(Outcome.Refused.class);
-        assertThat(((Outcome.Refused<Long>) late).error().reason()).isEqualTo(OperationError.Reason.TIMED_OUT);
+        assertThat(late.error().reason()).isEqualTo(OperationError.Reason.TIMED_OUT);
         assertThat(value(await(again))).isEqualTo(10);
     }
 
@@ -467,8 +461,7 @@ class ReplicationTest {
 
         nodes.elect(0, 2);
 
-        assertThat(((Outcome.Refused<Long>) await(waiting)).error().reason())
-                .isEqualTo(OperationError.Reason.NOT_LEADER);
+        assertThat(await(waiting).error().reason()).isEqualTo(OperationError.Reason.NOT_LEADER);
     }
 
     private static Future<Outcome<Long>> delete(ReplicatedNodes nodes, long beforeOffset, int timeoutMs) {

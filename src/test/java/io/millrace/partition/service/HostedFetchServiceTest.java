@@ -181,8 +181,7 @@ class HostedFetchServiceTest {
 
         assertThat(outcomes.get(0)).isInstanceOf(Outcome.Done.class);
         assertThat(outcomes.subList(1, 5))
-                .extracting(outcome ->
-                        ((Outcome.Refused<FetchedPartition>) outcome).error().reason())
+                .extracting(outcome -> outcome.error().reason())
                 .containsExactly(
                         OperationError.Reason.OFFSET_OUT_OF_RANGE,
                         OperationError.Reason.UNKNOWN_TOPIC_OR_PARTITION,
@@ -201,10 +200,7 @@ class HostedFetchServiceTest {
 
         node.register("orders", topic, 4, 3, Map.of());
 
-        assertThat(((Outcome.Refused<FetchedPartition>) await(parked).get(0))
-                        .error()
-                        .reason())
-                .isEqualTo(OperationError.Reason.FENCED_LEADER_EPOCH);
+        assertThat(await(parked).get(0).error().reason()).isEqualTo(OperationError.Reason.FENCED_LEADER_EPOCH);
     }
 
     @Test
@@ -254,7 +250,7 @@ class HostedFetchServiceTest {
     }
 
     private static OperationError refusal(Outcome<FetchedPartition> outcome) {
-        return ((Outcome.Refused<FetchedPartition>) outcome).error();
+        return outcome.error();
     }
 
     private static void flip(Path file, long position) throws IOException {
@@ -272,10 +268,7 @@ class HostedFetchServiceTest {
 
         node.deleteTopic("orders");
 
-        assertThat(((Outcome.Refused<FetchedPartition>) await(parked).get(0))
-                        .error()
-                        .reason())
-                .isEqualTo(OperationError.Reason.UNKNOWN_TOPIC_ID);
+        assertThat(await(parked).get(0).error().reason()).isEqualTo(OperationError.Reason.UNKNOWN_TOPIC_ID);
     }
 
     @Test
@@ -333,7 +326,7 @@ class HostedFetchServiceTest {
 
         assertThat(value(await(node.offsets.deleteRecords(ref(topic, 0), 1, 15_000))))
                 .isEqualTo(1);
-        assertThat(((Outcome.Refused<Long>) await(node.offsets.deleteRecords(ref(topic, 0), 3, 15_000)))
+        assertThat(await(node.offsets.deleteRecords(ref(topic, 0), 3, 15_000))
                         .error()
                         .reason())
                 .isEqualTo(OperationError.Reason.OFFSET_OUT_OF_RANGE);
@@ -348,8 +341,7 @@ class HostedFetchServiceTest {
 
         Outcome<Long> deleted = await(node.offsets.deleteRecords(ref(compacted, 0), 0, 15_000));
 
-        assertThat(((Outcome.Refused<Long>) deleted).error().reason())
-                .isEqualTo(OperationError.Reason.POLICY_VIOLATION);
+        assertThat(deleted.error().reason()).isEqualTo(OperationError.Reason.POLICY_VIOLATION);
     }
 
     @Test

@@ -43,8 +43,7 @@ class HostedProducerStateServiceTest {
         Outcome<List<ActiveProducer>> outcome = producersAtFollower(7);
 
         assertThat(outcome).isInstanceOf(Outcome.Refused.class);
-        assertThat(((Outcome.Refused<?>) outcome).error().reason())
-                .isEqualTo(OperationError.Reason.UNKNOWN_TOPIC_OR_PARTITION);
+        assertThat(outcome.error().reason()).isEqualTo(OperationError.Reason.UNKNOWN_TOPIC_OR_PARTITION);
     }
 
     private Outcome<List<ActiveProducer>> producersAtFollower(int partition) {

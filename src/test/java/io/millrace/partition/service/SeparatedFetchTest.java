@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
-import io.millrace.common.Outcome;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
 import io.millrace.testkit.ReplicatedNodes;
 import java.io.IOException;
@@ -42,8 +41,6 @@ class SeparatedFetchTest {
                 new ReplicaSelector(nodes.node(1).cluster(), false),
                 Optional.empty());
         assertThat(pass.readHot()).isTrue();
-        return ((Outcome.Refused<FetchedPartition>) pass.outcomes().get(0))
-                .error()
-                .reason();
+        return pass.outcomes().get(0).error().reason();
     }
 }

@@ -59,7 +59,7 @@ public final class ClassicLeave {
             removal.remove(group, member.value(), cause, decisionBuilder);
             return Optional.empty();
         }
-        return Optional.of(((Outcome.Refused<ClassicMember>) admission).error());
+        return Optional.of(admission.error());
     }
 
     /** An administrator knows only the instance id. */

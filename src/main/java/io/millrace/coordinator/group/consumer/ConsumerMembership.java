@@ -49,7 +49,7 @@ public final class ConsumerMembership {
             return Outcome.done(update(group, member, updatedSpec(member.spec(), heartbeat), decisionBuilder));
         }
         boolean joins = heartbeat.memberEpoch() == ConsumerValidation.JOIN_EPOCH
-                && ((Outcome.Refused<ConsumerMember>) found).error().reason() == Reason.UNKNOWN_MEMBER_ID;
+                && found.error().reason() == Reason.UNKNOWN_MEMBER_ID;
         return joins ? registerNew(group, heartbeat.memberId(), initialSpec(heartbeat), decisionBuilder) : found;
     }
 

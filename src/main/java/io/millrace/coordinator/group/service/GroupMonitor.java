@@ -168,8 +168,7 @@ public final class GroupMonitor implements GroupDiagnostics {
         return groups.submit(groupId, new ViewGroups(List.of(groupId)))
                 .compose(outcome -> outcome instanceof Outcome.Done<ViewGroups.Reply> done
                         ? lags(done.value().groups()).map(looks -> Outcome.done(looks.get(0)))
-                        : Future.succeededFuture(
-                                new Outcome.Refused<>(((Outcome.Refused<ViewGroups.Reply>) outcome).error())));
+                        : Future.succeededFuture(outcome.propagate()));
     }
 
     @Override

@@ -125,7 +125,7 @@ final class GroupMonitorRound {
         if (!(outcome instanceof Outcome.Done<ViewNextGroups.Reply> done)) {
             due.put(shard, Set.of());
             // A shard that is busy or loading keeps its groups. It lists them when it has been loaded.
-            if (((Outcome.Refused<ViewNextGroups.Reply>) outcome).error().reason() == Reason.NOT_COORDINATOR) {
+            if (outcome.error().reason() == Reason.NOT_COORDINATOR) {
                 retain(shard, Set.of());
             }
             return 0;

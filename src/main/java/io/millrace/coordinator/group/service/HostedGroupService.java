@@ -56,7 +56,7 @@ public final class HostedGroupService implements GroupService {
         for (Outcome<ListGroups.Reply> answer : answers) {
             if (answer instanceof Outcome.Done<ListGroups.Reply> done) {
                 groups.addAll(done.value().groups());
-            } else if (((Outcome.Refused<ListGroups.Reply>) answer).error().reason() != Reason.NOT_COORDINATOR) {
+            } else if (answer.error().reason() != Reason.NOT_COORDINATOR) {
                 return answer;
             }
         }

@@ -72,7 +72,7 @@ public final class HostedTransactionService implements TransactionService {
     }
 
     private static <R> Future<Outcome<R>> refused(Outcome<?> outcome) {
-        return Future.succeededFuture(new Outcome.Refused<>(((Outcome.Refused<?>) outcome).error()));
+        return Future.succeededFuture(outcome.propagate());
     }
 
     @Override
@@ -89,9 +89,7 @@ public final class HostedTransactionService implements TransactionService {
         return submit(command.transactionalId(), command)
                 .map(outcome -> outcome instanceof Outcome.Done<AddPartitions.Reply> done
                         ? done.value().errors()
-                        : Collections.nCopies(
-                                command.partitions().size(),
-                                Optional.of(((Outcome.Refused<AddPartitions.Reply>) outcome).error())));
+                        : Collections.nCopies(command.partitions().size(), Optional.of(outcome.error())));
     }
 
     /** A partition that is not in the metadata image cannot get a marker, so it must not join a transaction. */

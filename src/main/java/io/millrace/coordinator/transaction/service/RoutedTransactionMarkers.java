@@ -48,7 +48,7 @@ public final class RoutedTransactionMarkers implements TransactionMarkers {
                 byLeader.computeIfAbsent(known.value(), node -> new ArrayList<>())
                         .add(partition);
             } else {
-                results.put(partition, Optional.of(((Outcome.Refused<Integer>) leader).error()));
+                results.put(partition, Optional.of(leader.error()));
             }
         }
         List<Future<List<Optional<OperationError>>>> calls = new ArrayList<>();

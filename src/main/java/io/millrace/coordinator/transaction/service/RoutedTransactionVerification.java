@@ -47,7 +47,7 @@ public final class RoutedTransactionVerification implements TransactionVerificat
         Outcome<Integer> coordinator = coordinator(check.transactionalId());
         Future<Outcome<List<Optional<OperationError>>>> answer = coordinator instanceof Outcome.Done<Integer> known
                 ? peers.call(known.value(), TransactionMessages.CHECK, check, TIMEOUT_MS)
-                : Future.succeededFuture(new Outcome.Refused<>(((Outcome.Refused<Integer>) coordinator).error()));
+                : Future.succeededFuture(coordinator.propagate());
         return answer.map(answers -> TransactionMessages.perPartitionResults(check.partitions(), answers));
     }
 

@@ -39,7 +39,7 @@ public final class FileReads {
         if (asked.result() instanceof Outcome.Refused<FilePart> refused) {
             throw new IOException(refused.error().message());
         }
-        ByteBuffer bytes = ((Outcome.Done<FilePart>) asked.result()).value().bytes();
+        ByteBuffer bytes = asked.result().orElseThrow().bytes();
         if (bytes.remaining() != length) {
             throw new IOException("data file " + name + " ends before byte " + (position + length));
         }

@@ -242,9 +242,8 @@ public final class CatalogResource {
             throw new RequestRejectedException(
                     ProblemCode.NO_COORDINATOR, refused.error().message());
         }
-        TopicTable table = ((Outcome.Done<Optional<TopicTable>>) found)
-                .value()
-                .orElseThrow(() -> new RequestRejectedException(notFound(request, meant)));
+        TopicTable table =
+                found.orElseThrow().orElseThrow(() -> new RequestRejectedException(notFound(request, meant)));
         requireLiveTopic(meant.topic(), table);
         return table;
     }

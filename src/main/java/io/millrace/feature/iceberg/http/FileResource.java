@@ -134,9 +134,7 @@ public final class FileResource {
                         throw new RequestRejectedException(
                                 ProblemCode.NO_COORDINATOR, refused.error().message());
                     }
-                    ByteBuffer bytes = ((Outcome.Done<Optional<ByteBuffer>>) outcome)
-                            .value()
-                            .orElseThrow(() -> notFound(request.pathParameter("file")));
+                    ByteBuffer bytes = outcome.orElseThrow().orElseThrow(() -> notFound(request.pathParameter("file")));
                     byte[] copy = new byte[bytes.remaining()];
                     bytes.duplicate().get(copy);
                     return ApiReply.of(200, "application/octet-stream", Buffer.buffer(copy));

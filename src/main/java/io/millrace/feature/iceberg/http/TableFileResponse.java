@@ -54,7 +54,7 @@ final class TableFileResponse {
         if (outcome instanceof Outcome.Done<FilePart> done) {
             return done.value();
         }
-        OperationError operationError = ((Outcome.Refused<FilePart>) outcome).error();
+        OperationError operationError = outcome.error();
         boolean isMissing = operationError.reason() == OperationError.Reason.UNKNOWN_TOPIC_OR_PARTITION;
         throw new RequestRejectedException(
                 isMissing ? ProblemCode.TABLE_NOT_FOUND : ProblemCode.NODE_NOT_AVAILABLE, operationError.message());

@@ -106,7 +106,7 @@ final class DataFileFetcher {
                 if (read instanceof Outcome.Refused<FilePart> refused) {
                     throw new IOException(refused.error().message());
                 }
-                FilePart part = ((Outcome.Done<FilePart>) read).value();
+                FilePart part = read.orElseThrow();
                 byte[] bytes = new byte[part.bytes().remaining()];
                 part.bytes().duplicate().get(bytes);
                 if (bytes.length == 0) {

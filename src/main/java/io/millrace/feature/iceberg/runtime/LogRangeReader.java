@@ -124,9 +124,7 @@ final class LogRangeReader {
                 .compose(begun -> records.read(topic, range.partition(), nextOffset, CHUNK_BYTES))
                 .compose(found -> found instanceof Outcome.Done<TableLog.ReadResult> piece
                         ? pool.run(() -> translate(range, piece.value()))
-                        : Future.failedFuture(new IOException(((Outcome.Refused<TableLog.ReadResult>) found)
-                                .error()
-                                .message())))
+                        : Future.failedFuture(new IOException(found.error().message())))
                 .onComplete(end -> context.runOnContext(ignored -> {
                     if (end.failed()) {
                         done.fail(end.cause());

@@ -107,7 +107,7 @@ public final class TableEndOffsetSync {
     private Future<Outcome<Boolean>> onTopicDeleted(TopicDeletedRequest call) {
         return shards.submit(call.name(), new TableCommand.SkipOffsets(call.topic(), call.endOffsets()))
                 .map(answer -> answer.map(noted -> noted instanceof Outcome.Done<TopicTable>
-                        || ((Outcome.Refused<TopicTable>) noted).error().reason() == Reason.UNKNOWN_TOPIC_ID));
+                        || noted.error().reason() == Reason.UNKNOWN_TOPIC_ID));
     }
 
     private void poll() {

@@ -162,10 +162,7 @@ public final class TableUpdater {
     }
 
     static <T> T valueOrThrow(Outcome<T> outcome) {
-        if (outcome instanceof Outcome.Done<T> done) {
-            return done.value();
-        }
-        throw new TableException(((Outcome.Refused<T>) outcome).error().message());
+        return outcome.orElseThrow(error -> new TableException(error.message()));
     }
 
     /** Returns the row size of the newest file, for estimating the backlog without reading it. */

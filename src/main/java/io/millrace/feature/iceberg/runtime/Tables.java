@@ -138,9 +138,7 @@ public final class Tables {
     /** Drops a table. If tables are still enabled for the topic, a new one is created. */
     public Future<Outcome<TopicTable>> drop(TopicTable table) {
         return shards.submit(table.head().name(), new TableCommand.Drop(table.topic()))
-                .map(answer -> answer instanceof Outcome.Done<Outcome<TopicTable>> done
-                        ? done.value()
-                        : new Outcome.Refused<>(((Outcome.Refused<Outcome<TopicTable>>) answer).error()));
+                .map(Outcome::flatten);
     }
 
     /** Translates the rejected records again. Fails with a user-facing message if that is not possible. */

@@ -135,7 +135,7 @@ final class LedPartitions {
         if (read instanceof Outcome.Refused<RecordSlice> refused) {
             throw new IOException(refused.error().message());
         }
-        try (RecordSlice slice = ((Outcome.Done<RecordSlice>) read).value()) {
+        try (RecordSlice slice = read.orElseThrow()) {
             return RecordSlice.copyOf(slice);
         }
     }

@@ -172,7 +172,7 @@ public final class LinkPlans {
                 })
                 .map(outcome -> outcome instanceof Outcome.Done<List<Outcome<String>>> done
                         ? done.value()
-                        : refused(((Outcome.Refused<List<Outcome<String>>>) outcome).error(), found.size()));
+                        : refused(outcome.error(), found.size()));
     }
 
     private static List<Outcome<String>> withoutAbsent(

@@ -177,7 +177,7 @@ public final class MirrorService {
      */
     public Future<Outcome<MirrorLink>> link(MirrorLink wanted, boolean existing) {
         return metadata.submit(state -> decisions.link(state, wanted, random))
-                .map(MirrorService::flatten)
+                .map(Outcome::flatten)
                 .compose(outcome -> outcome instanceof Outcome.Done<MirrorLink> done && existing
                         ? turn(done.value()).map(outcome)
                         : Future.succeededFuture(outcome));
@@ -196,12 +196,6 @@ public final class MirrorService {
                 .onComplete(done -> source.close());
     }
 
-    private static <T> Outcome<T> flatten(Outcome<Outcome<T>> outcome) {
-        return outcome instanceof Outcome.Done<Outcome<T>> done
-                ? done.value()
-                : new Outcome.Refused<>(((Outcome.Refused<Outcome<T>>) outcome).error());
-    }
-
     /** Imports ACLs and quotas. Existing ACLs are kept; quotas for the same clients are replaced. */
     public Future<Outcome<Integer>> importAclsAndQuotas(LinkPlans.AclsAndQuotas limits) {
         Future<Outcome<Integer>> nothing = Future.succeededFuture(Outcome.done(0));
@@ -217,12 +211,12 @@ public final class MirrorService {
     /** Changes an existing link. */
     public Future<Outcome<MirrorLink>> update(String name, UnaryOperator<MirrorLink> change) {
         return metadata.submit(state -> MirrorDecisions.update(state, name, change))
-                .map(MirrorService::flatten);
+                .map(Outcome::flatten);
     }
 
     /** Deletes a link that no longer mirrors any topic. */
     public Future<Outcome<MirrorLink>> deleteLink(String name) {
-        return metadata.submit(state -> decisions.unlink(state, name)).map(MirrorService::flatten);
+        return metadata.submit(state -> decisions.unlink(state, name)).map(Outcome::flatten);
     }
 
     /** Promotes mirror topics in their current state, and returns the names of those that were mirrors. */

@@ -151,7 +151,7 @@ final class MirrorTopicReconciler {
             refused.put("", none.error().message());
             return;
         }
-        List<Outcome<String>> each = ((Outcome.Done<List<Outcome<String>>>) outcome).value();
+        List<Outcome<String>> each = outcome.orElseThrow();
         for (int index = 0; index < each.size(); index++) {
             if (each.get(index) instanceof Outcome.Refused<String> no) {
                 refused.put(topics.get(index).name(), no.error().message());

@@ -193,7 +193,7 @@ final class SourceResponseHandler {
                                                                 EmbeddedMessage.asSentence(refused.error()
                                                                         .message())));
                                 mirror.backOffUntil(time.milliseconds() + ERROR_BACKOFF_MS);
-                            } else if (!((Outcome.Done<Boolean>) outcome).value()) {
+                            } else if (!outcome.orElseThrow()) {
                                 mirror.backOffUntil(0);
                             }
                         }));

@@ -59,8 +59,7 @@ final class AlterShareGroupOffsetsHandler
                         .setErrorCode(ErrorCodes.of(whole.error().reason()).code())
                         .setErrorMessage(whole.error().message());
             }
-            Map<TopicPartition, Optional<OperationError>> answers = new LinkedHashMap<>(
-                    ((Outcome.Done<Map<TopicPartition, Optional<OperationError>>>) outcome).value());
+            Map<TopicPartition, Optional<OperationError>> answers = new LinkedHashMap<>(outcome.orElseThrow());
             answers.putAll(refused);
             return toResponse(context, answers);
         });

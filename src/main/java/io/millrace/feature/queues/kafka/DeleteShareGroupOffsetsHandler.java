@@ -4,7 +4,6 @@ import static io.millrace.security.access.Operation.READ;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 
 import io.millrace.common.OperationError;
-import io.millrace.common.Outcome;
 import io.millrace.feature.queues.partition.ShareOffsets;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ErrorCodes;
@@ -48,9 +47,8 @@ final class DeleteShareGroupOffsetsHandler
             }
         }
         return offsets.delete(request.groupId(), wanted)
-                .map(outcome -> outcome instanceof Outcome.Done<Map<String, Optional<OperationError>>> done
-                        ? toResponse(done.value(), hidden)
-                        : errorResponse(((Outcome.Refused<Map<String, Optional<OperationError>>>) outcome).error()));
+                .map(outcome -> outcome.fold(
+                        result -> toResponse(result, hidden), DeleteShareGroupOffsetsHandler::errorResponse));
     }
 
     private static DeleteShareGroupOffsetsResponseData errorResponse(OperationError operationError) {

@@ -5,7 +5,6 @@ import static io.millrace.security.access.ResourceKind.GROUP;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 
 import io.millrace.common.OperationError;
-import io.millrace.common.Outcome;
 import io.millrace.common.TopicPartition;
 import io.millrace.feature.queues.partition.ShareOffsets;
 import io.millrace.feature.queues.partition.ShareOffsets.PartitionOffset;
@@ -53,10 +52,9 @@ final class DescribeShareGroupOffsetsHandler
         }
         if (group.topics() == null) {
             return offsets.all(group.groupId())
-                    .map(outcome -> outcome instanceof Outcome.Done<List<PartitionOffset>> done
-                            ? toResponse(group.groupId(), visible(context, done.value()), List.of())
-                            : errorResponse(
-                                    group.groupId(), ((Outcome.Refused<List<PartitionOffset>>) outcome).error()));
+                    .map(outcome -> outcome.fold(
+                            result -> toResponse(group.groupId(), visible(context, result), List.of()),
+                            error -> errorResponse(group.groupId(), error)));
         }
         List<TopicPartition> wanted = new ArrayList<>();
         List<DescribeShareGroupOffsetsResponseTopic> hidden = new ArrayList<>();

@@ -55,7 +55,7 @@ final class ShareAcknowledgeHandler implements ApiHandler<ShareAcknowledgeReques
             if (outcome instanceof Outcome.Refused<ShareReply> refused) {
                 return errorResponse(refused.error());
             }
-            ShareReply reply = ((Outcome.Done<ShareReply>) outcome).value();
+            ShareReply reply = outcome.orElseThrow();
             answers.putAll(reply.acknowledged());
             return toResponse(context, reply.lockMs(), answers);
         });

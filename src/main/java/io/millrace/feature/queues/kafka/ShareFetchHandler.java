@@ -81,7 +81,7 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData, Share
             if (outcome instanceof Outcome.Refused<ShareReply> refused) {
                 return errorResponse(refused.error());
             }
-            ShareReply reply = ((Outcome.Done<ShareReply>) outcome).value();
+            ShareReply reply = outcome.orElseThrow();
             malformed.putAll(reply.acknowledged());
             // A session's first response lists every requested partition, as in Kafka.
             List<PartitionId> named = command.sessionEpoch() == ShareRequest.INITIAL ? command.added() : List.of();

@@ -5,7 +5,6 @@ import static io.millrace.security.access.ResourceKind.GROUP;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 
 import io.millrace.common.OperationError;
-import io.millrace.common.Outcome;
 import io.millrace.coordinator.group.command.ShareGroupDescribe;
 import io.millrace.coordinator.group.event.TopicPartitions;
 import io.millrace.coordinator.group.service.GroupService;
@@ -65,9 +64,9 @@ final class ShareGroupDescribeHandler
                 ? AuthorizedOperations.of(context.access(), GROUP, groupId)
                 : AuthorizedOperations.OMITTED;
         return groups.submit(groupId, new ShareGroupDescribe(groupId))
-                .map(outcome -> outcome instanceof Outcome.Done<ShareGroupDescribe.Reply> done
-                        ? visible(context, found(done.value(), image).setAuthorizedOperations(operations))
-                        : failed(groupId, ((Outcome.Refused<ShareGroupDescribe.Reply>) outcome).error()));
+                .map(outcome -> outcome.fold(
+                        result -> visible(context, found(result, image).setAuthorizedOperations(operations)),
+                        error -> failed(groupId, error)));
     }
 
     /** Hides the whole group if its members have topics that the caller may not describe. */

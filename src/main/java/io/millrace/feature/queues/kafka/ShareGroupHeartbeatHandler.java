@@ -1,7 +1,6 @@
 package io.millrace.feature.queues.kafka;
 
 import io.millrace.common.OperationError;
-import io.millrace.common.Outcome;
 import io.millrace.coordinator.group.command.ShareGroupHeartbeat;
 import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.kafka.api.ApiHandler;
@@ -39,9 +38,8 @@ final class ShareGroupHeartbeatHandler
                 ClientIdentities.of(context),
                 Optional.ofNullable(request.subscribedTopicNames()));
         return groups.submit(request.groupId(), command)
-                .map(outcome -> outcome instanceof Outcome.Done<ShareGroupHeartbeat.Reply> done
-                        ? toResponse(done.value())
-                        : errorResponse(((Outcome.Refused<ShareGroupHeartbeat.Reply>) outcome).error()));
+                .map(outcome -> outcome.fold(
+                        ShareGroupHeartbeatHandler::toResponse, ShareGroupHeartbeatHandler::errorResponse));
     }
 
     private static ShareGroupHeartbeatResponseData toResponse(ShareGroupHeartbeat.Reply reply) {

@@ -155,8 +155,7 @@ final class DelayedShareFetch {
         if (share instanceof Outcome.Refused<Optional<HostedSharePartition>> refused) {
             return Future.succeededFuture(Optional.of(ShareFetchResult.refused(place, refused.error())));
         }
-        return ((Outcome.Done<Optional<HostedSharePartition>>) share)
-                .value()
+        return share.orElseThrow()
                 .map(known -> known.fetch(memberId, remainingLimits(), host.config()))
                 .orElseGet(() -> Future.succeededFuture(Optional.empty()));
     }

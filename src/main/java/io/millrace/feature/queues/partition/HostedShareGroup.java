@@ -198,7 +198,7 @@ final class HostedShareGroup {
                 answers.put(place, Optional.of(refused.error()));
                 return;
             }
-            Optional<HostedSharePartition> share = ((Outcome.Done<Optional<HostedSharePartition>>) found).value();
+            Optional<HostedSharePartition> share = found.orElseThrow();
             answers.put(place, Optional.empty());
             all.add(share.map(known -> {
                         Future<Optional<OperationError>> kept = known.acknowledge(memberId, said, config());

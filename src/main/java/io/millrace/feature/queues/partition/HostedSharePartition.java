@@ -152,7 +152,7 @@ final class HostedSharePartition {
                 .fetch(command)
                 .compose(outcomes -> outcomes.get(0) instanceof Outcome.Done<FetchedPartition> done
                         ? Future.succeededFuture(acquire(memberId, wishes, offset, done.value()))
-                        : onReadError(((Outcome.Refused<FetchedPartition>) outcomes.get(0)).error()))
+                        : onReadError(outcomes.get(0).error()))
                 .onComplete(done -> reading = false);
     }
 

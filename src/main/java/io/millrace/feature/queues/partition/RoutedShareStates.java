@@ -69,8 +69,7 @@ public final class RoutedShareStates implements ShareStateStore {
         topics.ensure(InternalTopics.SHARE_GROUP_STATE)
                 .compose(topic -> topic instanceof Outcome.Done<TopicRegistration> done
                         ? sendOnce(done.value(), command)
-                        : Future.succeededFuture(
-                                new Outcome.Refused<ShareState>(((Outcome.Refused<TopicRegistration>) topic).error())))
+                        : Future.succeededFuture(new Outcome.Refused<ShareState>(topic.error())))
                 .onComplete(done -> {
                     Outcome<ShareState> outcome = done.succeeded()
                             ? done.result()

@@ -112,7 +112,7 @@ final class ShareDeadLetterWriter {
         if (found instanceof Outcome.Refused<FetchedPartition> refused) {
             return Future.succeededFuture(new Outcome.Refused<>(refused.error()));
         }
-        FetchedPartition fetched = ((Outcome.Done<FetchedPartition>) found).value();
+        FetchedPartition fetched = found.orElseThrow();
         try (RecordSlice records = fetched.records()) {
             if (records.sizeBytes() == 0 && run.first() < fetched.highWatermark()) {
                 return Future.succeededFuture(Outcome.refused(
@@ -165,7 +165,7 @@ final class ShareDeadLetterWriter {
             resume();
             return;
         }
-        OperationError operationError = ((Outcome.Refused<Long>) through).error();
+        OperationError operationError = through.error();
         if (operationError.reason() == Reason.OFFSET_OUT_OF_RANGE) {
             share.syncLogStart().onComplete(done -> resumeAfter(pauseMs));
             return;

@@ -55,8 +55,7 @@ public final class ShareOffsets implements ShareStartOffsets {
                 return Future.succeededFuture(new Outcome.Refused<>(refused.error()));
             }
             List<TopicPartition> partitions = new ArrayList<>();
-            ((Outcome.Done<ShareGroupDescribe.Reply>) outcome)
-                    .value()
+            outcome.orElseThrow()
                     .initialized()
                     .forEach(topic -> cluster.image()
                             .topic(topic.topicId())
@@ -188,12 +187,7 @@ public final class ShareOffsets implements ShareStartOffsets {
                     if (admitted instanceof Outcome.Refused<AlterSharedTopics.Reply> refused) {
                         return Future.succeededFuture(new Outcome.Refused<>(refused.error()));
                     }
-                    return forget(
-                            groupId,
-                            topics,
-                            ((Outcome.Done<AlterSharedTopics.Reply>) admitted)
-                                    .value()
-                                    .initialized());
+                    return forget(groupId, topics, admitted.orElseThrow().initialized());
                 });
     }
 

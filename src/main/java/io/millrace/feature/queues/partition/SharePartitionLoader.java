@@ -50,7 +50,7 @@ final class SharePartitionLoader {
             if (outcome instanceof Outcome.Refused<ShareState> refused) {
                 return Future.succeededFuture(new Outcome.Refused<>(refused.error()));
             }
-            ShareState state = ((Outcome.Done<ShareState>) outcome).value();
+            ShareState state = outcome.orElseThrow();
             ShareLimits limits = HostedSharePartition.limits(config);
             return state.startOffset() == ShareState.UNSET
                     ? begin(state, limits)
@@ -68,7 +68,7 @@ final class SharePartitionLoader {
             if (found instanceof Outcome.Refused<Long> refused) {
                 return Future.succeededFuture(new Outcome.Refused<>(refused.error()));
             }
-            long offset = ((Outcome.Done<Long>) found).value();
+            long offset = found.orElseThrow();
             SharePartition partition = SharePartition.beginning(limits, offset);
             ShareStateWriter writes = writes(state, partition);
             return writes.whenPersisted()

@@ -114,7 +114,7 @@ final class SharePartitions {
         if (found instanceof Outcome.Refused<Optional<HostedSharePartition>> refused) {
             return Future.succeededFuture(new Outcome.Refused<>(refused.error()));
         }
-        Optional<HostedSharePartition> share = ((Outcome.Done<Optional<HostedSharePartition>>) found).value();
+        Optional<HostedSharePartition> share = found.orElseThrow();
         if (share.isPresent()) {
             return Future.succeededFuture(Outcome.done(share.get()));
         }
@@ -147,7 +147,7 @@ final class SharePartitions {
                     if (loaded instanceof Outcome.Done<HostedSharePartition> done) {
                         slot.share = done.value();
                     } else {
-                        OperationError operationError = ((Outcome.Refused<HostedSharePartition>) loaded).error();
+                        OperationError operationError = loaded.error();
                         log.warn(
                                 "Failed to load {}-{} for share group {}: {}",
                                 topic,

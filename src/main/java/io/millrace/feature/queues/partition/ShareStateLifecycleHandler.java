@@ -72,6 +72,6 @@ public final class ShareStateLifecycleHandler implements ShareStateLifecycle {
         return outcomes.stream()
                 .filter(Outcome.Refused.class::isInstance)
                 .findFirst()
-                .map(outcome -> ((Outcome.Refused<ShareState>) outcome).error());
+                .map(outcome -> outcome.error());
     }
 }

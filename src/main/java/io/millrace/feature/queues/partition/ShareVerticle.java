@@ -113,8 +113,7 @@ final class ShareVerticle extends VerticleBase {
         return host.loaded(place)
                 .compose(found -> found instanceof Outcome.Done<HostedSharePartition> done
                         ? done.value().redrive(offsets, times)
-                        : Future.succeededFuture(
-                                new Outcome.Refused<Long>(((Outcome.Refused<HostedSharePartition>) found).error())))
+                        : Future.succeededFuture(new Outcome.Refused<Long>(found.error())))
                 .onSuccess(done -> {
                     host.updateHeapUsage();
                     host.wake();

@@ -58,7 +58,7 @@ final class SchemaPlanner {
             new SchemaPlanner(draft, registry.orElseThrow(), worker).plan(subjects, new TreeSet<>(done.value()));
             return;
         }
-        OperationError error = ((Outcome.Refused<?>) existing).error();
+        OperationError error = existing.error();
         subjects.forEach(subject -> draft.error(new PlanError(target(subject.name()), subject.line(), error)));
         if (subjects.isEmpty()) {
             draft.error(new PlanError(ALL, 0, error));

@@ -12,9 +12,6 @@ final class DeliveryException extends RuntimeException {
     }
 
     static <T> T valueOf(Outcome<T> outcome) {
-        if (outcome instanceof Outcome.Done<T> done) {
-            return done.value();
-        }
-        throw new DeliveryException(((Outcome.Refused<T>) outcome).error());
+        return outcome.orElseThrow(error -> new DeliveryException(error));
     }
 }

@@ -130,7 +130,7 @@ public final class RecordValidation implements ScheduleValidator {
         if (unknown.isPresent()) {
             return unknown;
         }
-        Instruction instruction = ((Outcome.Done<Instruction>) parsed).value();
+        Instruction instruction = parsed.orElseThrow();
         boolean hasId = instruction instanceof Instruction.CancelId
                 || (instruction instanceof Instruction.Deliver named
                         && named.id().isPresent());

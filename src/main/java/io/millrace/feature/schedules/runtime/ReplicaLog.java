@@ -26,7 +26,7 @@ record ReplicaLog(HostedPartition hosted) implements ScheduleLog {
         if (outcome instanceof Outcome.Refused<RecordSlice> refused) {
             throw new IOException(refused.error().message());
         }
-        try (RecordSlice slice = ((Outcome.Done<RecordSlice>) outcome).value()) {
+        try (RecordSlice slice = outcome.orElseThrow()) {
             if (slice.sizeBytes() == 0) {
                 throw new IOException(
                         "Offset " + offset + " of " + hosted.topicPartition() + " is no longer in the log.");

@@ -185,8 +185,7 @@ final class RoutedDelivery implements DeliveryCluster {
         return here(services.coordinators().ofTransaction(transactionalId))
                 .compose(found -> found instanceof Outcome.Done<BrokerRegistration> broker
                         ? here(services.peers().call(broker.value().nodeId(), kind, request, TIMEOUT_MS))
-                        : Future.succeededFuture(
-                                new Outcome.Refused<>(((Outcome.Refused<BrokerRegistration>) found).error())));
+                        : Future.succeededFuture(found.propagate()));
     }
 
     private <T> Future<T> here(Future<T> anywhere) {

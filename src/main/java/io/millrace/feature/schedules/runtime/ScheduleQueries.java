@@ -71,12 +71,11 @@ public final class ScheduleQueries {
                 return Future.succeededFuture(new Outcome.Refused<>(refused.error()));
             }
             Map<Integer, List<DueRecord>> wanted = new HashMap<>();
-            ((Outcome.Done<List<Position>>) outcome)
-                    .value().stream()
-                            .sorted(Position.ORDER)
-                            .limit(selection.limit())
-                            .forEach(at -> wanted.computeIfAbsent(at.partition(), number -> new ArrayList<>())
-                                    .add(new DueRecord(at.dueMs(), at.offset())));
+            outcome.orElseThrow().stream()
+                    .sorted(Position.ORDER)
+                    .limit(selection.limit())
+                    .forEach(at -> wanted.computeIfAbsent(at.partition(), number -> new ArrayList<>())
+                            .add(new DueRecord(at.dueMs(), at.offset())));
             return concat(wanted.entrySet().stream()
                     .map(each -> describe(new PartitionId(topic, each.getKey()), each.getValue(), new ArrayList<>()))
                     .toList());

@@ -3,7 +3,6 @@ package io.millrace.feature.schemas.cli;
 import io.millrace.cli.terminal.Console;
 import io.millrace.common.Outcome;
 import io.millrace.common.Outcome.Done;
-import io.millrace.common.Outcome.Refused;
 import io.millrace.feature.schemas.format.SchemaFormats;
 import io.millrace.feature.schemas.type.FramedPayload;
 import io.millrace.feature.schemas.type.JsonForm;
@@ -81,7 +80,7 @@ final class SchemaDecoder {
                 what + framed.get().tag(),
                 "Cannot decode the " + what + " of " + record.topic() + "-" + record.partition() + " at offset "
                         + record.offset() + ", so it is printed unchanged. "
-                        + ((Refused<String>) json).error().message());
+                        + json.error().message());
         return bytes;
     }
 
@@ -106,7 +105,7 @@ final class SchemaDecoder {
         if (found.get() instanceof Done<ParsedSchema> done) {
             return Optional.of(done.value());
         }
-        warnOnce(tag.toString(), ((Refused<ParsedSchema>) found.get()).error().message());
+        warnOnce(tag.toString(), found.get().error().message());
         return Optional.empty();
     }
 }

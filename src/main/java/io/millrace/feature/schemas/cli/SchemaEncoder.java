@@ -7,7 +7,6 @@ import io.millrace.cli.records.RecordSerdes;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.common.Outcome;
 import io.millrace.common.Outcome.Done;
-import io.millrace.common.Outcome.Refused;
 import io.millrace.feature.schemas.type.JsonForm;
 import io.millrace.feature.schemas.type.ParsedSchema;
 import io.millrace.feature.schemas.type.WireFormat;
@@ -70,7 +69,7 @@ final class SchemaEncoder implements RecordSerdes.Encoder {
             return done.value();
         }
         // Each document is one line, and the message already starts with the input line number.
-        String why = ((Refused<T>) outcome).error().message().replace("(line 1, column ", "(column ");
+        String why = outcome.error().message().replace("(line 1, column ", "(column ");
         throw CommandFailure.failed(before + why);
     }
 }

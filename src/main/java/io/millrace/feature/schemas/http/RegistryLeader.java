@@ -77,8 +77,7 @@ final class RegistryLeader {
             return done.value();
         }
         throw new RequestRejectedException(
-                ProblemCode.NO_REGISTRY_LEADER,
-                ((Outcome.Refused<Integer>) leader).error().message());
+                ProblemCode.NO_REGISTRY_LEADER, leader.error().message());
     }
 
     private Future<Void> backOff() {

@@ -136,6 +136,6 @@ final class RecordEncoder {
                     "In records[" + index + "], " + what + ": "
                             + refused.error().message());
         }
-        return ByteBuffer.wrap(WireFormat.withId(chosen.get().id(), ((Outcome.Done<byte[]>) encoded).value()));
+        return ByteBuffer.wrap(WireFormat.withId(chosen.get().id(), encoded.orElseThrow()));
     }
 }

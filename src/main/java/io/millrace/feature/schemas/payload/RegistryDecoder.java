@@ -2,7 +2,6 @@ package io.millrace.feature.schemas.payload;
 
 import io.millrace.common.Outcome;
 import io.millrace.common.Outcome.Done;
-import io.millrace.common.Outcome.Refused;
 import io.millrace.feature.schemas.format.SchemaFormats;
 import io.millrace.feature.schemas.service.SchemaLookup;
 import io.millrace.feature.schemas.type.FramedPayload;
@@ -110,7 +109,7 @@ final class RegistryDecoder implements PayloadDecoder {
         if (mayBeNumber) {
             return new DecodedPayload(payload, Optional.empty());
         }
-        String problem = ((Refused<String>) decoded).error().message();
+        String problem = decoded.error().message();
         return new DecodedPayload(payload, Optional.of(describe(tag, schema, Optional.of(problem))));
     }
 

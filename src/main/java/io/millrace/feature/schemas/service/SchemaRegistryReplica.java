@@ -127,8 +127,7 @@ final class SchemaRegistryReplica {
 
     private void handleResponse(int ofTurn, Outcome<SchemaLogRpc.Response> answer) {
         if (!(answer instanceof Outcome.Done<SchemaLogRpc.Response> done)) {
-            Reason reason =
-                    ((Outcome.Refused<SchemaLogRpc.Response>) answer).error().reason();
+            Reason reason = answer.error().reason();
             if (reason == Reason.OFFSET_OUT_OF_RANGE) {
                 log.warn(
                         "{} now ends before offset {}, which was already read. Reloading it from the beginning",

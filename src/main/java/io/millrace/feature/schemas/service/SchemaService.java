@@ -206,9 +206,7 @@ public final class SchemaService {
                 return new Success<>(
                         new Candidate(content.withTextAndReferences(schema.canonical(), schema.references()), schema));
             }
-            return new Rejected<>(
-                    ErrorCode.INVALID_SCHEMA,
-                    ((Outcome.Refused<?>) outcome).error().message());
+            return new Rejected<>(ErrorCode.INVALID_SCHEMA, outcome.error().message());
         });
     }
 
@@ -226,7 +224,7 @@ public final class SchemaService {
         if (outcome instanceof Outcome.Done<RegistryResult<T>> done) {
             return done.value();
         }
-        OperationError operationError = ((Outcome.Refused<RegistryResult<T>>) outcome).error();
+        OperationError operationError = outcome.error();
         return switch (operationError.reason()) {
             case NOT_COORDINATOR, COORDINATOR_LOAD_IN_PROGRESS, COORDINATOR_NOT_AVAILABLE ->
                 new Rejected<>(ErrorCode.NO_LEADER, operationError.message());

@@ -91,7 +91,7 @@ final class SearchReads {
                 bufferedRead(walk, done.value()).ifPresent(turns::add);
                 continue;
             }
-            OperationError operationError = ((Outcome.Refused<InMemoryFetchResult>) outcomes.get(index)).error();
+            OperationError operationError = outcomes.get(index).error();
             Problem why = Problems.of(operationError);
             if (operationError.reason() == OperationError.Reason.RECORDS_UNREADABLE) {
                 passing.add(gap(walk, operationError.message()));

@@ -59,7 +59,7 @@ public record CommittedLog(HostedPartition hosted, int leaderEpoch, LogPosition 
     public Optional<BackupBundle.Slice> read(long fromOffset, int maxBytes) throws IOException {
         Outcome<RecordSlice> found = hosted.log().read(fromOffset, maxBytes, end, true);
         if (!(found instanceof Outcome.Done<RecordSlice> done)) {
-            throw new IOException(((Outcome.Refused<RecordSlice>) found).error().message());
+            throw new IOException(found.error().message());
         }
         try (RecordSlice slice = done.value()) {
             ByteBuffer bytes = RecordSlice.copyOf(slice);

@@ -216,9 +216,7 @@ final class Backups {
                 .<ClusterState>submit(state -> new Decision<>(List.of(), state))
                 .compose(outcome -> outcome instanceof Outcome.Done<ClusterState> done
                         ? copy(done.value())
-                        : Future.failedFuture(((Outcome.Refused<ClusterState>) outcome)
-                                .error()
-                                .message()));
+                        : Future.failedFuture(outcome.error().message()));
     }
 
     private Future<Void> copy(ClusterState state) {

@@ -325,8 +325,7 @@ final class SegmentUploadTask {
                         }
                         return Future.succeededFuture();
                     }
-                    return Future.failedFuture(
-                            ((Outcome.Refused<Boolean>) outcome).error().message());
+                    return Future.failedFuture(outcome.error().message());
                 });
     }
 

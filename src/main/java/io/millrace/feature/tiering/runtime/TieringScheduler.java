@@ -210,9 +210,7 @@ final class TieringScheduler {
                                 state, tieringContext.clock().nowMs(), tieringContext.softDeleteMs())))
                 .compose(outcome -> outcome instanceof Outcome.Done<List<PartitionId>> done
                         ? sweep(done.value())
-                        : Future.failedFuture(((Outcome.Refused<List<PartitionId>>) outcome)
-                                .error()
-                                .message()))
+                        : Future.failedFuture(outcome.error().message()))
                 .onComplete(end -> {
                     sweeping = false;
                     endIfDone();

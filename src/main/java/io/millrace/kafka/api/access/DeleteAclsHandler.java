@@ -70,9 +70,7 @@ final class DeleteAclsHandler implements ApiHandler<DeleteAclsRequestData, Delet
                 reject(
                         results.get(index),
                         ErrorCodes.of(outcome),
-                        ((Outcome.Refused<List<List<AclEntry>>>) outcome)
-                                .error()
-                                .message());
+                        outcome.error().message());
             }
         }
     }

@@ -120,7 +120,7 @@ final class AlterUserScramCredentialsHandler
                 boolean made = done.value().get(index);
                 results.add(result(user, made ? ApiError.NONE : NOTHING_TO_DELETE));
             } else {
-                OperationError operationError = ((Outcome.Refused<List<Boolean>>) outcome).error();
+                OperationError operationError = outcome.error();
                 results.add(
                         result(user, new ApiError(ErrorCodes.of(operationError.reason()), operationError.message())));
             }

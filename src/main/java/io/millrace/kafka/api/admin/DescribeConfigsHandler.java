@@ -83,10 +83,9 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
         List<String> keys = resource.configurationKeys();
         Set<String> wanted = keys == null ? Set.of() : new HashSet<>(keys);
         return result.setErrorMessage("")
-                .setConfigs(((Outcome.Done<List<DescribeConfigsResourceResult>>) found)
-                        .value().stream()
-                                .filter(config -> wanted.isEmpty() || wanted.contains(config.name()))
-                                .toList());
+                .setConfigs(found.orElseThrow().stream()
+                        .filter(config -> wanted.isEmpty() || wanted.contains(config.name()))
+                        .toList());
     }
 
     private Outcome<List<DescribeConfigsResourceResult>> find(

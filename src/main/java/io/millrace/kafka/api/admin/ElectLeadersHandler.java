@@ -77,7 +77,7 @@ final class ElectLeadersHandler implements ApiHandler<ElectLeadersRequestData, E
             return new ElectLeadersResponseData()
                     .setErrorCode(ErrorCodes.of(refused.error().reason()).code());
         }
-        return toResponse(((Outcome.Done<List<Election>>) outcome).value());
+        return toResponse(outcome.orElseThrow());
     }
 
     private static ElectLeadersResponseData toResponse(List<Election> elections) {

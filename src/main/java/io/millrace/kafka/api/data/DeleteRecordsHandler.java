@@ -74,6 +74,6 @@ final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsRequestData,
             slot.setErrorCode(error.code());
             return;
         }
-        slot.setLowWatermark(((Outcome.Done<Long>) outcome).value());
+        slot.setLowWatermark(outcome.orElseThrow());
     }
 }

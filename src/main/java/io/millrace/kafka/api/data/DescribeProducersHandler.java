@@ -72,8 +72,9 @@ final class DescribeProducersHandler
             return answer.setErrorCode(ErrorCodes.of(outcome).code())
                     .setErrorMessage(refused.error().message());
         }
-        return answer.setActiveProducers(((Outcome.Done<List<ActiveProducer>>) outcome)
-                .value().stream().map(DescribeProducersHandler::state).toList());
+        return answer.setActiveProducers(outcome.orElseThrow().stream()
+                .map(DescribeProducersHandler::state)
+                .toList());
     }
 
     private static ProducerState state(ActiveProducer producer) {

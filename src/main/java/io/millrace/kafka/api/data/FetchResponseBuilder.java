@@ -111,7 +111,7 @@ final class FetchResponseBuilder {
         if (outcome instanceof Outcome.Refused<FetchedPartition> refused) {
             return error(index, ErrorCodes.of(refused.error().reason()));
         }
-        FetchedPartition fetched = ((Outcome.Done<FetchedPartition>) outcome).value();
+        FetchedPartition fetched = outcome.orElseThrow();
         PartitionData partition = new PartitionData()
                 .setPartitionIndex(index)
                 .setHighWatermark(fetched.highWatermark())

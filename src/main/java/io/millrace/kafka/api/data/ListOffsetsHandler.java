@@ -163,7 +163,7 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData, Lis
             slot.setErrorCode(ErrorCodes.of(refused.error().reason()).code());
             return;
         }
-        TimestampOffset found = ((Outcome.Done<TimestampOffset>) outcome).value();
+        TimestampOffset found = outcome.orElseThrow();
         slot.setTimestamp(found.timestampMs()).setOffset(found.offset());
         if (version >= LEADER_EPOCH_SINCE) {
             slot.setLeaderEpoch(found.leaderEpoch());

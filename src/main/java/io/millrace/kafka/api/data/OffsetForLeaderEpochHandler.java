@@ -67,7 +67,7 @@ final class OffsetForLeaderEpochHandler
             slot.setErrorCode(ErrorCodes.of(refused.error().reason()).code());
             return;
         }
-        EpochEnd end = ((Outcome.Done<EpochEnd>) outcome).value();
+        EpochEnd end = outcome.orElseThrow();
         slot.setLeaderEpoch(end.leaderEpoch()).setEndOffset(end.endOffsetExclusive());
     }
 }

@@ -174,7 +174,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
                                     .setBatchIndexErrorMessage(fault.message()))
                             .toList());
         }
-        AppendReply reply = ((Outcome.Done<AppendReply>) outcome).value();
+        AppendReply reply = outcome.orElseThrow();
         return new PartitionProduceResponse()
                 .setIndex(partition)
                 .setBaseOffset(reply.baseOffset())

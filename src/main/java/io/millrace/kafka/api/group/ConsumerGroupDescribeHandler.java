@@ -5,7 +5,6 @@ import static io.millrace.security.access.ResourceKind.GROUP;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 
 import io.millrace.common.OperationError;
-import io.millrace.common.Outcome;
 import io.millrace.coordinator.group.command.ConsumerGroupDescribe;
 import io.millrace.coordinator.group.event.TopicPartitions;
 import io.millrace.coordinator.group.service.GroupService;
@@ -74,9 +73,8 @@ final class ConsumerGroupDescribeHandler
                 ? AuthorizedOperations.of(context.access(), GROUP, groupId)
                 : AuthorizedOperations.OMITTED;
         return groups.submit(groupId, new ConsumerGroupDescribe(groupId))
-                .map(outcome -> outcome instanceof Outcome.Done<ConsumerGroupDescribe.Reply> done
-                        ? visible(context, found(done.value(), image, operations))
-                        : failed(groupId, ((Outcome.Refused<ConsumerGroupDescribe.Reply>) outcome).error()));
+                .map(outcome -> outcome.fold(
+                        result -> visible(context, found(result, image, operations)), error -> failed(groupId, error)));
     }
 
     /** Hides the whole group if its members have topics that the caller may not describe. */

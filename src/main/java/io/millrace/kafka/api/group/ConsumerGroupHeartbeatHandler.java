@@ -1,7 +1,6 @@
 package io.millrace.kafka.api.group;
 
 import io.millrace.common.OperationError;
-import io.millrace.common.Outcome;
 import io.millrace.coordinator.group.command.ConsumerGroupHeartbeat;
 import io.millrace.coordinator.group.event.TopicPartitions;
 import io.millrace.coordinator.group.service.GroupService;
@@ -39,9 +38,8 @@ final class ConsumerGroupHeartbeatHandler
     public Future<ConsumerGroupHeartbeatResponseData> handle(
             RequestContext context, ConsumerGroupHeartbeatRequestData request) {
         return groups.submit(request.groupId(), command(context, request))
-                .map(outcome -> outcome instanceof Outcome.Done<ConsumerGroupHeartbeat.Reply> done
-                        ? toResponse(done.value())
-                        : errorResponse(((Outcome.Refused<ConsumerGroupHeartbeat.Reply>) outcome).error()));
+                .map(outcome -> outcome.fold(
+                        ConsumerGroupHeartbeatHandler::toResponse, ConsumerGroupHeartbeatHandler::errorResponse));
     }
 
     private static ConsumerGroupHeartbeat command(RequestContext context, ConsumerGroupHeartbeatRequestData request) {

@@ -5,7 +5,6 @@ import static io.millrace.security.access.ResourceKind.GROUP;
 
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
-import io.millrace.common.Outcome;
 import io.millrace.coordinator.group.command.DescribeGroup;
 import io.millrace.coordinator.group.command.DescribeGroup.DescribedMember;
 import io.millrace.coordinator.group.service.GroupService;
@@ -55,13 +54,9 @@ final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsRequestDat
                 ? AuthorizedOperations.of(context.access(), GROUP, groupId)
                 : AuthorizedOperations.OMITTED;
         return groups.submit(groupId, new DescribeGroup(groupId))
-                .map(outcome -> outcome instanceof Outcome.Done<DescribeGroup.Reply> done
-                        ? found(done.value(), operations)
-                        : failed(
-                                context.apiVersion(),
-                                groupId,
-                                operations,
-                                ((Outcome.Refused<DescribeGroup.Reply>) outcome).error()));
+                .map(outcome -> outcome.fold(
+                        result -> found(result, operations),
+                        error -> failed(context.apiVersion(), groupId, operations, error)));
     }
 
     private static DescribedGroup found(DescribeGroup.Reply group, int operations) {

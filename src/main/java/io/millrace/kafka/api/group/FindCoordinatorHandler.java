@@ -4,7 +4,6 @@ import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.ResourceKind.TRANSACTIONAL_ID;
 
 import io.millrace.common.OperationError;
-import io.millrace.common.Outcome;
 import io.millrace.coordinator.runtime.CoordinatorLookup;
 import io.millrace.kafka.api.AdvertisedAddress;
 import io.millrace.kafka.api.ApiHandler;
@@ -67,9 +66,8 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequestD
         }
         if (keyType == GROUP || keyType == TRANSACTION) {
             return (keyType == GROUP ? lookup.ofGroup(key) : lookup.ofTransaction(key))
-                    .map(outcome -> outcome instanceof Outcome.Done<BrokerRegistration> done
-                            ? found(context, key, done.value())
-                            : failed(context, key, ((Outcome.Refused<BrokerRegistration>) outcome).error()));
+                    .map(outcome ->
+                            outcome.fold(result -> found(context, key, result), error -> failed(context, key, error)));
         }
         return Future.succeededFuture(failed(key, Errors.INVALID_REQUEST, message(keyType)));
     }

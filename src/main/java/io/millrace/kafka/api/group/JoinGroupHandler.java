@@ -46,7 +46,7 @@ final class JoinGroupHandler implements ApiHandler<JoinGroupRequestData, JoinGro
             if (outcome instanceof Outcome.Refused<JoinGroup.Reply> refused) {
                 return failed(version, ErrorCodes.of(refused.error().reason()), memberId(request, refused.error()));
             }
-            JoinGroup.Reply reply = ((Outcome.Done<JoinGroup.Reply>) outcome).value();
+            JoinGroup.Reply reply = outcome.orElseThrow();
             return reply instanceof JoinGroup.Joined joined
                     ? joined(joined)
                     : failed(version, Errors.MEMBER_ID_REQUIRED, ((JoinGroup.MemberIdAssigned) reply).memberId());

@@ -82,7 +82,7 @@ final class StreamsGroupDescribeHandler
                         ? visible(context, done.value())
                                 .setAuthorizedOperations(operations)
                                 .setTopologyDescriptionStatus(request.includeTopologyDescription() ? NOT_STORED : 0)
-                        : failed(groupId, ((Outcome.Refused<StreamsGroupDescribe.Reply>) outcome).error()));
+                        : failed(groupId, outcome.error()));
     }
 
     /** Hides the whole group if it has topics that the caller may not describe. */

@@ -80,9 +80,7 @@ final class StreamsGroupHeartbeatHandler
             RequestContext context, Outcome<Reply> outcome, String aboutTopics) {
         return outcome instanceof Outcome.Done<Reply> done
                 ? StreamsHeartbeatFields.response(done.value(), context.apiVersion(), aboutTopics)
-                : errorResponse(
-                        ErrorCodes.of(outcome),
-                        ((Outcome.Refused<Reply>) outcome).error().message());
+                : errorResponse(ErrorCodes.of(outcome), outcome.error().message());
     }
 
     private static Optional<StreamsGroupHeartbeatResponseData> validationError(

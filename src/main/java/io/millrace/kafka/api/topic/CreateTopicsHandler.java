@@ -140,7 +140,7 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, C
             OperationError operationError = refused.error();
             return failed(name, ErrorCodes.of(operationError.reason()), operationError.message());
         }
-        TopicRegistration topic = ((Outcome.Done<TopicRegistration>) outcome).value();
+        TopicRegistration topic = outcome.orElseThrow();
         CreatableTopicResult result = new CreatableTopicResult()
                 .setName(name)
                 .setTopicId(TopicIds.toUuid(topic.id()))

@@ -150,7 +150,7 @@ final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequestData, D
                     .setName(done.value().name())
                     .setTopicId(new Uuid(id.mostSignificantBits(), id.leastSignificantBits()));
         }
-        OperationError operationError = ((Outcome.Refused<TopicRegistration>) outcome).error();
+        OperationError operationError = outcome.error();
         boolean tooOldToKnow = operationError.reason() == Reason.TOPIC_DELETION_DISABLED
                 && context.apiVersion() < DELETION_DISABLED_SINCE;
         return failed(

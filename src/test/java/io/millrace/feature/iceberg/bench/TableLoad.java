@@ -45,9 +45,9 @@ public final class TableLoad {
         int rounds = Integer.parseInt(arguments[0]);
         int count = Integer.parseInt(arguments[1]);
         for (SchemaType type : SchemaType.values()) {
-            ParsedSchema schema = ((Outcome.Done<ParsedSchema>) SchemaFormats.parse(
-                            new SchemaText(type, SCHEMAS.get(type), List.of()), ReferenceLookup.NONE))
-                    .value();
+            ParsedSchema schema = SchemaFormats.parse(
+                            new SchemaText(type, SCHEMAS.get(type), List.of()), ReferenceLookup.NONE)
+                    .orElseThrow();
             List<ByteBuffer> records = records(schema);
             for (int round = 1; round <= rounds; round++) {
                 run(type, schema, records, count);
@@ -70,7 +70,7 @@ public final class TableLoad {
                                     random.nextBoolean(),
                                     Long.toString(1_790_000_000_000L + index),
                                     random.nextInt(10) == 0 ? "\"as soon as possible\"" : "null");
-            byte[] encoded = ((Outcome.Done<byte[]>) schema.encode(json, JsonForm.PLAIN)).value();
+            byte[] encoded = schema.encode(json, JsonForm.PLAIN).orElseThrow();
             records.add(ByteBuffer.wrap(WireFormat.withId(1, encoded)));
         }
         return records;

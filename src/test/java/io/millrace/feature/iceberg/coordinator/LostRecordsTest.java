@@ -45,6 +45,6 @@ class LostRecordsTest {
     private TableHead skip(Map<Integer, Long> starts) {
         Outcome<TopicTable> answer =
                 tables.send(new TableCommand.SkipOffsets(TOPIC, starts)).reply();
-        return ((Outcome.Done<TopicTable>) answer).value().head();
+        return answer.orElseThrow().head();
     }
 }

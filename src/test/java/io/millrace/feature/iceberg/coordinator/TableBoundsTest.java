@@ -31,9 +31,9 @@ class TableBoundsTest {
     }
 
     private TableVersion tidy(SnapshotRetention snapshotRetention) {
-        return ((Outcome.Done<TopicTable>) tables.send(new TableCommand.CleanUp(TOPIC, snapshotRetention, -1))
-                        .reply())
-                .value()
+        return tables.send(new TableCommand.CleanUp(TOPIC, snapshotRetention, -1))
+                .reply()
+                .orElseThrow()
                 .rows();
     }
 

@@ -55,7 +55,7 @@ class MirrorDecisionsTest {
     private String refusal(ClusterState state, SourceTopic topic) {
         Outcome<String> outcome =
                 decisions.mirror(state, "west", List.of(topic), false).reply().get(0);
-        return ((Outcome.Refused<String>) outcome).error().message();
+        return outcome.error().message();
     }
 
     private static TopicRegistration topic(ClusterState state) {
@@ -97,7 +97,7 @@ class MirrorDecisionsTest {
                 .mirror(linked, "west", List.of(orders(ID, 120, Map.of())), false);
 
         assertThat(decision.reply().get(0)).isInstanceOf(Outcome.Refused.class);
-        OperationError error = ((Outcome.Refused<String>) decision.reply().get(0)).error();
+        OperationError error = decision.reply().get(0).error();
         assertThat(error.reason()).isEqualTo(OperationError.Reason.POLICY_VIOLATION);
         assertThat(error.message()).contains("heap.partitions.max.bytes");
         assertThat(decision.changes()).isEmpty();
@@ -124,8 +124,7 @@ class MirrorDecisionsTest {
 
         Outcome<MirrorLink> outcome = decisions.link(state, link(), random).reply();
 
-        assertThat(((Outcome.Refused<MirrorLink>) outcome).error().message())
-                .contains("west:9092 is a broker of this cluster");
+        assertThat(outcome.error().message()).contains("west:9092 is a broker of this cluster");
     }
 
     @Test

@@ -104,7 +104,7 @@ class ScheduleHeadersTest {
     private static Instruction.Deliver deliver(String headers) {
         Outcome<Instruction> parsed = parse(headers);
         assertThat(parsed).isInstanceOf(Outcome.Done.class);
-        return (Instruction.Deliver) ((Outcome.Done<Instruction>) parsed).value();
+        return (Instruction.Deliver) parsed.orElseThrow();
     }
 
     private static Outcome<Instruction> parse(String headers) {

@@ -65,7 +65,7 @@ class AvroCodecTest {
 
     private static <T> T done(Outcome<T> outcome) {
         assertThat(outcome).isInstanceOf(Done.class);
-        return ((Done<T>) outcome).value();
+        return outcome.orElseThrow();
     }
 
     private static byte[] binary(Schema schema, @Nullable Object value) throws Exception {

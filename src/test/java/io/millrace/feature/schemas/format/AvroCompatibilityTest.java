@@ -2,7 +2,6 @@ package io.millrace.feature.schemas.format;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.common.Outcome.Done;
 import io.millrace.feature.schemas.type.Compatibility;
 import io.millrace.feature.schemas.type.CompatibilityLevel;
 import io.millrace.feature.schemas.type.EarlierVersion;
@@ -77,7 +76,7 @@ class AvroCompatibilityTest {
     }
 
     private static ParsedSchema avro(String text) {
-        return ((Done<ParsedSchema>) SchemaFormats.parse(new SchemaText(SchemaType.AVRO, text), ReferenceLookup.NONE))
-                .value();
+        return SchemaFormats.parse(new SchemaText(SchemaType.AVRO, text), ReferenceLookup.NONE)
+                .orElseThrow();
     }
 }

@@ -211,11 +211,11 @@ class AvroFormatTest {
 
     private static <T> T done(Outcome<T> outcome) {
         assertThat(outcome).isInstanceOf(Done.class);
-        return ((Done<T>) outcome).value();
+        return outcome.orElseThrow();
     }
 
     private static String refusal(Outcome<?> outcome) {
         assertThat(outcome).isInstanceOf(Refused.class);
-        return ((Refused<?>) outcome).error().message();
+        return outcome.error().message();
     }
 }

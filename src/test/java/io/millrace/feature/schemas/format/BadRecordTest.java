@@ -3,7 +3,6 @@ package io.millrace.feature.schemas.format;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.Outcome;
-import io.millrace.common.Outcome.Done;
 import io.millrace.common.Outcome.Refused;
 import io.millrace.feature.schemas.type.JsonForm;
 import io.millrace.feature.schemas.type.ParsedSchema;
@@ -20,7 +19,8 @@ class BadRecordTest {
     private static final int MEGABYTE = 1 << 20;
 
     private static ParsedSchema parse(SchemaType type, String text) {
-        return ((Done<ParsedSchema>) SchemaFormats.parse(new SchemaText(type, text), ReferenceLookup.NONE)).value();
+        return SchemaFormats.parse(new SchemaText(type, text), ReferenceLookup.NONE)
+                .orElseThrow();
     }
 
     private static String refusal(ParsedSchema schema, byte[] bytes) {
@@ -29,7 +29,7 @@ class BadRecordTest {
                         .orElseThrow(),
                 JsonForm.PLAIN);
         assertThat(outcome).isInstanceOf(Refused.class);
-        return ((Refused<String>) outcome).error().message();
+        return outcome.error().message();
     }
 
     private static byte[] filled(int length, int with) {

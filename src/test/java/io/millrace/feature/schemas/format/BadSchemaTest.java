@@ -61,7 +61,7 @@ class BadSchemaTest {
             Outcome<ParsedSchema> outcome = parse(type, text);
 
             assertThat(outcome).isInstanceOf(Refused.class);
-            String message = ((Refused<ParsedSchema>) outcome).error().message();
+            String message = outcome.error().message();
             assertThat(message).startsWith("Invalid " + type + " schema: ").hasSizeLessThan(1_000);
         });
     }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class RowShapeTest {
     private static Shape shape(SchemaType type, String text) throws SchemaMismatchException {
         Outcome<ParsedSchema> parsed = SchemaFormats.parse(new SchemaText(type, text, List.of()), ReferenceLookup.NONE);
-        ParsedSchema schema = ((Outcome.Done<ParsedSchema>) parsed).value();
+        ParsedSchema schema = parsed.orElseThrow();
         FramedPayload first = new FramedPayload(new SchemaTag.Id(1), null, ByteBuffer.wrap(new byte[1]));
         return schema.rowFormat(first).shape();
     }

@@ -123,7 +123,7 @@ class ProtobufJsonTest {
         Outcome<byte[]> outcome = parse(SHOP).encode(json, JsonForm.PLAIN);
 
         assertThat(outcome).isInstanceOf(Refused.class);
-        assertThat(((Refused<byte[]>) outcome).error().message()).contains(message);
+        assertThat(outcome.error().message()).contains(message);
     }
 
     @Test
@@ -205,7 +205,7 @@ class ProtobufJsonTest {
 
     private static <T> T done(Outcome<T> outcome) {
         assertThat(outcome).isInstanceOf(Done.class);
-        return ((Done<T>) outcome).value();
+        return outcome.orElseThrow();
     }
 
     private static byte[] resource(String name) {

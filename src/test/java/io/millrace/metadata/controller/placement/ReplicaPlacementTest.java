@@ -58,7 +58,7 @@ class ReplicaPlacementTest {
         }
         Outcome<List<PartitionRegistration>> placed =
                 new ReplicaPlacement(state.image()).place("orders", 0, partitions, replicationFactor);
-        return ((Outcome.Done<List<PartitionRegistration>>) placed).value();
+        return placed.orElseThrow();
     }
 
     private static Map<Integer, Integer> replicaCounts(List<PartitionRegistration> placed) {

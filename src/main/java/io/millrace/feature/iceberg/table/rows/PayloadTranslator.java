@@ -86,7 +86,7 @@ final class PayloadTranslator {
                 if (used.size() <= SourceSchemas.MAX) {
                     used.add(framed.get().tag());
                 }
-                return new Payload(((Done<ParsedSchema>) schema).value().rowFormat(framed.get()), framed.get());
+                return new Payload(schema.orElseThrow().rowFormat(framed.get()), framed.get());
             }
         }
         if (framed.isEmpty()
@@ -108,7 +108,7 @@ final class PayloadTranslator {
                         !(framed.tag() instanceof SchemaTag.Id named) || (named.id() > 0 && named.id() < MAX_SCHEMA_ID))
                 .or(() -> defaultSchema
                         .filter(found -> found instanceof Done<SchemaTag>)
-                        .map(found -> WireFormat.unprefixed(((Done<SchemaTag>) found).value(), payload)));
+                        .map(found -> WireFormat.unprefixed(found.orElseThrow(), payload)));
     }
 
     private Outcome<ParsedSchema> schema(SchemaTag tag) throws IOException {

@@ -143,7 +143,7 @@ final class Redrive {
                                         : copied)
                                 .add(deadLetterRecord));
                     } else {
-                        failures.add(((Outcome.Refused<Long>) outcome).error().message());
+                        failures.add(outcome.error().message());
                     }
                     return null;
                 });

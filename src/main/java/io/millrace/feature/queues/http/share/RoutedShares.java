@@ -182,7 +182,7 @@ public final class RoutedShares {
                         fetchParams.maxWaitMs() + RESPONSE_GRACE_MS)
                 .map(outcome -> outcome instanceof Outcome.Done<Visited> done
                         ? done.value()
-                        : failedResult(shareFetch, ((Outcome.Refused<Visited>) outcome).error()));
+                        : failedResult(shareFetch, outcome.error()));
     }
 
     private static Visited failedResult(SessionlessShareRequest shareFetch, OperationError operationError) {

@@ -112,8 +112,7 @@ final class ShareMembership {
             done.value().assignment().ifPresent(assigned -> assignment = assignment(assigned));
             return;
         }
-        Reason reason =
-                ((Outcome.Refused<ShareGroupHeartbeat.Reply>) outcome).error().reason();
+        Reason reason = outcome.error().reason();
         if (reason == Reason.UNKNOWN_MEMBER_ID || reason == Reason.FENCED_MEMBER_EPOCH) {
             epoch = ShareGroupHeartbeat.JOIN_EPOCH; // The member was removed from the group, so it rejoins.
             assignment = List.of();
