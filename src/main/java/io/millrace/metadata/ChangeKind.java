@@ -49,7 +49,12 @@ public enum ChangeKind {
      * The registration of a broker that does not vote yet. Brokers at this level also distinguish an append that a
      * leader change rejected from one whose outcome is unknown.
      */
-    QUORUM_OBSERVER(100, "Observers of the metadata quorum");
+    QUORUM_OBSERVER(100, "Observers of the metadata quorum"),
+    /** Has no metadata change. Brokers at this level enforce the topic config. */
+    DELETION_PROTECTION(101, "deletion.protection.enable"),
+    /** Has no metadata change. Brokers at this level obey the topic config and the header {@code deliver-partition}. */
+    SCHEDULE_PARTITIONING(102, "schedule.partitioner"),
+    SCHEMA_IDS(103, "The highest schema IDs");
 
     /** The highest feature level that this version supports. */
     public static final int HIGHEST = values()[values().length - 1].number;

@@ -19,6 +19,7 @@ import io.millrace.metadata.MetadataChange.ProducerIdsAllocated;
 import io.millrace.metadata.MetadataChange.QuorumElectionsEnabled;
 import io.millrace.metadata.MetadataChange.QuotaChanged;
 import io.millrace.metadata.MetadataChange.RoleChanged;
+import io.millrace.metadata.MetadataChange.SchemaIdsAssigned;
 import io.millrace.metadata.MetadataChange.SessionsRevoked;
 import io.millrace.metadata.MetadataChange.SharedSecretSet;
 import io.millrace.metadata.MetadataChange.TierChanged;
@@ -55,6 +56,7 @@ import java.util.Set;
  *     until determined
  * @param quorumElections whether the metadata quorum elects a leader to order commits
  * @param softDeleted soft-deleted topics that can be restored from remote storage
+ * @param highestSchemaIds the highest schema ID that was ever used, by context of the schema registry
  */
 public record ClusterState(
         ClusterImage image,
@@ -64,13 +66,15 @@ public record ClusterState(
         ImportedKafkaMetadata imported,
         int featureLevel,
         boolean quorumElections,
-        Map<TopicId, SoftDeletedTopic> softDeleted) {
+        Map<TopicId, SoftDeletedTopic> softDeleted,
+        Map<String, Integer> highestSchemaIds) {
     public ClusterState {
         deletedTopics = PersistentMap.copyOf(deletedTopics);
         softDeleted = PersistentMap.copyOf(softDeleted);
+        highestSchemaIds = PersistentMap.copyOf(highestSchemaIds);
     }
 
-    /** Creates a state without soft-deleted topics. */
+    /** Creates a state without soft-deleted topics and schema IDs. */
     public ClusterState(
             ClusterImage image,
             int controllerEpoch,
@@ -79,7 +83,16 @@ public record ClusterState(
             ImportedKafkaMetadata imported,
             int featureLevel,
             boolean quorumElections) {
-        this(image, controllerEpoch, deletedTopics, nextProducerId, imported, featureLevel, quorumElections, Map.of());
+        this(
+                image,
+                controllerEpoch,
+                deletedTopics,
+                nextProducerId,
+                imported,
+                featureLevel,
+                quorumElections,
+                Map.of(),
+                Map.of());
     }
 
     /** Returns the state of a cluster without topics, with the given broker as controller. */
@@ -175,6 +188,7 @@ public record ClusterState(
                 .forEach(
                         (key, mark) -> changes.add(new TierChanged(key.topicId(), key.partition(), Optional.of(mark))));
         softDeleted.forEach((id, topic) -> changes.add(new TopicSoftDeleted(id, Optional.of(topic))));
+        highestSchemaIds.forEach((context, id) -> changes.add(new SchemaIdsAssigned(context, id)));
         image.moves().history().forEach(move -> changes.add(new MoveChanged(move)));
         image.moves().inFlight().values().forEach(move -> changes.add(new MoveChanged(move)));
         if (controllerEpoch > 0) {

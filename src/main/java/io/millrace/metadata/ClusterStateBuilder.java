@@ -25,6 +25,7 @@ import io.millrace.metadata.MetadataChange.ProducerIdsAllocated;
 import io.millrace.metadata.MetadataChange.QuorumElectionsEnabled;
 import io.millrace.metadata.MetadataChange.QuotaChanged;
 import io.millrace.metadata.MetadataChange.RoleChanged;
+import io.millrace.metadata.MetadataChange.SchemaIdsAssigned;
 import io.millrace.metadata.MetadataChange.SessionsRevoked;
 import io.millrace.metadata.MetadataChange.SharedSecretSet;
 import io.millrace.metadata.MetadataChange.TierChanged;
@@ -71,6 +72,7 @@ final class ClusterStateBuilder {
     private int featureLevel;
     private boolean quorumElections;
     private PersistentMap<TopicId, SoftDeletedTopic> softDeleted;
+    private PersistentMap<String, Integer> highestSchemaIds;
 
     /**
      * Pending partition replacements by topic, applied when the topic is next read. A broker failure can change a
@@ -98,6 +100,7 @@ final class ClusterStateBuilder {
         featureLevel = state.featureLevel();
         quorumElections = state.quorumElections();
         softDeleted = PersistentMap.copyOf(state.softDeleted());
+        highestSchemaIds = PersistentMap.copyOf(state.highestSchemaIds());
     }
 
     void apply(MetadataChange change) {
@@ -173,6 +176,8 @@ final class ClusterStateBuilder {
             softDeleted = shelf.softDeleted()
                     .map(topic -> softDeleted.with(shelf.topicId(), topic))
                     .orElseGet(() -> softDeleted.without(shelf.topicId()));
+        } else if (change instanceof SchemaIdsAssigned assigned) {
+            highestSchemaIds = highestSchemaIds.with(assigned.context(), assigned.highestId());
         } else if (change instanceof MoveChanged changed) {
             moves = moves.with(changed.move());
         } else if (change instanceof ViewChanged changed) {
@@ -265,6 +270,14 @@ final class ClusterStateBuilder {
                 views,
                 featureLevel);
         return new ClusterState(
-                image, controllerEpoch, deleted, nextProducerId, imported, featureLevel, quorumElections, softDeleted);
+                image,
+                controllerEpoch,
+                deleted,
+                nextProducerId,
+                imported,
+                featureLevel,
+                quorumElections,
+                softDeleted,
+                highestSchemaIds);
     }
 }

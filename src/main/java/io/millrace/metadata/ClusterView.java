@@ -27,4 +27,14 @@ public interface ClusterView {
     default int featureLevel() {
         return 0;
     }
+
+    /** Returns whether all brokers are known to support a kind of change. A standalone broker supports every kind. */
+    default boolean supports(ChangeKind kind) {
+        return controllerEpoch() == 0 || featureLevel() >= kind.number();
+    }
+
+    /** Returns the highest ID that a context of the schema registry is known to have used; 0 if there is none. */
+    default int highestSchemaId(String context) {
+        return 0;
+    }
 }

@@ -4,6 +4,7 @@ import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.GroupConfig.InternalTopic;
 import io.millrace.common.config.TierSettings;
 import io.millrace.common.config.topic.ScheduleSettings;
+import io.millrace.common.config.topic.TableSettings;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -129,6 +130,16 @@ public enum InternalTopicDefinition {
         return definition == null
                 ? Optional.empty()
                 : definition.requiredConfigError(overrides).or(() -> definition.featureError(overrides));
+    }
+
+    /** Returns why a change must not enable the topic's table. One that an earlier version enabled does not block other changes. */
+    public static Optional<String> tableError(String topic, Map<String, String> before, Map<String, String> after) {
+        return of(topic)
+                .filter(definition ->
+                        isEnabled(after, TableSettings.ENABLE_KEY) && !isEnabled(before, TableSettings.ENABLE_KEY))
+                .map(definition ->
+                        "%s cannot be enabled on %s, because it is an internal topic that holds %s. Copy the records to an ordinary topic."
+                                .formatted(TableSettings.ENABLE_KEY, topic, definition.contents));
     }
 
     private Optional<String> requiredConfigError(Map<String, String> overrides) {

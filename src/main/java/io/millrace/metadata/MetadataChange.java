@@ -277,6 +277,14 @@ public sealed interface MetadataChange {
     /** All producer IDs below {@code nextProducerId} have been allocated. */
     record ProducerIdsAllocated(long nextProducerId) implements MetadataChange {}
 
+    /** A context of the schema registry has used IDs up to {@code highestId}. This outlives the registry's topic. */
+    record SchemaIdsAssigned(String context, int highestId) implements MetadataChange {
+        @Override
+        public ChangeKind kind() {
+            return ChangeKind.SCHEMA_IDS;
+        }
+    }
+
     /** Raises the feature level. A broker that does not support the new level cannot be part of the cluster. */
     record FeatureLevelRaised(int level) implements MetadataChange {
         @Override

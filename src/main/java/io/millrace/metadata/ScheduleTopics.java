@@ -29,6 +29,13 @@ public final class ScheduleTopics {
         if (!ScheduleSettings.isEnabled(overrides)) {
             return Optional.empty(); // Also for an empty target, which DescribeConfigs returns for an ordinary topic.
         }
+        // Unlike targetError, this includes _schemas. Existing schedule topics keep delivering to it.
+        Optional<InternalTopicDefinition> internal = InternalTopicDefinition.of(ScheduleSettings.targetOf(overrides));
+        if (internal.isPresent()) {
+            return Optional.of(
+                    "The target topic '%s' (schedule.target) is an internal topic that holds %s. Use an ordinary topic."
+                            .formatted(internal.get().topic(), internal.get().contents()));
+        }
         return TopicNames.validationError(ScheduleSettings.deadLetterTopic(name))
                 .map(error -> "The name of a schedule topic must leave room for the suffix of its DLQ. " + error)
                 .or(() -> targetError(image, ScheduleSettings.targetOf(overrides)));

@@ -8,7 +8,6 @@ import io.millrace.metadata.service.InternalTopicService;
 import io.millrace.monitoring.audit.AuditDelivery;
 import io.millrace.monitoring.audit.FileDelivery;
 import io.millrace.monitoring.audit.TopicDelivery;
-import io.millrace.security.access.Caller;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
 import io.millrace.security.audit.Activity;
@@ -67,7 +66,7 @@ final class AuditLogWiring {
     }
 
     private static void recordEvent(AuditLog auditLog, AuditedApi what, int nodeId) {
-        AuditedCaller broker = new AuditedCaller(new Caller("Node:" + nodeId, "127.0.0.1"), "", false, "");
+        AuditedCaller broker = AuditedCaller.ofBroker(nodeId);
         auditLog.record(broker, new AuditAction(what, Integer.toString(nodeId), AuditOutcome.SUCCESS), "");
     }
 }

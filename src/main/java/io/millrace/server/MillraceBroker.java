@@ -31,6 +31,7 @@ import io.millrace.metadata.CommitUnknownException;
 import io.millrace.metadata.log.NewerVersionException;
 import io.millrace.metadata.runtime.ControllerVerticle;
 import io.millrace.monitoring.BrokerDiagnostics;
+import io.millrace.monitoring.audit.ProtectionAudit;
 import io.millrace.monitoring.prometheus.Telemetry;
 import io.millrace.partition.housekeeping.Housekeeping;
 import io.millrace.partition.retention.PartitionHold;
@@ -252,6 +253,7 @@ public final class MillraceBroker implements RunningNode {
         TimedWait.await("leader epoch checks to start", epochs.serve());
         coordinators.start();
 
+        metadata.controller().observeCommits(new ProtectionAudit(config, auditLog)::onCommit);
         metadata.subscribe(security::onImage);
         metrics.subscribe();
         features.forEach(feature -> feature.listenersBeforePartitions().forEach(metadata::subscribe));

@@ -2,6 +2,7 @@ package io.millrace.common.config;
 
 import io.millrace.common.config.key.ConfigKey;
 import io.millrace.common.config.key.ConfigTable;
+import io.millrace.common.config.topic.RetentionChange;
 import io.millrace.common.config.topic.ScheduleSettings;
 import io.millrace.common.config.topic.SchemaChecks;
 import io.millrace.common.config.topic.TableSettings;
@@ -18,6 +19,7 @@ import java.util.Optional;
  */
 public final class TopicConfig {
     public static final String RECORD_VALIDATION_KEY = "record.validation.enable";
+    public static final String DELETION_PROTECTION_KEY = "deletion.protection.enable";
 
     private static final TopicConfig DEFAULTS = of(BrokerConfig.defaults(), Map.of());
 
@@ -115,6 +117,20 @@ public final class TopicConfig {
                 .filter(key -> !key.hidden() || overrides.containsKey(key.name()))
                 .map(this::resolve)
                 .toList();
+    }
+
+    /** Returns the effective value of a known key in its canonical form, or an empty string if it has none. */
+    public String text(String name) {
+        ConfigKey key = ConfigTable.TOPIC.find(name).orElseThrow();
+        return resolve(key).value().map(key.type()::canonical).orElse("");
+    }
+
+    /** Returns whether retention can delete records with this config that it keeps with the other. */
+    public boolean expiresMoreThan(TopicConfig other) {
+        return cleanupDelete()
+                && (!other.cleanupDelete()
+                        || RetentionChange.isLower(retentionMs(), other.retentionMs())
+                        || RetentionChange.isLower(retentionBytes(), other.retentionBytes()));
     }
 
     public int segmentBytes() {

@@ -21,9 +21,12 @@ import io.millrace.feature.schemas.payload.RegistryCodec;
 import io.millrace.feature.schemas.service.SchemaLog;
 import io.millrace.feature.schemas.service.SchemaLookup;
 import io.millrace.feature.schemas.service.SchemaRegistryModule;
+import io.millrace.feature.schemas.service.UsedSchemaIds;
 import io.millrace.http.RouteTable;
 import io.millrace.http.decoding.PayloadCodec;
+import io.millrace.metadata.runtime.ImageListener;
 import io.millrace.partition.service.ProduceValidator;
+import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
 import java.util.List;
 import java.util.Objects;
@@ -41,15 +44,17 @@ final class SchemasWiring implements BrokerFeature {
     private final FeatureContext context;
     private final BrokerContext broker;
     private final CoordinatorHosting<SchemaEvent> hosting;
-    private @Nullable SchemaRegistryModule registry;
+    private final UsedSchemaIds usedIds;
+    private volatile @Nullable SchemaRegistryModule registry;
 
     SchemasWiring(FeatureContext context) {
         BrokerContext broker = context.broker();
         this.context = context;
         this.broker = broker;
+        this.usedIds = new UsedSchemaIds(context.controller(), context.controller());
         CoordinatorKind<SchemaEvent> kind = new CoordinatorKind<>(
                 SchemaLog.TOPIC,
-                () -> new SchemaRegistry(broker.heap().account(HeapUse.SCHEMAS)),
+                () -> new SchemaRegistry(broker.heap().account(HeapUse.SCHEMAS), usedIds::highest),
                 new SchemaEventCodec(),
                 Effects.NONE,
                 COMMIT_TIMEOUT_MS,
@@ -74,10 +79,29 @@ final class SchemasWiring implements BrokerFeature {
                 log,
                 hosting.directory(),
                 services.internalTopics(),
-                broker.heap().account(HeapUse.SCHEMAS));
+                broker.heap().account(HeapUse.SCHEMAS),
+                usedIds);
         context.extensions().provide(ProduceValidator.class, module.validation());
         context.extensions().provide(SchemaLookup.class, module.lookup());
         registry = module;
+        module.storeUsedIds();
+    }
+
+    /** The topic changes when it gets another leader, and when its protection is disabled before a deletion. */
+    @Override
+    public List<ImageListener> listeners() {
+        return List.of(delta -> {
+            SchemaRegistryModule module = registry;
+            if (module != null
+                    && !delta.previous()
+                            .topic(SchemaLog.TOPIC)
+                            .equals(delta.current().topic(SchemaLog.TOPIC))) {
+                context.controller()
+                        .awaitApplied(delta.current().version())
+                        .onSuccess(applied -> module.storeUsedIds());
+            }
+            return Future.succeededFuture();
+        });
     }
 
     @Override

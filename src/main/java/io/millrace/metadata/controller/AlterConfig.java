@@ -6,7 +6,7 @@ import java.util.function.Predicate;
 /**
  * A command to alter the configs of a topic, a group, a broker or all brokers. Immutable.
  *
- * @param replace whether the operations replace all existing overrides instead of being applied incrementally
+ * @param replace whether the operations replace all overrides of Kafka's keys instead of being applied incrementally
  * @param mayRead whether the caller may read a topic, which it must to change what a view of it returns
  */
 public record AlterConfig(Target target, List<ConfigOperation> operations, boolean replace, Predicate<String> mayRead) {

@@ -1,5 +1,6 @@
 package io.millrace.metadata.controller;
 
+import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.config.BrokerConfig;
@@ -27,6 +28,8 @@ import io.millrace.metadata.controller.AlterConfig.ClientMetricsTarget;
 import io.millrace.metadata.controller.AlterConfig.GroupTarget;
 import io.millrace.metadata.controller.AlterConfig.TopicTarget;
 import io.millrace.metadata.controller.placement.Cordons;
+import io.millrace.metadata.controller.protection.DeletionProtection;
+import io.millrace.metadata.controller.protection.MillraceConfigs;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -109,6 +112,7 @@ final class ConfigDecisions {
         if (after instanceof Outcome.Done<Map<String, String>> done) {
             Optional<String> complaint = InternalTopicDefinition.configError(name, done.value())
                     .or(() -> TopicConfig.validationError(broker, done.value()))
+                    .or(() -> InternalTopicDefinition.tableError(name, before, done.value()))
                     .or(() -> ScheduleTopics.alterationError(found.get(), done.value()))
                     .or(() -> ViewDecisions.viewConfigError(name, done.value()))
                     .or(() -> TopicConfig.of(broker, done.value())
@@ -118,8 +122,18 @@ final class ConfigDecisions {
                 return Outcome.refused(Reason.INVALID_CONFIG, complaint.get());
             }
         }
-        return after.map(overrides ->
-                new TopicConfigChanged(found.get().id(), InternalTopicDefinition.withRequiredConfigs(name, overrides)));
+        return after.flatMap(overrides ->
+                unlessProtected(broker, found.get(), InternalTopicDefinition.withRequiredConfigs(name, overrides)));
+    }
+
+    /** A request that also disables the deletion protection may reduce the retention. */
+    private static Outcome<MetadataChange> unlessProtected(
+            BrokerConfig broker, TopicRegistration topic, Map<String, String> overrides) {
+        return DeletionProtection.configError(
+                        topic, EffectiveConfigs.ofTopic(broker, topic), TopicConfig.of(broker, overrides))
+                .filter(error -> DeletionProtection.isEnabled(overrides))
+                .<Outcome<MetadataChange>>map(Outcome.Refused::new)
+                .orElseGet(() -> Outcome.done(new TopicConfigChanged(topic.id(), overrides)));
     }
 
     private Outcome<MetadataChange> alterGroup(ClusterImage image, String groupId, AlterConfig command) {
@@ -179,6 +193,11 @@ final class ConfigDecisions {
                     return Outcome.refused(Reason.INVALID_REQUEST, complaint.get());
                 }
             }
+            Optional<OperationError> loss = DeletionProtection.defaultsError(
+                    image, withOverrides(image, nodeId, before), withOverrides(image, nodeId, done.value()));
+            if (loss.isPresent()) {
+                return new Outcome.Refused<>(loss.get());
+            }
             Optional<String> tiered = newlyCompactedTieredTopic(image, done.value());
             if (tiered.isPresent()) {
                 return Outcome.refused(
@@ -190,6 +209,15 @@ final class ConfigDecisions {
         }
         return after.flatMap(overrides -> Cordons.alter(image, startup, nodeId, overrides))
                 .map(overrides -> new BrokerConfigChanged(nodeId, overrides));
+    }
+
+    /** Returns the config that results from these overrides of one broker, or of the cluster-wide default. */
+    private BrokerConfig withOverrides(ClusterImage image, int nodeId, Map<String, String> overrides) {
+        return nodeId == ClusterImage.CLUSTER_DEFAULT
+                ? startup.withDynamic(overrides, Map.of())
+                : startup.withDynamic(
+                        image.dynamicConfigs().brokers().getOrDefault(ClusterImage.CLUSTER_DEFAULT, Map.of()),
+                        overrides);
     }
 
     /**
@@ -218,7 +246,7 @@ final class ConfigDecisions {
      */
     private static Outcome<Map<String, String>> applyOperations(
             ConfigTable table, Map<String, String> before, List<ConfigValue> effective, AlterConfig command) {
-        Map<String, String> after = new HashMap<>(command.replace() ? Map.of() : before);
+        Map<String, String> after = new HashMap<>(command.replace() ? MillraceConfigs.in(table, before) : before);
         Set<String> seen = new HashSet<>();
         for (ConfigOperation operation : command.operations()) {
             if (!seen.add(operation.key())) {

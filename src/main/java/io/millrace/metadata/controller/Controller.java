@@ -23,6 +23,7 @@ import io.millrace.metadata.controller.placement.PartitionAdmission;
 import io.millrace.metadata.controller.placement.PartitionFootprint;
 import io.millrace.metadata.controller.placement.ReplicaLoad;
 import io.millrace.metadata.controller.placement.Resize;
+import io.millrace.metadata.controller.protection.DeletionProtection;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -187,16 +188,19 @@ public final class Controller {
             return Outcome.refused(
                     Reason.TOPIC_DELETION_DISABLED, "Topic deletion is disabled: delete.topic.enable is false.");
         }
-        return selector.find(image).map(topic -> delete(topic, repeated)).orElseGet(() -> unknownTopic(selector));
+        return selector.find(image)
+                .map(topic -> delete(image, topic, repeated))
+                .orElseGet(() -> unknownTopic(selector));
     }
 
-    private Outcome<TopicRegistration> delete(TopicRegistration topic, Set<TopicId> repeated) {
+    private Outcome<TopicRegistration> delete(ClusterImage image, TopicRegistration topic, Set<TopicId> repeated) {
         if (repeated.contains(topic.id())) {
             return Outcome.refused(
                     Reason.INVALID_REQUEST,
                     "Topic '" + topic.name() + "' appears more than once in the request and was not deleted.");
         }
-        Optional<OperationError> stateLoss = InternalTopicDecisions.deletionError(topic);
+        Optional<OperationError> stateLoss =
+                InternalTopicDecisions.deletionError(topic).or(() -> DeletionProtection.deletionError(image, topic));
         if (stateLoss.isPresent()) {
             return new Outcome.Refused<>(stateLoss.get());
         }

@@ -8,18 +8,26 @@ import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.FeatureLevelRaised;
+import io.millrace.metadata.ViewRegistration;
 import io.millrace.metadata.controller.replica.ReplicaPolicy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Enforces the feature level, so that a cluster commits only changes that all of its brokers support. A broker that
  * received an unreadable change would stall, and the cluster's metadata with it. Pure.
  */
 public final class FeatureLevelDecisions {
+    /** An older broker would ignore these topic configs, and reject every later change to the configs of the topic. */
+    private static final Map<String, ChangeKind> KINDS_BY_TOPIC_KEY = Map.of(
+            TopicConfig.RECORD_VALIDATION_KEY, ChangeKind.RECORD_VALIDATION,
+            TopicConfig.DELETION_PROTECTION_KEY, ChangeKind.DELETION_PROTECTION,
+            ScheduleSettings.PARTITIONER_KEY, ChangeKind.SCHEDULE_PARTITIONING);
+
     private FeatureLevelDecisions() {}
 
     /**
@@ -64,7 +72,10 @@ public final class FeatureLevelDecisions {
     private static Optional<ChangeKind> firstUnsupported(ClusterState state, List<MetadataChange> changes) {
         return changes.stream()
                 .filter(change -> !(change instanceof FeatureLevelRaised))
-                .map(change -> enablesUncleanElections(change) ? ChangeKind.REPLICA_SAFETY : requiredKind(change))
+                .flatMap(change -> Stream.concat(
+                        topicOverrides(change).keySet().stream()
+                                .flatMap(key -> Stream.ofNullable(KINDS_BY_TOPIC_KEY.get(key))),
+                        Stream.of(enablesUncleanElections(change) ? ChangeKind.REPLICA_SAFETY : requiredKind(change))))
                 .distinct()
                 .filter(kind -> !state.isSupported(kind))
                 .findFirst();
@@ -72,9 +83,6 @@ public final class FeatureLevelDecisions {
 
     /** Every version can store a topic's configs, but an older one would treat a schedule topic as an ordinary one. */
     private static ChangeKind requiredKind(MetadataChange change) {
-        if (topicOverrides(change).containsKey(TopicConfig.RECORD_VALIDATION_KEY)) {
-            return ChangeKind.RECORD_VALIDATION; // An older controller would reject every later change to the configs.
-        }
         return change instanceof MetadataChange.TopicCreated created
                         && ScheduleSettings.isEnabled(created.topic().overrides())
                 ? ChangeKind.SCHEDULE_TOPICS
@@ -84,6 +92,9 @@ public final class FeatureLevelDecisions {
     private static Map<String, String> topicOverrides(MetadataChange change) {
         if (change instanceof MetadataChange.TopicCreated created) {
             return created.topic().overrides();
+        }
+        if (change instanceof MetadataChange.ViewChanged changed) {
+            return changed.view().map(ViewRegistration::overrides).orElse(Map.of());
         }
         return change instanceof MetadataChange.TopicConfigChanged changed ? changed.overrides() : Map.of();
     }

@@ -68,11 +68,12 @@ final class TopicDecisions {
                             .formatted(command.name(), target));
         }
         Optional<String> misplaced = ViewDecisions.viewConfigError(command.name(), overrides)
+                .or(() -> InternalTopicDefinition.tableError(command.name(), Map.of(), overrides))
                 .or(() -> ScheduleTopics.creationError(image, command.name(), overrides));
         if (misplaced.isPresent()) {
             return Outcome.refused(Reason.INVALID_CONFIG, misplaced.get());
         }
-        return partitions(image, command)
+        return partitions(image, command, defaultPartitions(image, target))
                 .map(partitions -> new TopicCreated(
                         new TopicRegistration(TopicId.random(random), command.name(), overrides, partitions)));
     }
@@ -176,7 +177,16 @@ final class TopicDecisions {
                 .orElseGet(() -> Outcome.done(overrides));
     }
 
-    private Outcome<List<PartitionRegistration>> partitions(ClusterImage image, CreateTopic command) {
+    /** A compacted target depends on the partition of each key, which is preserved if the partition counts are equal. */
+    private int defaultPartitions(ClusterImage image, String scheduleTarget) {
+        return image.topic(scheduleTarget)
+                .filter(target -> EffectiveConfigs.ofTopic(EffectiveConfigs.ofBroker(startup, image), target)
+                        .cleanupCompact())
+                .map(target -> target.partitions().size())
+                .orElseGet(startup::numPartitions);
+    }
+
+    private Outcome<List<PartitionRegistration>> partitions(ClusterImage image, CreateTopic command, int defaultCount) {
         ReplicaPlacement placement = new ReplicaPlacement(image);
         if (!command.assignments().isEmpty()) {
             return manual(placement, command);
@@ -190,7 +200,7 @@ final class TopicDecisions {
                     "Replication factor " + replicationFactor
                             + " is invalid: it must be at least 1, or -1 to use the default.");
         }
-        int count = command.partitions() == CreateTopic.DEFAULT ? startup.numPartitions() : command.partitions();
+        int count = command.partitions() == CreateTopic.DEFAULT ? defaultCount : command.partitions();
         if (count < 1) {
             return Outcome.refused(
                     Reason.INVALID_PARTITIONS,

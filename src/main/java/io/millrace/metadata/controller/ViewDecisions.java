@@ -20,6 +20,7 @@ import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.ViewChanged;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.ViewRegistration;
+import io.millrace.metadata.controller.protection.DeletionProtection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -38,7 +39,7 @@ final class ViewDecisions {
     static final Predicate<String> NO_TOPIC = topic -> false;
 
     private static final List<String> DEFINITION = List.of(OF, FILTER, MASK, INHERIT_MASK);
-    private static final List<String> ANNOTATIONS = List.of("description", "owner");
+    private static final List<String> ANNOTATIONS = List.of(DeletionProtection.KEY, "description", "owner");
 
     private ViewDecisions() {}
 
@@ -175,7 +176,7 @@ final class ViewDecisions {
                                         view,
                                         topic,
                                         String.join(", ", DEFINITION),
-                                        String.join(" and ", ANNOTATIONS)));
+                                        String.join(", ", ANNOTATIONS)));
     }
 
     /** Older clients must send both counts, so those of the topic are accepted too. */

@@ -15,6 +15,7 @@ import io.millrace.metadata.MetadataChange.MoveChanged;
 import io.millrace.metadata.MetadataChange.QuorumElectionsEnabled;
 import io.millrace.metadata.MetadataChange.QuotaChanged;
 import io.millrace.metadata.MetadataChange.RoleChanged;
+import io.millrace.metadata.MetadataChange.SchemaIdsAssigned;
 import io.millrace.metadata.MetadataChange.SharedSecretSet;
 import io.millrace.metadata.MetadataChange.TierChanged;
 import io.millrace.metadata.MetadataChange.TokenChanged;
@@ -68,6 +69,9 @@ final class FeatureChangeCodec {
             TierFields.write(out, tier);
         } else if (change instanceof TopicSoftDeleted shelved) {
             TierFields.write(out, shelved);
+        } else if (change instanceof SchemaIdsAssigned assigned) {
+            out.writeUTF(assigned.context());
+            out.writeInt(assigned.highestId());
         } else if (change instanceof MoveChanged changed) {
             MoveFields.write(out, changed.move());
         } else if (change instanceof ViewChanged changed) {
@@ -90,6 +94,8 @@ final class FeatureChangeCodec {
                     QUORUM_CATCH_UP,
                     SCHEDULE_TOPICS,
                     RECORD_VALIDATION,
+                    DELETION_PROTECTION,
+                    SCHEDULE_PARTITIONING,
                     QUORUM_OBSERVER -> throw new IOException("unexpected metadata record type " + number);
             case KAFKA_IMPORT ->
                 new KafkaImported(
@@ -108,6 +114,7 @@ final class FeatureChangeCodec {
                 new MirrorLinked(MirrorFields.readLink(in).with(MirrorFields.readOptions(in)));
             case MIRROR_LINK_END -> new MirrorUnlinked(in.readUTF());
             case BALANCER_MOVE -> new MoveChanged(MoveFields.read(in));
+            case SCHEMA_IDS -> new SchemaIdsAssigned(in.readUTF(), in.readInt());
             case VIEW -> ViewFields.read(in);
             case TIER -> TierFields.read(in);
             case SOFT_DELETED_TOPIC -> TierFields.readSoftDeleted(in);

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -48,6 +49,7 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
     private final ImagePublisher publisher;
     private final MetadataVersionWaiters versionWaiters = new MetadataVersionWaiters();
     private Optional<MetadataLimits> limits = Optional.empty();
+    private BiConsumer<ClusterImage, List<MetadataChange>> commitObserver = (before, changes) -> {};
     private boolean reconcileQueued;
     private volatile boolean stopped;
 
@@ -78,6 +80,11 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
     /** Adds a listener, which is notified of each image after those added earlier. Must be called before deployment. */
     public void subscribe(ImageListener listener) {
         publisher.add(listener);
+    }
+
+    /** Sets the observer of this broker's own commits, which gets the image before each. Must be called before deployment. */
+    public void observeCommits(BiConsumer<ClusterImage, List<MetadataChange>> observer) {
+        commitObserver = observer;
     }
 
     /** Rejects commands that exceed these limits. Must be called before deployment. */
@@ -137,6 +144,11 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
     @Override
     public int featureLevel() {
         return store.state().featureLevel();
+    }
+
+    @Override
+    public int highestSchemaId(String schemaContext) {
+        return store.state().highestSchemaIds().getOrDefault(schemaContext, 0);
     }
 
     @Override
@@ -264,6 +276,7 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
             if (outcome instanceof CommitOutcome.Committed committed) {
                 publisher.markCommitted(cleared);
                 publish(committed.state()).onSuccess(acted -> finish(batch));
+                commitObserver.accept(state.image(), changes);
                 return;
             }
             state = ((CommitOutcome.Conflict) outcome).current();

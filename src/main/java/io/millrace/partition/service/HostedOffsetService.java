@@ -218,6 +218,7 @@ public final class HostedOffsetService implements OffsetService {
     public Future<Outcome<Long>> deleteRecords(PartitionRef partition, long beforeOffset, int timeoutMs) {
         Outcome<HostedPartition> served = lookup.viewError(
                         partition.topicId(), partition.topic(), "delete records from")
+                .or(() -> lookup.protectionError(partition))
                 .<Outcome<HostedPartition>>map(Outcome.Refused::new)
                 .orElseGet(() -> lookup.resolveServing(partition));
         if (served instanceof Outcome.Done<HostedPartition> done) {

@@ -3,10 +3,12 @@ package io.millrace.partition.service;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
+import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.ViewImage;
 import io.millrace.metadata.ViewRegistration;
+import io.millrace.metadata.controller.protection.DeletionProtection;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.waiting.PartitionSnapshot;
@@ -82,6 +84,13 @@ final class PartitionLookup {
         return Optional.ofNullable(views.find(topicId, topic))
                 .map(view -> new OperationError(
                         OperationError.Reason.INVALID_TOPIC, views.asTopic(view).viewMessage(action)));
+    }
+
+    /** Returns an error if the partition's topic has deletion protection. */
+    Optional<OperationError> protectionError(PartitionRef ref) {
+        ClusterImage image = cluster.newestImage();
+        return (ref.topicId().equals(TopicId.ZERO) ? image.topic(ref.topic()) : image.topic(ref.topicId()))
+                .flatMap(DeletionProtection::recordDeletionError);
     }
 
     /** Like {@link #resolveServing}, but resolves a partition of a view to the one whose offsets it shares. */

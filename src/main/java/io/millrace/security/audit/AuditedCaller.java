@@ -16,4 +16,9 @@ public record AuditedCaller(Caller caller, String listener, boolean encrypted, S
             caller = new Caller(principal, caller.host(), caller.groups());
         }
     }
+
+    /** Returns the caller of the events that a broker reports on its own behalf. */
+    public static AuditedCaller ofBroker(int nodeId) {
+        return new AuditedCaller(new Caller("Node:" + nodeId, "127.0.0.1"), "", false, "");
+    }
 }

@@ -74,6 +74,7 @@ class MetadataChangeCoverageTest {
             new MetadataChange.GroupConfigChanged("group", CONFIGS),
             new MetadataChange.ClientMetricsChanged("subscription", CONFIGS),
             new MetadataChange.ProducerIdsAllocated(1_000),
+            new MetadataChange.SchemaIdsAssigned(".", 17),
             new MetadataChange.SharedSecretSet(Secret.of("secret")),
             new MetadataChange.UserChanged(
                     "ann",

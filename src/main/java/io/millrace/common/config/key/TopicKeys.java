@@ -352,6 +352,13 @@ final class TopicKeys {
                                 any(),
                                 "Whether requests to delete an internal topic or to add partitions to it are rejected.")
                         .asHidden(),
+                topic(
+                                "deletion.protection.enable",
+                                BOOLEAN,
+                                "false",
+                                any(),
+                                "Whether requests to delete the topic, to delete its records or to reduce its retention are rejected.")
+                        .asHidden(),
                 topic("description", STRING, "", any(), "A description of the topic, shown in the console."),
                 topic("owner", STRING, "", any(), "The owner of the topic, such as a team or an email address."),
                 topic(
@@ -461,7 +468,15 @@ final class TopicKeys {
                         "600000",
                         atLeast(0),
                         "The time for which due records wait for a target that is missing, offline or full, before"
-                                + " they are written to the schedule topic's DLQ."));
+                                + " they are written to the schedule topic's DLQ."),
+                topic(
+                                "schedule.partitioner",
+                                STRING,
+                                "auto",
+                                oneOf("auto", "murmur2", "crc32", "fnv1a"),
+                                "How a schedule topic maps keys to the partitions of its target. With auto, a record keeps its"
+                                        + " partition number if the partition counts allow it, and murmur2 is used otherwise.")
+                        .asHidden());
     }
 
     private static List<ConfigKey> tiering() {

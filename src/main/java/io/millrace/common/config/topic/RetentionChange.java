@@ -1,5 +1,6 @@
 package io.millrace.common.config.topic;
 
+import io.millrace.common.config.key.ConfigType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -61,18 +62,21 @@ public final class RetentionChange {
     private static boolean isSmaller(String before, String after) {
         Optional<Long> old = number(before);
         Optional<Long> wanted = number(after);
-        if (old.isEmpty() || wanted.isEmpty() || wanted.get() <= NO_LIMIT) {
-            return false; // The broker rejects non-numeric values, and unlimited retention deletes nothing.
-        }
-        return old.get() <= NO_LIMIT || wanted.get() < old.get();
+        return old.isPresent() && wanted.isPresent() && isLower(wanted.get(), old.get());
     }
 
+    /** Compares two retention limits. A negative one means no limit. */
+    public static boolean isLower(long limit, long other) {
+        return limit > NO_LIMIT && (other <= NO_LIMIT || limit < other);
+    }
+
+    /** Parses a value as the broker does, which rejects any other text. */
     private static Optional<Long> number(String text) {
-        return text.matches("-?\\d{1,18}") ? Optional.of(Long.valueOf(text)) : Optional.empty();
+        return ConfigType.LONG.parse(text).map(Long.class::cast);
     }
 
     private static boolean adds(String policy, String before, String after) {
-        return List.of(after.split("\\s*,\\s*")).contains(policy)
-                && !List.of(before.split("\\s*,\\s*")).contains(policy);
+        return List.of(after.trim().split("\\s*,\\s*")).contains(policy)
+                && !List.of(before.trim().split("\\s*,\\s*")).contains(policy);
     }
 }

@@ -12,6 +12,7 @@ import java.util.Map;
 public record ScheduleSettings(String target, long maxDelayMs, long deliveryTimeoutMs) {
     public static final String DLQ_SUFFIX = ".dlq";
     public static final String TARGET_KEY = "schedule.target";
+    public static final String PARTITIONER_KEY = "schedule.partitioner";
     public static final String MAX_DELAY_KEY = "schedule.max.delay.ms";
     public static final String DELIVERY_TIMEOUT_KEY = "schedule.delivery.timeout.ms";
 

@@ -1,5 +1,6 @@
 package io.millrace.feature.mirror.controller;
 
+import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.config.BrokerConfig;
@@ -27,6 +28,7 @@ import io.millrace.metadata.controller.placement.PartitionAdmission;
 import io.millrace.metadata.controller.placement.PlacementPlanner;
 import io.millrace.metadata.controller.placement.ReplicaLoad;
 import io.millrace.metadata.controller.placement.ReplicaPlacement;
+import io.millrace.metadata.controller.protection.DeletionProtection;
 import io.millrace.metadata.controller.security.AclDecisions;
 import io.millrace.security.access.AclEntry;
 import java.util.ArrayList;
@@ -313,6 +315,11 @@ public final class MirrorDecisions {
                     ("%s is also a mirror topic in the source cluster, so it would be read-only in both clusters."
                                     + " Make it writable there first, with 'millrace mirror promote %s' or 'mirror failover'.")
                             .formatted(here.name(), here.name()));
+        }
+        Optional<OperationError> loss =
+                DeletionProtection.error(here, "it cannot become a mirror topic, which can truncate its records");
+        if (loss.isPresent()) {
+            return new Outcome.Refused<>(loss.get());
         }
         boolean stored = here.partitions().stream()
                 .flatMap(partition -> image.remoteLogRange(here.id(), partition.partition()).stream())

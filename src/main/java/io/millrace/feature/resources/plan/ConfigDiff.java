@@ -3,6 +3,7 @@ package io.millrace.feature.resources.plan;
 import io.millrace.feature.resources.file.ConfigScope;
 import io.millrace.feature.resources.file.Unmanaged;
 import io.millrace.metadata.controller.ConfigOperation;
+import io.millrace.metadata.controller.protection.DeletionProtection;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,7 +20,7 @@ import java.util.TreeMap;
 record ConfigDiff(Map<String, String> after, List<ConfigOperation> operations, String detail) {
     private static final String UNSET = "(default)";
 
-    /** Pruning keeps what an export omits, so that applying an export changes nothing. */
+    /** Pruning keeps what an export omits, so that applying an export changes nothing. It also keeps deletion protection. */
     static ConfigDiff of(ConfigScope scope, Map<String, String> current, Map<String, String> declared, boolean prune) {
         Map<String, String> after = new HashMap<>(current);
         List<ConfigOperation> operations = new ArrayList<>();
@@ -35,7 +36,10 @@ record ConfigDiff(Map<String, String> after, List<ConfigOperation> operations, S
         });
         if (prune) {
             new TreeMap<>(current).forEach((key, before) -> {
-                if (!declared.containsKey(key) && !scope.isSecret(key) && !Unmanaged.isThrottle(key)) {
+                if (!declared.containsKey(key)
+                        && !scope.isSecret(key)
+                        && !Unmanaged.isThrottle(key)
+                        && !key.equals(DeletionProtection.KEY)) {
                     after.remove(key);
                     operations.add(new ConfigOperation(ConfigOperation.Kind.DELETE, key, Optional.empty()));
                     details.add(key + " " + shown(scope, key, before) + " -> " + UNSET);

@@ -9,6 +9,7 @@ import io.millrace.feature.schemas.coordinator.SchemaCommand.Register;
 import io.millrace.feature.schemas.coordinator.SchemaCommand.Registered;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 
 /** Assigns IDs and versions to schemas. Part of the registry's state machine. */
 final class Registration {
@@ -19,9 +20,11 @@ final class Registration {
 
     private final SchemaCatalog catalog;
     private final HeapAccount heap;
+    private final ToIntFunction<String> usedIds;
     private final SchemaEventCodec codec = new SchemaEventCodec();
 
-    Registration(SchemaCatalog catalog, HeapAccount heap) {
+    Registration(SchemaCatalog catalog, HeapAccount heap, ToIntFunction<String> usedIds) {
+        this.usedIds = usedIds;
         this.heap = heap;
         this.catalog = catalog;
     }
@@ -112,14 +115,16 @@ final class Registration {
                     "Schema ID " + command.id() + " is already used by a different schema: "
                             + where(context, command.id()) + ".");
         }
-        return catalog.highestId(context) < MAX_IDS
-                        || command.id() != SchemaCommand.ANY
-                        || catalog.idOf(content) != null
+        return highestId(context) < MAX_IDS || command.id() != SchemaCommand.ANY || catalog.idOf(content) != null
                 ? Optional.empty()
                 : reject(
                         ErrorCode.NOT_PERMITTED,
                         "Context '" + context + "' has reached the limit of " + MAX_IDS
                                 + " schema IDs. Use another context.");
+    }
+
+    private int highestId(String context) {
+        return Math.max(catalog.highestId(context), usedIds.applyAsInt(context));
     }
 
     private String where(String context, int id) {
@@ -154,7 +159,7 @@ final class Registration {
         Integer known = catalog.idOf(content);
         int id = command.id() != SchemaCommand.ANY
                 ? command.id()
-                : known != null ? known : catalog.highestId(subject.context()) + 1;
+                : known != null ? known : highestId(subject.context()) + 1;
         int version = command.version() != SchemaCommand.ANY ? command.version() : nextVersion(versions);
         SchemaEvent.VersionWritten written =
                 new SchemaEvent.VersionWritten(subject, version, id, command.content(), false);

@@ -212,7 +212,7 @@ public final class SchemaCatalog {
         return highestIds.getOrDefault(context, 0);
     }
 
-    Map<String, Integer> highestIds() {
+    public Map<String, Integer> highestIds() {
         return Map.copyOf(highestIds);
     }
 

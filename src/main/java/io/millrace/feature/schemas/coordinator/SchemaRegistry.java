@@ -7,6 +7,7 @@ import io.millrace.coordinator.Decision;
 import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.TimerKey;
+import java.util.function.ToIntFunction;
 
 /**
  * The coordinator of {@code _schemas}, and the only component that assigns IDs and versions. Schemas are parsed and
@@ -23,9 +24,10 @@ public final class SchemaRegistry implements Coordinator<SchemaEvent> {
      * Creates an empty registry.
      *
      * @param heap limits additions; the broker's replica of the catalog keeps it up to date
+     * @param usedIds the highest ID that a context has used, even if the log no longer has it
      */
-    public SchemaRegistry(HeapAccount heap) {
-        this.registration = new Registration(catalog, heap);
+    public SchemaRegistry(HeapAccount heap, ToIntFunction<String> usedIds) {
+        this.registration = new Registration(catalog, heap, usedIds);
         this.changes = new SettingChanges(catalog, heap);
     }
 

@@ -25,6 +25,7 @@ import io.vertx.core.WorkerExecutor;
 import io.vertx.core.internal.ContextInternal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -47,6 +48,7 @@ public final class Registrations {
     private final SchemaService schemas;
     private final ParsedSchemas parsed;
     private final WorkerExecutor workers;
+    private final UsedSchemaIds usedIds;
     /** The completion of the most recently requested registration, by subject. */
     private final ConcurrentHashMap<SubjectName, Future<Void>> pendingBySubject = new ConcurrentHashMap<>();
 
@@ -56,7 +58,9 @@ public final class Registrations {
             SchemaRegistryReplica replica,
             SchemaService schemas,
             ParsedSchemas parsed,
-            WorkerExecutor workers) {
+            WorkerExecutor workers,
+            UsedSchemaIds usedIds) {
+        this.usedIds = usedIds;
         this.vertx = vertx;
         this.clock = clock;
         this.replica = replica;
@@ -89,7 +93,11 @@ public final class Registrations {
                 .onComplete(over -> {
                     pendingBySubject.remove(subject, done.future());
                     done.complete();
-                });
+                })
+                .compose(result -> result instanceof Success<Stored> stored
+                        ? usedIds.store(Map.of(subject.context(), stored.value().id()))
+                                .map(result)
+                        : Future.succeededFuture(result));
     }
 
     private Future<RegistryResult<Stored>> registerNow(

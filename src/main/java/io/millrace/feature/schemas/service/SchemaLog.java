@@ -60,6 +60,10 @@ public final class SchemaLog {
                 .map(partition -> partition.leader());
     }
 
+    boolean isLeader() {
+        return leader().equals(Optional.of(nodeId));
+    }
+
     int nodeId() {
         return nodeId;
     }

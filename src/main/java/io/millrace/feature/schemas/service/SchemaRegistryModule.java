@@ -9,10 +9,11 @@ import io.millrace.partition.service.ProduceValidator;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 
-/** Wires together a broker's schema registry. It costs nothing until first use. Immutable. */
+/** Wires together a broker's schema registry. It costs nothing until {@code _schemas} exists. Immutable. */
 public final class SchemaRegistryModule {
     private static final int WORKERS = 2;
 
+    private final SchemaRegistryReplica replica;
     private final SchemaService service;
     private final Registrations registrations;
     private final SchemaLookup lookup;
@@ -29,15 +30,22 @@ public final class SchemaRegistryModule {
             SchemaLog log,
             CoordinatorDirectory<SchemaEvent> shards,
             InternalTopicService topics,
-            HeapAccount heap) {
+            HeapAccount heap,
+            UsedSchemaIds usedIds) {
         WorkerExecutor workers = vertx.createSharedWorkerExecutor("millrace-schemas", WORKERS);
-        SchemaRegistryReplica copy = new SchemaRegistryReplica(vertx, workers, log, heap);
+        SchemaRegistryReplica copy = new SchemaRegistryReplica(vertx, workers, log, heap, usedIds);
+        this.replica = copy;
         SchemaTexts texts = new SchemaTexts(log, copy);
         ParsedSchemas parsed = new ParsedSchemas(copy, texts, workers);
         this.service = new SchemaService(copy, texts, parsed, shards, new RegistryTopic(log, topics));
-        this.registrations = new Registrations(vertx, clock, copy, service, parsed, workers);
+        this.registrations = new Registrations(vertx, clock, copy, service, parsed, workers, usedIds);
         this.lookup = new KnownSchemas(copy, parsed);
         this.validation = new SchemaValidation(copy, lookup);
+    }
+
+    /** Starts storing the highest schema IDs in the cluster metadata, if this broker leads {@code _schemas}. */
+    public void storeUsedIds() {
+        replica.storeUsedIds();
     }
 
     public SchemaService service() {

@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This broker's in-memory replica of the registry. It follows {@code _schemas} from first use. The catalog may be
+ * This broker's in-memory replica of the registry. It follows {@code _schemas} from first use, and on its leader. The catalog may be
  * slightly stale, so callers that must see earlier writes catch up first.
  *
  * <p>Owned by one context. Any thread may read {@link #catalog}; log slices are applied to it one at a time, on a
@@ -40,6 +40,7 @@ final class SchemaRegistryReplica {
     private final WorkerExecutor workers;
     private final SchemaLog schemas;
     private final HeapAccount heap;
+    private final UsedSchemaIds usedIds;
 
     private volatile SchemaCatalog catalog = new SchemaCatalog();
 
@@ -56,6 +57,7 @@ final class SchemaRegistryReplica {
     private final List<Waiter> arriving = new ArrayList<>();
     private final List<Waiter> waiting = new ArrayList<>();
     private boolean isRequestInFlight;
+    private Future<Void> storingIds = Future.succeededFuture();
 
     private static final class Waiter {
         private final Promise<Boolean> caughtUp;
@@ -66,7 +68,9 @@ final class SchemaRegistryReplica {
         }
     }
 
-    SchemaRegistryReplica(Vertx vertx, WorkerExecutor workers, SchemaLog schemas, HeapAccount heap) {
+    SchemaRegistryReplica(
+            Vertx vertx, WorkerExecutor workers, SchemaLog schemas, HeapAccount heap, UsedSchemaIds usedIds) {
+        this.usedIds = usedIds;
         this.heap = heap;
         this.vertx = vertx;
         this.context = ((ContextInternal) vertx.getOrCreateContext()).unwrap();
@@ -166,7 +170,17 @@ final class SchemaRegistryReplica {
         nextOffset = offset;
         updateHeapUsage();
         completeWaiters();
+        if (schemas.isLeader() && storingIds.isComplete()) {
+            storingIds = usedIds.store(catalog.highestIds());
+        }
         read(ofTurn);
+    }
+
+    /** Stores the IDs in the whole log, including those that an earlier version, a mirror link or another registry wrote. */
+    void storeUsedIds() {
+        if (schemas.isLeader()) {
+            catchUp().onSuccess(caughtUp -> usedIds.store(catalog.highestIds()));
+        }
     }
 
     /** Counts the catalog twice: any broker can become the registry's coordinator, which has a catalog of its own. */

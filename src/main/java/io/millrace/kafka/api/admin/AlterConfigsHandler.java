@@ -21,7 +21,8 @@ import org.apache.kafka.common.protocol.Errors;
 
 /**
  * AlterConfigs (key 33), versions 0-2, which differ in encoding only. This legacy API replaces all configs of a
- * resource. It differs from Kafka in the same ways as IncrementalAlterConfigs.
+ * resource. It differs from Kafka in the same ways as IncrementalAlterConfigs, and keeps Millrace's own configs unless
+ * the request names them.
  */
 final class AlterConfigsHandler implements ApiHandler<AlterConfigsRequestData, AlterConfigsResponseData> {
     private final ConfigAlterations alterations;

@@ -14,7 +14,9 @@ final class RegistryDriver extends CoordinatorDriver<SchemaEvent, SchemaRegistry
     private static final SchemaEventCodec CODEC = new SchemaEventCodec();
 
     RegistryDriver() {
-        super(() -> new SchemaRegistry(HeapBudget.ofThisJvm().account(HeapUse.SCHEMAS)), RegistryDriver::throughTheLog);
+        super(
+                () -> new SchemaRegistry(HeapBudget.ofThisJvm().account(HeapUse.SCHEMAS), context -> 0),
+                RegistryDriver::throughTheLog);
     }
 
     private static SchemaEvent throughTheLog(SchemaEvent event) {

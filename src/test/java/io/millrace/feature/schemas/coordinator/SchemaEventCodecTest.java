@@ -112,7 +112,7 @@ class SchemaEventCodecTest {
                         bytes(key),
                         bytes("{\"subject\":\"a\",\"version\":1,\"id\":3,\"schema\":\"1\",\"deleted\":true}"))
                 .orElseThrow();
-        SchemaRegistry registry = new SchemaRegistry(HeapBudget.ofThisJvm().account(HeapUse.SCHEMAS));
+        SchemaRegistry registry = new SchemaRegistry(HeapBudget.ofThisJvm().account(HeapUse.SCHEMAS), context -> 0);
         registry.apply(old);
 
         List<String> removed = registry
