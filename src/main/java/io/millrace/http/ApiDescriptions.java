@@ -51,6 +51,9 @@ final class ApiDescriptions {
             for (Map.Entry<String, Object> verb : (JsonObject) path.getValue()) {
                 String name = verb.getKey().toUpperCase(Locale.ROOT) + " " + path.getKey();
                 JsonObject operation = (JsonObject) verb.getValue();
+                if (!operation.getString("summary", "").isEmpty()) {
+                    continue;
+                }
                 if (operations.containsKey(name)) {
                     operation.put("summary", operations.getString(name));
                 }

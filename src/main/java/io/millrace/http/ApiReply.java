@@ -1,5 +1,6 @@
 package io.millrace.http;
 
+import io.millrace.http.json.ApiJson;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -25,6 +26,16 @@ public record ApiReply(int status, String mediaType, Buffer body) {
 
     public static ApiReply json(JsonArray body) {
         return of(OK, JSON, body.toBuffer());
+    }
+
+    /** Returns a 200 response with a record, or a list of records. */
+    public static ApiReply ok(Object body) {
+        return of(OK, JSON, ApiJson.write(body));
+    }
+
+    /** Reads the body of a successful response from another broker. */
+    public <T> T bodyAs(Class<T> type) {
+        return ApiJson.read(body, type);
     }
 
     public static ApiReply noContent() {

@@ -1,5 +1,6 @@
 package io.millrace.http;
 
+import io.millrace.http.spec.Param;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import java.util.HashMap;
@@ -111,6 +112,16 @@ public record ApiRequest(
     /** Returns the error format that the client expects. */
     public ErrorFormat errorFormat() {
         return ErrorFormat.valueOf(headers.getOrDefault("dialect", ErrorFormat.PROBLEM.name()));
+    }
+
+    /** Returns whether the client wants only the plan. */
+    public boolean dryRun() {
+        return queryFlag(Param.DRY_RUN.name());
+    }
+
+    /** Binds the body to a record, and rejects unknown fields. */
+    public <T> T bodyAs(Class<T> type) {
+        return RequestBodies.bind(body, type, false);
     }
 
     /** Returns the fields of the body, which must be a single JSON object. */

@@ -1,9 +1,11 @@
 package io.millrace.http;
 
+import io.millrace.http.spec.RouteSpec;
 import io.vertx.core.http.HttpMethod;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -18,6 +20,13 @@ public sealed interface Endpoint permits Route, StreamRoute {
     String path();
 
     RequiredPermissions needs();
+
+    RouteSpec spec();
+
+    /** Returns the names of the supported query parameters. */
+    default Set<String> query() {
+        return spec().query().keySet();
+    }
 
     /**
      * Returns the permissions that every request needs, with {@code {topic}} as a placeholder for the topic name. Fails

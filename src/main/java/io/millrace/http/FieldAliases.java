@@ -25,7 +25,7 @@ public final class FieldAliases {
 
     /** Returns the aliases that the OpenAPI document lists for a route. */
     public static FieldAliases of(Route route) {
-        return of(route.method().name() + " " + route.path());
+        return of(route.spec().summary().isEmpty() ? route.method().name() + " " + route.path() : "");
     }
 
     static FieldAliases of(String operation) {

@@ -1,8 +1,6 @@
 package io.millrace.http;
 
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.DecodeException;
-import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -31,20 +29,7 @@ public final class JsonFields {
 
     /** Parses a body. An empty body is treated as an empty object. */
     public static JsonFields read(Buffer body) {
-        if (body.length() == 0) {
-            return new JsonFields(new JsonObject(), "the request body");
-        }
-        Object value;
-        try {
-            value = Json.decodeValue(body);
-        } catch (DecodeException malformed) {
-            throw new RequestRejectedException(
-                    ProblemCode.BAD_JSON, "The request body is not valid JSON: " + JsonSyntaxError.of(malformed) + ".");
-        }
-        if (value instanceof JsonObject object) {
-            return new JsonFields(object, "the request body");
-        }
-        throw new RequestRejectedException(ProblemCode.BAD_JSON, "The request body must be a JSON object.");
+        return new JsonFields(RequestBodies.parse(body), "the request body");
     }
 
     /** Returns the whole object, for parsing elsewhere. */

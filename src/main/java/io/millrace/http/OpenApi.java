@@ -1,31 +1,41 @@
 package io.millrace.http;
 
-import io.vertx.core.Future;
+import com.google.common.base.Suppliers;
+import io.millrace.http.json.SchemaGenerator;
+import io.millrace.http.spec.Param;
+import io.millrace.http.spec.RouteSpec;
+import io.millrace.http.spec.RouteSpec.Content;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 
-/** Generates the OpenAPI 3.1 document from the route table, so that the two cannot diverge. Stateless. */
+/** Generates the OpenAPI 3.1 document from the route table, so that the two cannot diverge. Confined to one generation. */
 public final class OpenApi {
+    private static final String SUMMARY = "Returns this OpenAPI document";
+
+    private final SchemaGenerator schemas = new SchemaGenerator();
+    private final JsonObject paths = new JsonObject();
+
     private OpenApi() {}
 
-    /** Builds the route table with an added {@code /openapi.json}, which describes all routes including itself. */
+    /** Builds the route table with an added {@code /openapi.json}. The document is generated on its first request. */
     public static RouteTable buildWithSpec(RouteTable.Builder routes, String version) {
-        JsonObject[] document = {new JsonObject()};
-        ApiHandler handler = request -> Future.succeededFuture(ApiReply.json(behindGateway(document[0], request)));
-        routes.get("/openapi.json", RequiredPermissions.NONE, handler)
-                .get("/openapi", RequiredPermissions.NONE, handler)
+        Supplier<JsonObject> document = Suppliers.memoize(() -> document(routes.build(), version));
+        Function<ApiRequest, JsonObject> handler = request -> behindGateway(document.get(), request);
+        routes.get("/openapi.json", RequiredPermissions.NONE, SUMMARY).handleSync(JsonObject.class, handler);
+        routes.get("/openapi", RequiredPermissions.NONE, SUMMARY)
                 .operationId("openapi")
-                .get("/openapi/v3", RequiredPermissions.NONE, handler)
-                .operationId("openapiv3");
-        RouteTable table = routes.build();
-        document[0] = document(table, version);
-        return table;
+                .handleSync(JsonObject.class, handler);
+        routes.get("/openapi/v3", RequiredPermissions.NONE, SUMMARY)
+                .operationId("openapiv3")
+                .handleSync(JsonObject.class, handler);
+        return routes.build();
     }
 
     /** Adds the path under which a reverse proxy exposes this broker, if the proxy reports one. */
@@ -41,83 +51,124 @@ public final class OpenApi {
     }
 
     static JsonObject document(RouteTable table, String version) {
-        JsonObject paths = new JsonObject();
-        table.routes().stream().filter(route -> !route.isContextAlias()).forEach(route -> {
-            JsonObject operation = add(paths, route.method(), route.path(), route.query());
-            if (!route.operation().isEmpty()) {
-                operation.put("operationId", route.operation());
+        OpenApi api = new OpenApi();
+        for (Route route : table.routes()) {
+            if (!route.isContextAlias()) {
+                JsonObject operation = api.add(route.method(), route.path(), route.operation(), route.spec());
+                route.body()
+                        .ifPresent(body -> body.mediaTypes()
+                                .forEach(type -> addContent(child(operation, "requestBody"), type, body.toJson())));
             }
-            route.body()
-                    .ifPresent(body -> body.mediaTypes()
-                            .forEach(type ->
-                                    content(operation).put(type, new JsonObject().put("schema", body.toJson()))));
-        });
-        table.streams().stream().filter(stream -> !stream.isPage()).forEach(stream -> {
-            JsonObject operation = add(paths, stream.method(), stream.path(), stream.query());
-            if (!stream.mediaType().isEmpty()) {
-                content(operation).put(stream.mediaType(), new JsonObject());
+        }
+        for (StreamRoute stream : table.streams()) {
+            if (!stream.isPage()) {
+                JsonObject operation = api.add(stream.method(), stream.path(), "", stream.spec());
+                if (!stream.mediaType().isEmpty()) {
+                    child(child(child(operation, "requestBody"), "content"), stream.mediaType());
+                }
             }
-        });
+        }
         // These are served even before the route table exists.
         for (String path : List.of(
                 "/healthy", "/ready", "/health/live", "/health/ready", "/health/in-sync", "/health/safe-to-stop")) {
-            add(paths, HttpMethod.GET, path, Set.of())
-                    .put("operationId", path.substring(1).replace("/", "_"));
+            api.add(HttpMethod.GET, path, path.substring(1).replace("/", "_"), StreamRoute.PAGE);
         }
-        ApiDescriptions.read().addTo(paths);
-        return new JsonObject()
-                .put("openapi", "3.1.0")
-                .put("info", new JsonObject().put("title", "Millrace").put("version", version))
-                .put("paths", paths)
-                .put("components", new JsonObject().put("schemas", new JsonObject().put("Problem", problem())));
+        ApiDescriptions.read().addTo(api.paths);
+        return JsonObject.of(
+                "openapi",
+                "3.1.0",
+                "info",
+                JsonObject.of("title", "Millrace", "version", version),
+                "paths",
+                api.paths,
+                "components",
+                JsonObject.of("schemas", api.schemas.components().put("Problem", problem())));
     }
 
-    private static JsonObject add(JsonObject paths, HttpMethod method, String path, Set<String> query) {
-        JsonObject item = paths.getJsonObject(path, new JsonObject());
+    /** A route and a stream with the same method and path share an operation. */
+    private JsonObject add(HttpMethod method, String path, String id, RouteSpec spec) {
         String verb = method.name().toLowerCase(Locale.ROOT);
-        JsonObject operation = item.getJsonObject(verb, operation(verb, path));
+        JsonObject operation = child(child(paths, path), verb);
+        if (operation.isEmpty()) {
+            operation
+                    .put("operationId", id.isEmpty() ? verb + path.replaceAll("[^a-z]+", "_") : id)
+                    .put("summary", spec.summary())
+                    .put("parameters", pathParameters(path));
+        }
+        if (!spec.description().isEmpty()) {
+            operation.put("description", spec.description());
+        }
+        if (spec.destructive()) {
+            operation.put("x-destructive", true);
+        }
         JsonArray parameters = operation.getJsonArray("parameters");
-        new TreeSet<>(query).forEach(name -> parameters.add(parameter(name, "query")));
-        paths.put(path, item.put(verb, operation));
+        new TreeMap<>(spec.query())
+                .values().stream()
+                        .map(OpenApi::queryParameter)
+                        .filter(parameter -> !parameters.contains(parameter))
+                        .forEach(parameters::add);
+        for (Content body : spec.requests()) {
+            addContent(
+                    child(operation, "requestBody"), body.mediaType(), schemas.request(body.shape(), spec.lenient()));
+        }
+        JsonObject responses = child(operation, "responses");
+        new TreeMap<>(spec.responses()).forEach((status, bodies) -> {
+            JsonObject response = child(responses, status.toString()).put("description", "Success");
+            bodies.forEach(body -> addContent(response, body.mediaType(), schemas.response(body.shape())));
+        });
+        if (spec.responses().isEmpty()) {
+            child(responses, "2XX").put("description", "Success");
+        }
+        addContent(
+                child(responses, "default").put("description", "Error response with an error_code"),
+                Problem.MEDIA_TYPE,
+                JsonObject.of("$ref", "#/components/schemas/Problem"));
         return operation;
     }
 
-    /** Returns an operation's request bodies by media type. A route and a stream may share an operation. */
-    private static JsonObject content(JsonObject operation) {
-        JsonObject body = operation.getJsonObject("requestBody", new JsonObject().put("content", new JsonObject()));
-        operation.put("requestBody", body);
-        return body.getJsonObject("content");
+    /** Several schemas for one media type are alternatives. */
+    private static void addContent(JsonObject message, String mediaType, JsonObject schema) {
+        JsonObject content = child(child(message, "content"), MediaTypes.essence(mediaType));
+        JsonObject other = content.getJsonObject("schema", schema);
+        content.put(
+                "schema",
+                other.equals(schema)
+                        ? schema
+                        : JsonObject.of(
+                                "anyOf",
+                                other.getJsonArray("anyOf", JsonArray.of(other))
+                                        .copy()
+                                        .add(schema)));
     }
 
-    private static JsonObject operation(String verb, String path) {
+    private static JsonObject child(JsonObject parent, String name) {
+        return (JsonObject) parent.getMap().computeIfAbsent(name, missing -> new JsonObject());
+    }
+
+    private static JsonArray pathParameters(String path) {
         JsonArray parameters = new JsonArray();
         Matcher matcher = Endpoint.PARAMETER.matcher(path);
         while (matcher.find()) {
-            parameters.add(parameter(matcher.group(1), "path").put("required", true));
+            parameters.add(JsonObject.of(
+                    "name",
+                    matcher.group(1),
+                    "in",
+                    "path",
+                    "required",
+                    true,
+                    "schema",
+                    JsonObject.of("type", "string")));
         }
-        JsonObject problem = new JsonObject()
-                .put("description", "Error response with an error_code")
-                .put(
-                        "content",
-                        new JsonObject()
-                                .put(
-                                        Problem.MEDIA_TYPE,
-                                        new JsonObject()
-                                                .put(
-                                                        "schema",
-                                                        new JsonObject().put("$ref", "#/components/schemas/Problem"))));
-        return new JsonObject()
-                .put("operationId", verb + path.replaceAll("[^a-z]+", "_"))
-                .put("parameters", parameters)
-                .put(
-                        "responses",
-                        new JsonObject()
-                                .put("2XX", new JsonObject().put("description", "Success"))
-                                .put("default", problem));
+        return parameters;
     }
 
-    private static JsonObject parameter(String name, String in) {
-        return new JsonObject().put("name", name).put("in", in).put("schema", new JsonObject().put("type", "string"));
+    private static JsonObject queryParameter(Param parameter) {
+        JsonObject schema = JsonObject.of("type", parameter.type());
+        if (!parameter.values().isEmpty()) {
+            schema.put("enum", parameter.values());
+        }
+        return JsonObject.of(
+                "name", parameter.name(), "in", "query", "description", parameter.description(), "schema", schema);
     }
 
     private static JsonObject problem() {

@@ -1,5 +1,7 @@
 package io.millrace.http;
 
+import io.millrace.http.json.Doc;
+import io.millrace.http.spec.Param;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -10,6 +12,19 @@ import java.util.function.Function;
 public record Page(int number, int size, String search) {
     private static final int DEFAULT_SIZE = 100;
     private static final int MAX_SIZE = 10_000;
+
+    public static final List<Param> QUERY = List.of(
+            Param.number("page", "Page number, starting at 1"),
+            Param.number("page_size", "Number of results per page"),
+            Param.text("search", "Substring to match in the name"));
+
+    /** The fields that every paginated response has. */
+    public record Position(
+            @Doc("Number of results on all pages") int total, int page, int pageSize) {}
+
+    public Position in(List<?> all) {
+        return new Position(all.size(), number, size);
+    }
 
     public static Page of(ApiRequest request) {
         return new Page(

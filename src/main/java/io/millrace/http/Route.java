@@ -1,8 +1,8 @@
 package io.millrace.http;
 
+import io.millrace.http.spec.RouteSpec;
 import io.vertx.core.http.HttpMethod;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,8 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param path the path in OpenAPI syntax: {@code /topics/{topic}}
  * @param needs the permissions required by the path and query
- * @param query the names of the supported query parameters; others are rejected
- * @param body the schema of the request body, or empty if there is none
+ *  @param body the schema of the request body, or empty if there is none
  * @param operation the operation ID in the Strimzi bridge, and therefore in clients generated from its OpenAPI
  *     document; empty if the bridge has no such operation
  * @param readOnly whether the route is read-only despite its method, or rejects changes itself on a read-only broker
@@ -23,7 +22,7 @@ public record Route(
         HttpMethod method,
         String path,
         RequiredPermissions needs,
-        Set<String> query,
+        RouteSpec spec,
         Optional<BodySchema> body,
         String operation,
         boolean readOnly,
@@ -31,16 +30,13 @@ public record Route(
         Optional<ApiHandler> undelivered,
         ApiHandler handler)
         implements Endpoint {
-    public Route {
-        query = Set.copyOf(query);
-    }
 
     Route withBody(BodySchema schema) {
         return new Route(
                 method,
                 path,
                 needs,
-                query,
+                spec,
                 Optional.of(schema),
                 operation,
                 readOnly,
@@ -50,21 +46,33 @@ public record Route(
     }
 
     Route withOperation(String name) {
-        return new Route(method, path, needs, query, body, name, readOnly, fixedErrorFormat, undelivered, handler);
+        return new Route(method, path, needs, spec, body, name, readOnly, fixedErrorFormat, undelivered, handler);
     }
 
     Route withErrorFormat(ErrorFormat errorFormat) {
         return new Route(
-                method, path, needs, query, body, operation, readOnly, Optional.of(errorFormat), undelivered, handler);
+                method, path, needs, spec, body, operation, readOnly, Optional.of(errorFormat), undelivered, handler);
     }
 
     Route asReadOnly() {
-        return new Route(method, path, needs, query, body, operation, true, fixedErrorFormat, undelivered, handler);
+        return new Route(method, path, needs, spec, body, operation, true, fixedErrorFormat, undelivered, handler);
     }
 
     Route withUndelivered(ApiHandler told) {
         return new Route(
-                method, path, needs, query, body, operation, readOnly, fixedErrorFormat, Optional.of(told), handler);
+                method, path, needs, spec, body, operation, readOnly, fixedErrorFormat, Optional.of(told), handler);
+    }
+
+    /** Rejects a request that the handler would otherwise carry out while ignoring a part that limits its effect. */
+    public void rejectIgnoredInput(ApiRequest request) {
+        if (spec.hasDryRun()) {
+            if (spec.requests().isEmpty() && body.isEmpty()) {
+                RequestBodies.requireEmpty(request.body());
+            }
+        } else if (isMutating() && request.dryRun()) {
+            throw new RequestRejectedException(
+                    ProblemCode.BAD_PARAMETER, method + " " + path + " does not support dry_run. Nothing was changed.");
+        }
     }
 
     /** Returns the error format for a client with the given {@code Accept} header. */
@@ -79,7 +87,7 @@ public record Route(
 
     /** The schema registry and the Iceberg catalog follow external specifications, whose newer clients send optional parameters. */
     public boolean ignoresUnknownParameters() {
-        return isRegistryRoute() || fixedErrorFormat.equals(Optional.of(ErrorFormat.ICEBERG));
+        return spec.summary().isEmpty() ? fixedErrorFormat.isPresent() : spec.lenient();
     }
 
     /** Returns whether this is the duplicate of a registry route for clients whose base URL selects a context. */

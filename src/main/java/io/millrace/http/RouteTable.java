@@ -1,12 +1,15 @@
 package io.millrace.http;
 
+import io.millrace.http.spec.Param;
+import io.millrace.http.spec.RouteSpec;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** The complete set of HTTP routes. Immutable. */
 public final class RouteTable {
@@ -40,6 +43,38 @@ public final class RouteTable {
 
         private Builder() {}
 
+        public RouteDeclaration get(String path, RequiredPermissions needs, String summary) {
+            return new RouteDeclaration(this, HttpMethod.GET, path, needs, summary);
+        }
+
+        public RouteDeclaration head(String path, RequiredPermissions needs, String summary) {
+            return new RouteDeclaration(this, HttpMethod.HEAD, path, needs, summary);
+        }
+
+        public RouteDeclaration post(String path, RequiredPermissions needs, String summary) {
+            return new RouteDeclaration(this, HttpMethod.POST, path, needs, summary);
+        }
+
+        public RouteDeclaration put(String path, RequiredPermissions needs, String summary) {
+            return new RouteDeclaration(this, HttpMethod.PUT, path, needs, summary);
+        }
+
+        public RouteDeclaration patch(String path, RequiredPermissions needs, String summary) {
+            return new RouteDeclaration(this, HttpMethod.PATCH, path, needs, summary);
+        }
+
+        public RouteDeclaration delete(String path, RequiredPermissions needs, String summary) {
+            return new RouteDeclaration(this, HttpMethod.DELETE, path, needs, summary);
+        }
+
+        private static RouteSpec untyped(String... query) {
+            Map<String, Param> parameters = new HashMap<>();
+            for (String name : query) {
+                parameters.put(name, Param.text(name, ""));
+            }
+            return new RouteSpec("", "", parameters, List.of(), Map.of(), false, false);
+        }
+
         public Builder get(String path, RequiredPermissions requiredPermissions, ApiHandler handler, String... query) {
             return add(HttpMethod.GET, path, requiredPermissions, handler, query);
         }
@@ -66,6 +101,16 @@ public final class RouteTable {
             return add(HttpMethod.DELETE, path, requiredPermissions, handler, query);
         }
 
+        void add(Route route) {
+            validate(route);
+            routes.add(route);
+        }
+
+        void add(StreamRoute stream) {
+            validate(stream);
+            streams.add(stream);
+        }
+
         private Builder add(
                 HttpMethod method,
                 String path,
@@ -76,7 +121,7 @@ public final class RouteTable {
                     method,
                     path,
                     requiredPermissions,
-                    Set.of(query),
+                    untyped(query),
                     Optional.empty(),
                     "",
                     false,
@@ -154,7 +199,7 @@ public final class RouteTable {
                 RequiredPermissions requiredPermissions,
                 Handler<RoutingContext> handler,
                 String... query) {
-            StreamRoute stream = new StreamRoute(method, path, requiredPermissions, mediaType, Set.of(query), handler);
+            StreamRoute stream = new StreamRoute(method, path, requiredPermissions, mediaType, untyped(query), handler);
             validate(stream);
             streams.add(stream);
             return this;
@@ -162,7 +207,7 @@ public final class RouteTable {
 
         /** Adds a browser page or static file, which requires no permission and accepts any query. */
         public Builder page(HttpMethod method, String path, Handler<RoutingContext> handler) {
-            streams.add(new StreamRoute(method, path, RequiredPermissions.NONE, "", StreamRoute.ANY_QUERY, handler));
+            streams.add(new StreamRoute(method, path, RequiredPermissions.NONE, "", StreamRoute.PAGE, handler));
             return this;
         }
 

@@ -1,10 +1,12 @@
 package io.millrace.http;
 
+import io.millrace.http.spec.RouteSpec;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.RoutingContext;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 
 /**
  * An HTTP method and path whose request or response is an unbounded stream or a file. Immutable.
@@ -19,7 +21,7 @@ public record StreamRoute(
         String path,
         RequiredPermissions needs,
         String mediaType,
-        Set<String> query,
+        RouteSpec spec,
         Handler<RoutingContext> handler)
         implements Endpoint {
     /** The routing context key of the {@link WebSocketCloser} of a request that was upgraded to a WebSocket. */
@@ -34,12 +36,8 @@ public record StreamRoute(
     /** The routing context key of the caller's {@link CallerPermissions}. */
     public static final String PERMISSIONS = "rights";
 
-    /** Allows any query parameter, for browser pages. */
-    static final Set<String> ANY_QUERY = Set.of("*");
-
-    public StreamRoute {
-        query = Set.copyOf(query);
-    }
+    /** Browser pages accept any query parameter. */
+    static final RouteSpec PAGE = new RouteSpec("", "", Map.of(), List.of(), Map.of(), false, true);
 
     /** Returns the caller's permissions. */
     public static CallerPermissions permissions(RoutingContext context) {
@@ -48,6 +46,6 @@ public record StreamRoute(
 
     /** Returns whether this is a browser page or static file, which the OpenAPI document omits. */
     public boolean isPage() {
-        return query.equals(ANY_QUERY);
+        return spec.equals(PAGE);
     }
 }

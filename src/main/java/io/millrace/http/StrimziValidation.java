@@ -1,5 +1,7 @@
 package io.millrace.http;
 
+import io.millrace.http.json.SchemaGenerator;
+import io.millrace.http.spec.RouteSpec;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
@@ -27,6 +29,12 @@ public final class StrimziValidation {
         route.body()
                 .filter(schema -> !schema.containsRecords() && request.body().length() > 0)
                 .ifPresent(schema -> check(schema.toJson(), decoded(request), complaints));
+        List<RouteSpec.Content> bodies = route.spec().requests();
+        // The body of a route that takes only Kafka media types contains records.
+        if (request.body().length() > 0
+                && !bodies.stream().allMatch(body -> body.mediaType().startsWith(MediaTypes.KAFKA))) {
+            check(new SchemaGenerator().request(bodies.get(0).shape(), false), decoded(request), complaints);
+        }
         if (!complaints.isEmpty()) {
             throw new RequestRejectedException(new Problem(
                     ProblemCode.BAD_REQUEST,
@@ -40,7 +48,7 @@ public final class StrimziValidation {
             Object value = Json.decodeValue(request.body());
             return value == null ? new JsonObject() : value;
         } catch (DecodeException malformed) {
-            return request.json(); // Throws the parse error.
+            return RequestBodies.parse(request.body()); // Throws the parse error.
         }
     }
 

@@ -1,5 +1,5 @@
 /**
- * The building blocks of HTTP resources: requests, responses, errors, routes and strict JSON parsing. A resource is a
+ * The building blocks of HTTP resources: requests, responses, errors, routes and their declaration. A resource is a
  * function from request to response with no access to the socket, so it can also serve a request forwarded by another
  * broker. May use common and security.access.
  */

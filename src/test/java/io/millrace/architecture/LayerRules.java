@@ -9,6 +9,8 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static io.millrace.architecture.Sources.ours;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
@@ -99,7 +101,17 @@ final class LayerRules {
     /** Commands are clients. They read files, but reach a running broker only through its ports. */
     @ArchTest
     static final ArchRule commandsDoNotUseTheBroker =
-            mayUse("cli..", "common..", "log.record", "security..", "metadata..");
+            mayUse("cli..", "common..", "log.record", "security..", "metadata..", "http..");
+
+    @ArchTest
+    static final ArchRule commandsUseOnlyTheRecordsOfTheHttpApi = noClasses()
+            .that()
+            .resideInAnyPackage(ours("cli.."))
+            .should()
+            .dependOnClassesThat(resideInAnyPackage(ours("http.."))
+                    .and(not(resideInAnyPackage(ours("http.json"))))
+                    .and(DescribedPredicate.describe(
+                            "are not values", (JavaClass type) -> !type.isRecord() && !type.isEnum())));
 
     @ArchTest
     static final ArchRule handlersGoThroughServices = noClasses()

@@ -11,27 +11,39 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
-/** An HTTP client for tests that waits for each answer. Owned by one test thread. */
+/** A blocking HTTP client that validates each response against the OpenAPI document. Owned by one test thread. */
 public final class HttpProbe {
     private static final Duration PATIENCE = Await.PATIENCE;
 
+    /** All brokers of a build have the same document, so it is fetched once. */
+    private static final AtomicReference<@Nullable OpenApiValidator> VALIDATOR = new AtomicReference<>();
+
     private final HttpClient client;
+    private final boolean validates;
     private final String base;
 
     /** A client of the server at {@code base}, such as {@code http://127.0.0.1:8080}. */
     public HttpProbe(String base) {
-        this(base, HttpClient.Version.HTTP_1_1);
+        this(base, HttpClient.Version.HTTP_1_1, true);
     }
 
-    private HttpProbe(String base, HttpClient.Version version) {
+    private HttpProbe(String base, HttpClient.Version version, boolean validates) {
+        this.validates = validates;
         this.base = base;
         this.client = HttpClient.newBuilder().version(version).build();
     }
 
     /** The same that wishes for HTTP/2 in its first request, as Java's client does by itself. */
     public HttpProbe overHttp2() {
-        return new HttpProbe(base, HttpClient.Version.HTTP_2);
+        return new HttpProbe(base, HttpClient.Version.HTTP_2, validates);
+    }
+
+    /** Returns a client for a server that is not a broker of this build, such as an older version or a test's own routes. */
+    public static HttpProbe unvalidated(String base) {
+        return new HttpProbe(base, HttpClient.Version.HTTP_1_1, false);
     }
 
     /** Where the server is. */
@@ -128,12 +140,36 @@ public final class HttpProbe {
         try {
             HttpResponse<String> response = client.send(request.build(), BodyHandlers.ofString());
             String type = response.headers().firstValue("Content-Type").orElse("");
+            if (validates) {
+                validate(response, type);
+            }
             return new Answer(response.statusCode(), type, response.body(), response);
         } catch (IOException failure) {
             throw new AssertionError(method + " " + base + path + " was not answered", failure);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new AssertionError("interrupted", interrupted);
+        }
+    }
+
+    private void validate(HttpResponse<String> response, String mediaType) throws IOException, InterruptedException {
+        HttpRequest request = response.request();
+        String path = request.uri().getRawPath();
+        // Health checks need no credentials, and also succeed before the document is served.
+        if (VALIDATOR.get() == null && response.statusCode() < 300 && !path.matches("/(health|ready).*")) {
+            HttpResponse<String> document = client.send(
+                    HttpRequest.newBuilder(request, (name, value) -> name.matches("(?i)authorization|cookie"))
+                            .uri(URI.create(base + "/openapi.json"))
+                            .GET()
+                            .build(),
+                    BodyHandlers.ofString());
+            if (document.statusCode() == 200) {
+                VALIDATOR.set(new OpenApiValidator(document.body()));
+            }
+        }
+        OpenApiValidator validator = VALIDATOR.get();
+        if (validator != null) {
+            validator.check(request.method(), path, response.statusCode(), mediaType, response.body());
         }
     }
 }

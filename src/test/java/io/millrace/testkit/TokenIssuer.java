@@ -87,7 +87,7 @@ public final class TokenIssuer implements AutoCloseable {
         String form = "grant_type=client_credentials&client_id=program&client_secret=secret&scope="
                 + URLEncoder.encode(scope, UTF_8);
         HttpProbe.Answer answer =
-                new HttpProbe(url()).send("POST", "/token", "application/x-www-form-urlencoded", form);
+                HttpProbe.unvalidated(url()).send("POST", "/token", "application/x-www-form-urlencoded", form);
         return answer.json().getString("access_token");
     }
 

@@ -42,7 +42,7 @@ public final class SampleWriter {
 
     private SampleWriter(FatJarNode node, ClientSession session) {
         this.session = session;
-        this.http = new HttpProbe(node.http());
+        this.http = HttpProbe.unvalidated(node.http());
         this.producer = session.producer(Map.of());
     }
 

@@ -4,6 +4,7 @@ import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.common.EmbeddedMessage;
 import io.millrace.common.Secret;
+import io.millrace.http.json.ApiJson;
 import io.millrace.security.keys.KeySource;
 import io.millrace.security.keys.KeyStores;
 import io.millrace.security.keys.UnusableKeysException;
@@ -191,6 +192,14 @@ public final class BrokerHttpClient {
         return (JsonObject) requireSuccess(send("GET", path, ""));
     }
 
+    public <T> T get(String path, Class<T> response) throws InterruptedException {
+        return read(send("GET", path, ""), response);
+    }
+
+    public <T> T post(String path, Object body, Class<T> response) throws InterruptedException {
+        return read(send("POST", path, ApiJson.text(body)), response);
+    }
+
     /** Sends a POST request and returns the JSON response. */
     public JsonObject post(String path, JsonObject body) throws InterruptedException {
         return (JsonObject) requireSuccess(send("POST", path, body.encode()));
@@ -199,6 +208,21 @@ public final class BrokerHttpClient {
     /** Sends a DELETE request and returns the JSON response. */
     public JsonObject delete(String path) throws InterruptedException {
         return (JsonObject) requireSuccess(send("DELETE", path, ""));
+    }
+
+    public <T> T delete(String path, Class<T> response) throws InterruptedException {
+        return read(send("DELETE", path, ""), response);
+    }
+
+    /** Binds a successful response to the route's record. An error response fails the command. */
+    public <T> T read(Response response, Class<T> type) {
+        Object json = requireSuccess(response);
+        try {
+            return ApiJson.convert(json, type);
+        } catch (IllegalArgumentException mismatch) {
+            throw CommandFailure.failed("The response from " + displayAddress + " is not a valid "
+                    + type.getSimpleName() + ". Check that the command and the broker have the same version.");
+        }
     }
 
     /** Returns the body of a successful response. An error response fails the command. */

@@ -17,6 +17,7 @@ import io.vertx.core.Future;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,6 +27,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class ForwardedRequests {
     private static final Logger log = LoggerFactory.getLogger(ForwardedRequests.class);
+
+    private static final int OK = 200;
 
     private final PeerCalls peers;
     private final int nodeId;
@@ -87,6 +90,22 @@ public final class ForwardedRequests {
         handlers.put(name, handler);
         return request -> owner.apply(request)
                 .compose(node -> node == nodeId ? handler.handle(request) : onNode(node, name, request, timeoutMs));
+    }
+
+    /**
+     * Like {@link #byOwner}, for a response that has legacy names. Another broker's response is bound to the record,
+     * because an older broker sends only those names.
+     */
+    public UnaryOperator<ApiHandler> toOwner(
+            String name, Function<ApiRequest, Future<Integer>> owner, long timeoutMs, Class<?> response) {
+        return handler -> {
+            handlers.put(name, handler);
+            return request -> owner.apply(request)
+                    .compose(node -> node == nodeId
+                            ? handler.handle(request)
+                            : onNode(node, name, request, timeoutMs)
+                                    .map(reply -> reply.status() == OK ? ApiReply.ok(reply.bodyAs(response)) : reply));
+        };
     }
 
     /** Runs a request on the given broker, which may be this one. */

@@ -3,6 +3,7 @@ package io.millrace.http.cluster;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
+import io.millrace.http.json.ApiJson;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
@@ -22,6 +23,10 @@ import java.util.stream.Stream;
  * own.
  */
 public final class ScatterGather {
+    /** The description of a response field that holds {@link Responses#unresponsive}. */
+    public static final String UNRESPONSIVE =
+            "IDs of the brokers that did not respond. If any are listed, the result may be incomplete";
+
     private static final int OK = 200;
 
     private final ForwardedRequests forwarded;
@@ -43,6 +48,11 @@ public final class ScatterGather {
         public Responses {
             results = List.copyOf(results);
             unresponsive = List.copyOf(unresponsive);
+        }
+
+        /** Returns the results as records. */
+        public <T> List<T> as(Class<T> type) {
+            return results.stream().map(result -> ApiJson.convert(result, type)).toList();
         }
 
         /** Whether the leader of every partition of a topic has responded, so that a sum over the responses is the topic's total. */
@@ -70,6 +80,15 @@ public final class ScatterGather {
     /** Registers a synchronous local handler, which returns an array of objects. */
     public void registerSync(String name, Function<ApiRequest, JsonArray> own) {
         register(name, request -> Future.succeededFuture(ApiReply.json(own.apply(request))));
+    }
+
+    /** Registers a local handler that returns records. */
+    public <T> void serve(String name, Function<ApiRequest, Future<List<T>>> own) {
+        register(name, request -> own.apply(request).map(ApiReply::ok));
+    }
+
+    public <T> void serveSync(String name, Function<ApiRequest, List<T>> own) {
+        serve(name, request -> Future.succeededFuture(own.apply(request)));
     }
 
     /** Registers an asynchronous local handler. */

@@ -1,7 +1,5 @@
 package io.millrace.http.quota;
 
-import static io.millrace.http.BodySchema.object;
-import static io.millrace.http.BodySchema.stringMap;
 import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.ALTER_CONFIGS;
 import static io.millrace.security.access.Operation.DESCRIBE;
@@ -9,14 +7,15 @@ import static io.millrace.security.access.Operation.DESCRIBE;
 import io.millrace.common.Clock;
 import io.millrace.common.config.Quantity;
 import io.millrace.common.text.Whitespace;
-import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
-import io.millrace.http.JsonFields;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ScatterGather;
+import io.millrace.http.json.Doc;
+import io.millrace.http.json.LegacyName;
+import io.millrace.http.json.Required;
 import io.millrace.metadata.service.QuotaService;
 import io.millrace.security.quota.QuotaChange;
 import io.millrace.security.quota.QuotaEntity;
@@ -25,12 +24,12 @@ import io.millrace.security.quota.QuotaMeters;
 import io.millrace.security.quota.QuotaMeters.Throttled;
 import io.millrace.security.quota.QuotaMeters.Usage;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Serves quotas, their usage, and the clients being throttled. Thread-safe because its dependencies are. */
 public final class QuotaResource {
@@ -38,14 +37,39 @@ public final class QuotaResource {
     /** The maximum number of clients that a broker reports, ordered by throttle time and then by quota utilization. */
     private static final int MAX_CLIENTS = 1_000;
 
-    private static final JsonObject RATES = new JsonObject()
-            .put("type", "object")
-            .put(
-                    "additionalProperties",
-                    new JsonObject()
-                            .put(
-                                    "type",
-                                    new JsonArray().add("number").add("string").add("null")));
+    /** In an entity, a null name selects the default. */
+    record Quota(Map<String, @Nullable String> entity, Map<String, Double> quotas) {}
+
+    record ThrottledClient(String user, String clientId, String quota, double rate, long waitMs) {}
+
+    record QuotaList(List<Quota> quotas, List<ThrottledClient> throttled) {}
+
+    record ClientUsage(
+            int broker,
+            String user,
+            String clientId,
+            String quota,
+            Map<String, @Nullable String> entity,
+            double rate,
+
+            @Doc("Measured rate, or null until it has been measured") @Nullable
+            Double used,
+
+            long waitMs) {}
+
+    record QuotaUsage(
+            List<ClientUsage> clients,
+
+            @Doc(ScatterGather.UNRESPONSIVE) @LegacyName("unanswered")
+            List<Integer> unresponsiveBrokers) {}
+
+    record AlterQuota(
+            @Required Map<String, @Nullable String> entity,
+
+            @Doc("Rates by quota name, such as 1000000 or 1MB") @Required
+            Map<String, @Nullable Object> quotas) {}
+
+    record QuotaPlan(Map<String, @Nullable String> entity, Map<String, Double> before, Map<String, Double> quotas) {}
 
     private final QuotaMeters meters;
     private final QuotaRates rates;
@@ -67,89 +91,89 @@ public final class QuotaResource {
     }
 
     public void addTo(RouteTable.Builder routes) {
-        nodes.registerSync(USE, request -> use());
-        routes.get("/admin/quotas", onCluster(DESCRIBE), this::list)
-                .get(
+        nodes.serveSync(USE, request -> localUsage());
+        routes.get(
+                        "/admin/quotas",
+                        onCluster(DESCRIBE),
+                        "Lists client quotas, and the clients that this broker is throttling")
+                .handleSync(QuotaList.class, request -> list());
+        routes.get(
                         "/admin/quotas/use",
                         onCluster(DESCRIBE),
-                        request -> nodes.query(USE, request).map(found -> found.reply("clients")))
-                .patch("/admin/quotas", onCluster(ALTER_CONFIGS), this::alter, "dry_run")
-                .body(object().withRequired("entity", stringMap()).withRequired("quotas", RATES));
+                        "Returns quota usage and throttled clients across all brokers")
+                .handle(QuotaUsage.class, this::usage);
+        routes.patch(
+                        "/admin/quotas",
+                        onCluster(ALTER_CONFIGS),
+                        "Sets and removes quotas for a user, a client ID, both, or an IP address. A null name selects the default entity, and a null value removes the quota")
+                .dryRun()
+                .handle(AlterQuota.class, QuotaPlan.class, this::alter);
     }
 
-    private Future<ApiReply> list(ApiRequest request) {
-        JsonArray set = new JsonArray();
-        meters.quotas()
-                .limits()
-                .forEach((entity, limits) ->
-                        set.add(new JsonObject().put("entity", names(entity)).put("quotas", rates(limits))));
-        JsonArray throttled = new JsonArray();
-        meters.throttled().forEach(client -> throttled.add(json(client)));
-        return Future.succeededFuture(
-                ApiReply.json(new JsonObject().put("quotas", set).put("throttled", throttled)));
+    private QuotaList list() {
+        return new QuotaList(
+                meters.quotas().limits().entrySet().stream()
+                        .map(quota -> new Quota(names(quota.getKey()), rates(quota.getValue())))
+                        .toList(),
+                meters.throttled().stream().map(QuotaResource::describe).toList());
     }
 
-    private static JsonObject rates(Map<QuotaKind, Double> limits) {
-        JsonObject rates = new JsonObject();
+    private static Map<String, Double> rates(Map<QuotaKind, Double> limits) {
+        Map<String, Double> rates = new LinkedHashMap<>();
         limits.forEach((kind, rate) -> rates.put(kind.kafkaName(), rate));
         return rates;
     }
 
-    /** The default entity has no name. */
-    private static JsonObject names(QuotaEntity entity) {
-        JsonObject names = new JsonObject();
+    private static Map<String, @Nullable String> names(QuotaEntity entity) {
+        Map<String, @Nullable String> names = new LinkedHashMap<>();
         entity.names().forEach((subject, name) -> names.put(subject.kafkaName(), name.orElse(null)));
         return names;
     }
 
-    private static JsonObject json(Throttled client) {
-        return new JsonObject()
-                .put("user", client.key().user())
-                .put("client_id", client.key().client())
-                .put("quota", client.key().kind().kafkaName())
-                .put("rate", client.rate())
-                .put("wait_ms", client.throttleTimeMs());
+    private static ThrottledClient describe(Throttled client) {
+        var key = client.key();
+        return new ThrottledClient(
+                key.user(), key.client(), key.kind().kafkaName(), client.rate(), client.throttleTimeMs());
     }
 
-    /** Returns the quota usage on this broker. */
-    private JsonArray use() {
+    private Future<QuotaUsage> usage(ApiRequest request) {
+        return nodes.query(USE, request)
+                .map(found -> new QuotaUsage(found.as(ClientUsage.class), found.unresponsive()));
+    }
+
+    private List<ClientUsage> localUsage() {
         QuotaRates.Rates now = rates.current();
-        JsonArray clients = new JsonArray();
-        meters.usages().stream()
+        return meters.usages().stream()
                 .sorted(Comparator.comparingLong(Usage::throttleTimeMs)
                         .thenComparingDouble(use -> utilization(use, now))
                         .reversed())
                 .limit(MAX_CLIENTS)
-                .forEach(use -> clients.add(new JsonObject()
-                        .put("broker", nodeId)
-                        .put("user", use.limit().key().user())
-                        .put("client_id", use.limit().key().client())
-                        .put("quota", use.limit().key().kind().kafkaName())
-                        .put("entity", names(use.limit().entity()))
-                        .put("rate", use.limit().rate())
-                        .put("used", now.of(use.limit().key()).orElse(null))
-                        .put("wait_ms", use.throttleTimeMs())));
-        return clients;
+                .map(use -> new ClientUsage(
+                        nodeId,
+                        use.limit().key().user(),
+                        use.limit().key().client(),
+                        use.limit().key().kind().kafkaName(),
+                        names(use.limit().entity()),
+                        use.limit().rate(),
+                        now.of(use.limit().key()).orElse(null),
+                        use.throttleTimeMs()))
+                .toList();
     }
 
     private static double utilization(Usage use, QuotaRates.Rates now) {
         return now.of(use.limit().key()).orElse(0.0) / use.limit().rate();
     }
 
-    /**
-     * Expects a body such as {@code {"entity": {"user": "ann", "client-id": null}, "quotas": {"producer_byte_rate":
-     * 1000000}}}.
-     */
-    private Future<ApiReply> alter(ApiRequest request) {
-        JsonFields body = request.json();
-        List<QuotaChange.EntityComponent> names = body.stringMap("entity").entrySet().stream()
-                .map(part -> new QuotaChange.EntityComponent(part.getKey(), part.getValue()))
+    private Future<QuotaPlan> alter(ApiRequest request, AlterQuota body) {
+        List<QuotaChange.EntityComponent> names = body.entity().entrySet().stream()
+                .map(part -> new QuotaChange.EntityComponent(part.getKey(), Optional.ofNullable(part.getValue())))
                 .toList();
-        List<QuotaChange.Op> wishes = body.stringMap("quotas").entrySet().stream()
-                .map(wish -> new QuotaChange.Op(wish.getKey(), wish.getValue().map(text -> rate(wish.getKey(), text))))
+        List<QuotaChange.Op> operations = body.quotas().entrySet().stream()
+                .map(quota -> new QuotaChange.Op(
+                        quota.getKey(),
+                        Optional.ofNullable(quota.getValue()).map(value -> rate(quota.getKey(), value.toString()))))
                 .toList();
-        body.rejectUnknownFields();
-        QuotaChange change = new QuotaChange(names, wishes);
+        QuotaChange change = new QuotaChange(names, operations);
         change.validate().ifPresent(why -> {
             throw new RequestRejectedException(ProblemCode.UNPROCESSABLE, why);
         });
@@ -157,16 +181,10 @@ public final class QuotaResource {
         if (before.isEmpty()) {
             rejectBlankNames(change.entity());
         }
-        JsonObject reply = new JsonObject()
-                .put("entity", names(change.entity()))
-                .put("before", rates(before))
-                .put("quotas", rates(change.applyTo(before)));
-        return request.queryFlag("dry_run")
-                ? Future.succeededFuture(ApiReply.json(reply))
-                : quotas.alter(List.of(change)).map(outcome -> {
-                    Problems.valueOf(outcome);
-                    return ApiReply.json(reply);
-                });
+        QuotaPlan plan = new QuotaPlan(names(change.entity()), rates(before), rates(change.applyTo(before)));
+        return request.dryRun()
+                ? Future.succeededFuture(plan)
+                : quotas.alter(List.of(change)).map(Problems::valueOf).map(plan);
     }
 
     /** An existing quota can always be changed or removed, whatever its entity name. */

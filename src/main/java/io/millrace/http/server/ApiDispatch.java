@@ -216,7 +216,10 @@ final class ApiDispatch {
                 auditedCaller(context),
                 route,
                 read,
-                Future.succeededFuture(read).compose(asked -> route.handler().handle(asked)));
+                Future.succeededFuture(read).compose(request -> {
+                    route.rejectIgnoredInput(request);
+                    return route.handler().handle(request);
+                }));
     }
 
     private void auditRejection(RoutingContext context, Endpoint endpoint, Problem problem) {

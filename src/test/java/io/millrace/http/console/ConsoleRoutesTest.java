@@ -34,7 +34,7 @@ class ConsoleRoutesTest {
         HttpVerticle verticle = new HttpVerticle(
                 BrokerConfig.defaults().with("http.port", "0").http(), Optional.empty(), gate, new HttpMemory(1 << 20));
         vertx.deployVerticle(verticle).await();
-        return new HttpProbe("http://127.0.0.1:" + verticle.boundPort());
+        return HttpProbe.unvalidated("http://127.0.0.1:" + verticle.boundPort());
     }
 
     @Test

@@ -34,7 +34,7 @@ class HttpAuthenticatorTest {
     private final Vertx vertx = Vertx.vertx();
     private final ManualClock clock = new ManualClock(0);
     private volatile Users users = Users.NONE.withSecret("secret").with("ann", password("a:b"));
-    private HttpProbe http = new HttpProbe("");
+    private HttpProbe http = HttpProbe.unvalidated("");
 
     private static List<ScramCredential> password(String password) {
         return List.of(ScramCredential.of(ScramMechanism.SHA_512, Secret.of(password), new byte[9], 4_096));
@@ -76,7 +76,7 @@ class HttpAuthenticatorTest {
                             return Future.succeededFuture();
                         },
                         clock));
-        http = new HttpProbe("http://127.0.0.1:" + verticle.boundPort());
+        http = HttpProbe.unvalidated("http://127.0.0.1:" + verticle.boundPort());
     }
 
     @AfterEach

@@ -37,7 +37,7 @@ class HttpTokenTest {
 
     private final Vertx vertx = Vertx.vertx();
     private final ManualClock clock = new ManualClock(Mint.NOW_S * 1000);
-    private HttpProbe http = new HttpProbe("");
+    private HttpProbe http = HttpProbe.unvalidated("");
 
     @BeforeEach
     void listen(@TempDir Path directory) throws Exception {
@@ -69,7 +69,7 @@ class HttpTokenTest {
                         clock));
         identityProviders.start(vertx);
         vertx.deployVerticle(verticle).await();
-        http = new HttpProbe("http://127.0.0.1:" + verticle.boundPort());
+        http = HttpProbe.unvalidated("http://127.0.0.1:" + verticle.boundPort());
     }
 
     @AfterEach

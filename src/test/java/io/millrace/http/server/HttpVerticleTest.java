@@ -59,7 +59,7 @@ class HttpVerticleTest {
 
     private final HttpServerState gate = new HttpServerState();
     private final HttpMemory memory = new HttpMemory(10 * MAX_BODY_BYTES);
-    private HttpProbe http = new HttpProbe("");
+    private HttpProbe http = HttpProbe.unvalidated("");
 
     @BeforeEach
     void listen() {
@@ -69,7 +69,7 @@ class HttpVerticleTest {
                 .http();
         HttpVerticle verticle = new HttpVerticle(config, Optional.empty(), gate, memory);
         vertx.deployVerticle(verticle).await();
-        http = new HttpProbe("http://127.0.0.1:" + verticle.boundPort());
+        http = HttpProbe.unvalidated("http://127.0.0.1:" + verticle.boundPort());
     }
 
     @AfterEach
@@ -426,7 +426,7 @@ class HttpVerticleTest {
         }
         HttpVerticle verticle = new HttpVerticle(config.http(), Optional.empty(), gate, memory);
         vertx.deployVerticle(verticle).await();
-        http = new HttpProbe("http://127.0.0.1:" + verticle.boundPort());
+        http = HttpProbe.unvalidated("http://127.0.0.1:" + verticle.boundPort());
     }
 
     /** The status line's number; the client of the JDK does not let anybody choose the Host header. */

@@ -46,7 +46,7 @@ class SignInTest {
     private final Map<String, String> asked = new ConcurrentHashMap<>();
     private volatile Users users = Users.NONE;
     private volatile JwtClaims claims = Mint.good();
-    private HttpProbe http = new HttpProbe("");
+    private HttpProbe http = HttpProbe.unvalidated("");
     private String issuer = "";
 
     @BeforeEach
@@ -98,7 +98,7 @@ class SignInTest {
                                     return Future.succeededFuture();
                                 }));
         vertx.deployVerticle(verticle).await();
-        http = new HttpProbe("http://127.0.0.1:" + verticle.boundPort());
+        http = HttpProbe.unvalidated("http://127.0.0.1:" + verticle.boundPort());
     }
 
     private void answerAsIssuer(HttpServerRequest request) {
