@@ -8,6 +8,7 @@ import io.millrace.common.metrics.SpaceSaving.Counted;
 import io.millrace.log.LogPosition;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.RecordBatch;
+import io.millrace.log.record.RecordKey;
 import io.millrace.log.record.RecordReader;
 import io.millrace.log.record.RecordSlice;
 import io.millrace.metadata.TopicRegistration;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.TopicPartition;
 import io.millrace.common.metrics.SpaceSaving.Counted;
+import io.millrace.log.record.RecordKey;
 import io.millrace.monitoring.KeyRanking.Ranking;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

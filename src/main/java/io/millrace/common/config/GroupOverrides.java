@@ -94,6 +94,7 @@ public final class GroupOverrides {
                 integer("share.partition.max.record.locks"),
                 text("share.auto.offset.reset"),
                 text("share.isolation.level").equals("read_committed"),
+                text("share.ordering").equals("key"),
                 Boolean.parseBoolean(text("share.renew.acknowledge.enable")),
                 integer("share.retry.backoff.ms"),
                 integer("share.retry.backoff.multiplier"),

@@ -113,7 +113,8 @@ final class ShareCoordination {
                 deadLetters.writer(),
                 core.groupAlerts(),
                 deadLetters.acknowledgements(),
-                heap);
+                heap,
+                vertx.createSharedWorkerExecutor("millrace-share-keys", broker.networkInstances()));
         new ShareStateTrimmer(hosting.directory(), offsets, MAX_STATE_RECORDS).start(vertx);
         return TimedWait.await(
                 "the share group request handlers to start",

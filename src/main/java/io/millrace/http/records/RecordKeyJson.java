@@ -1,6 +1,6 @@
 package io.millrace.http.records;
 
-import io.millrace.monitoring.RecordKey;
+import io.millrace.log.record.RecordKey;
 import io.vertx.core.json.JsonObject;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;

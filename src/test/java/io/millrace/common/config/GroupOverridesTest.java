@@ -45,8 +45,8 @@ class GroupOverridesTest {
                                         .map(ConfigValue.Layer::name)
                                         .collect(Collectors.joining(" "))));
         listed.keySet()
-                .removeIf(name ->
-                        name.matches("(share.(retry.backoff|deadletter)|streams.*quiet)\\..*")); // Kafka has none.
+                .removeIf(name -> name.matches(
+                        "(share.(retry.backoff|deadletter)|streams.*quiet)\\..*|share.ordering")); // Kafka has none.
         assertThat(listed).containsAllEntriesOf(KAFKA).hasSize(KAFKA.size() + 3);
         assertThat(listed) // What has another default here.
                 .containsEntry(

@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param maxLocks {@code share.partition.max.record.locks}
  * @param autoOffsetReset {@code share.auto.offset.reset}
  * @param readCommitted {@code share.isolation.level}
+ * @param orderedByKey {@code share.ordering}
  * @param renews {@code share.renew.acknowledge.enable}
  * @param backoffMs {@code share.retry.backoff.ms}
  * @param backoffMultiplier {@code share.retry.backoff.multiplier}
@@ -26,6 +27,7 @@ public record ShareConfig(
         int maxLocks,
         String autoOffsetReset,
         boolean readCommitted,
+        boolean orderedByKey,
         boolean renews,
         int backoffMs,
         int backoffMultiplier,

@@ -93,6 +93,13 @@ final class GroupOverrideKeys {
                         "Whether the share group receives records of open and aborted transactions (read_uncommitted)"
                                 + " or not (read_committed)."),
                 group(
+                        "share.ordering",
+                        STRING,
+                        "none",
+                        oneOf("none", "key"),
+                        "With key, a record is delivered only when every earlier record with the same key in its"
+                                + " partition has been accepted or archived. Records without a key are not ordered."),
+                group(
                         "share.renew.acknowledge.enable",
                         BOOLEAN,
                         "true",

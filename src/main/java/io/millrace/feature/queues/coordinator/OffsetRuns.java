@@ -98,6 +98,13 @@ final class OffsetRuns<V> {
         return List.copyOf(byFirst.values());
     }
 
+    /** Returns the whole run that contains an offset. */
+    Optional<Run<V>> at(long offset) {
+        return Optional.ofNullable(byFirst.floorEntry(offset))
+                .map(Map.Entry::getValue)
+                .filter(run -> run.last() >= offset);
+    }
+
     Optional<Run<V>> first() {
         return Optional.ofNullable(byFirst.firstEntry()).map(Map.Entry::getValue);
     }

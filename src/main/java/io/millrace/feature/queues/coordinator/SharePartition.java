@@ -46,6 +46,18 @@ public final class SharePartition {
         limits = changed;
     }
 
+    /** Starts ordering by key, with an empty look-ahead. Records must then be acquired through the result. */
+    public KeyOrdering orderByKey() {
+        KeyOrdering ordering = new KeyOrdering(this, records);
+        records.setOrdering(ordering);
+        return ordering;
+    }
+
+    /** Stops ordering by key. The result of {@link #orderByKey} must no longer be used. */
+    public void stopOrdering() {
+        records.setOrdering(null);
+    }
+
     /** Returns the first offset that is not completed. */
     public long startOffset() {
         return records.startOffset();
@@ -313,9 +325,7 @@ public final class SharePartition {
      * reused.
      */
     public void truncateTo(long offset) {
-        if (offset < endOffset()) {
-            records.truncateFrom(offset);
-        }
+        records.truncateFrom(offset);
     }
 
     /** Returns whether there are changes to persist. */
@@ -329,6 +339,12 @@ public final class SharePartition {
      */
     public List<StoredRun> takeChanges() {
         return records.takeChanges();
+    }
+
+    /** Records that all changes taken so far are persisted. Returns whether that may have made records deliverable. */
+    public boolean onPersisted() {
+        records.onPersisted();
+        return records.isOrdered();
     }
 
     /** Returns the number of completed records after the start offset. */

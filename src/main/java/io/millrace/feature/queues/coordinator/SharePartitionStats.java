@@ -10,7 +10,7 @@ import java.util.TreeMap;
  *
  * @param startOffset the first offset that is not completed
  * @param endOffset the first offset that has never been delivered
- * @param available the available records below the end offset
+ * @param available the available records below the end offset, except those that key ordering has not yet delivered
  * @param inBackoff the released records that are in backoff
  * @param archiving the records waiting to be written to the DLQ
  * @param firstLockEndMs the monotonic time at which the first acquisition lock expires; empty if no record is acquired
@@ -34,13 +34,14 @@ public record SharePartitionStats(
         long givenUp = 0;
         for (Run<Delivery> run : records.runs().inOrder()) {
             Delivery delivery = run.value();
-            free += delivery.isAvailable() ? run.count() : 0;
+            boolean skipped = records.isOrdered() && delivery.count() == 0;
+            free += delivery.isAvailable() && !skipped ? run.count() : 0;
             resting += delivery.isInBackoff() ? run.count() : 0;
             givenUp += delivery.state() == RecordState.ARCHIVING ? run.count() : 0;
             if (delivery.state() == RecordState.ACQUIRED) {
                 inFlight.merge(delivery.memberId(), run.count(), Long::sum);
             }
-            if (!delivery.state().isTerminal()) {
+            if (!delivery.state().isTerminal() && !skipped) {
                 attempts.merge(delivery.count(), run.count(), Long::sum);
             }
         }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The record states of one share partition, and the changes not yet persisted. Owned by its {@link SharePartition},
@@ -30,6 +31,9 @@ final class ShareRecords {
     private long startOffset;
     private long endOffset;
     private long storedStartOffset;
+    private long nextWrite = 1;
+    private long persistedWrite;
+    private @Nullable KeyOrdering ordering;
 
     /** Restores the persisted runs. Later ones override earlier ones. */
     ShareRecords(long startOffset, List<StoredRun> stored, int maxDeliveries) {
@@ -77,6 +81,15 @@ final class ShareRecords {
         storedStartOffset = ShareState.UNSET;
     }
 
+    /** Sets the ordering that is notified of every change, or null for none. */
+    void setOrdering(@Nullable KeyOrdering changed) {
+        ordering = changed;
+    }
+
+    boolean isOrdered() {
+        return ordering != null;
+    }
+
     long startOffset() {
         return startOffset;
     }
@@ -102,6 +115,9 @@ final class ShareRecords {
     private void put(long first, long last, Delivery delivery) {
         runs.put(first, last, delivery);
         endOffset = Math.max(endOffset, last + 1);
+        if (ordering != null) {
+            ordering.onChange(first, last, delivery);
+        }
     }
 
     /** Locks a run for a member. */
@@ -178,6 +194,25 @@ final class ShareRecords {
         }
         setState(first, last, RecordState.AVAILABLE, 0);
         redrives.put(first, last, times);
+        if (ordering != null) {
+            ordering.reset();
+        }
+    }
+
+    /**
+     * Completes the available offsets in a range that has no records. They count as accepted on the first delivery, so
+     * that they merge with their neighbors into one run.
+     */
+    void completeGap(long first, long last) {
+        if (first > last) {
+            return;
+        }
+        extendTo(last + 1);
+        for (Run<Delivery> run : within(first, last)) {
+            if (run.value().isAvailable()) {
+                setState(run.first(), run.last(), RecordState.ACKNOWLEDGED, 1);
+            }
+        }
     }
 
     /** Extends the end offset, marking the new offsets as never delivered. */
@@ -228,6 +263,15 @@ final class ShareRecords {
 
     /** Drops the state from an offset on, because those offsets will be reused. */
     void truncateFrom(long offset) {
+        if (offset < endOffset) {
+            removeFrom(offset);
+        }
+        if (ordering != null) {
+            ordering.onTruncated(offset);
+        }
+    }
+
+    private void removeFrom(long offset) {
         cancelTimeouts(offset, endOffset - 1);
         runs.remove(offset, endOffset - 1);
         deliveryFailures.remove(offset, endOffset - 1);
@@ -239,6 +283,9 @@ final class ShareRecords {
 
     /** Drops the state below an offset. */
     void removeBelow(long offset) {
+        if (ordering != null) {
+            ordering.onDeleted(startOffset, offset - 1);
+        }
         cancelTimeouts(startOffset, offset - 1);
         runs.removeBelow(offset);
         deliveryFailures.removeBelow(offset);
@@ -256,7 +303,25 @@ final class ShareRecords {
                 changes.stream().filter(run -> run.last() >= startOffset).toList();
         changes.clear();
         storedStartOffset = startOffset;
+        nextWrite++;
         return taken;
+    }
+
+    /** Returns the number of the state write that will hold the changes made now. */
+    long nextWrite() {
+        return nextWrite;
+    }
+
+    /** Returns the number of the latest state write that has succeeded. */
+    long persistedWrite() {
+        return persistedWrite;
+    }
+
+    void onPersisted() {
+        persistedWrite = nextWrite - 1;
+        if (ordering != null) {
+            ordering.onPersisted();
+        }
     }
 
     long completedCount() {

@@ -177,7 +177,7 @@ final class HostedShareGroup {
                             .map(endMs -> Math.max(0, endMs - nowMs))
                             .findFirst()
                             .orElse(0);
-                    return new SharePartitionStatus(share.partitionId(), census, leftMs, names);
+                    return new SharePartitionStatus(share.partitionId(), census, leftMs, names, share.orderingStats());
                 })
                 .toList();
     }

@@ -11,6 +11,7 @@ import io.millrace.feature.queues.coordinator.Acknowledgement;
 import io.millrace.feature.queues.coordinator.Acknowledgement.AcknowledgeType;
 import io.millrace.feature.queues.coordinator.AcquireRequest;
 import io.millrace.feature.queues.coordinator.AcquiredRun;
+import io.millrace.feature.queues.coordinator.KeyOrderingStats;
 import io.millrace.feature.queues.coordinator.ShareBackoff;
 import io.millrace.feature.queues.coordinator.ShareLimits;
 import io.millrace.feature.queues.coordinator.SharePartition;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,7 +52,11 @@ final class HostedSharePartition {
     private final ShareStateWriter writes;
     private final ShareServices services;
     private final ShareDeadLetterWriter deadLetterWriter;
-    private final ShareGroupHeapAccount heap;
+    private final HostedShareGroup host;
+    /** Null unless the group is ordered by key. */
+    private @Nullable KeyOrderedReader ordered;
+
+    private boolean abandoned;
     private boolean reading;
     /** The average record size of the latest read. */
     private int bytesPerRecord = 1_000;
@@ -66,7 +72,7 @@ final class HostedSharePartition {
         this.partition = partition;
         this.writes = writes;
         this.services = host.services();
-        this.heap = host.heap();
+        this.host = host;
         this.deadLetterWriter = new ShareDeadLetterWriter(host, this, partition, writes);
     }
 
@@ -92,19 +98,30 @@ final class HostedSharePartition {
     }
 
     /**
-     * Returns the offset of the next new record, or empty if earlier records must be handled first or a read is in
+     * Returns the offset at which a fetch waits for the log, or empty if earlier records must be handled first or a read is in
      * progress.
      */
     OptionalLong end() {
         OptionalLong next = next();
-        return next.isPresent() && next.getAsLong() == partition.endOffset() ? next : OptionalLong.empty();
+        return ordered != null || next.equals(OptionalLong.of(partition.endOffset())) ? next : OptionalLong.empty();
     }
 
     /** Returns the next offset to deliver, or empty if no record can be acquired or a read is in progress. */
     OptionalLong next() {
-        OptionalLong offset = reading ? OptionalLong.empty() : partition.nextOffset();
-        boolean isNew = offset.isPresent() && offset.getAsLong() == partition.endOffset();
-        return isNew && !heap.admitsRecords(partition.runCount()) ? OptionalLong.empty() : offset;
+        if (reading) {
+            return OptionalLong.empty();
+        }
+        OptionalLong offset = ordered == null ? partition.nextOffset() : ordered.next();
+        return offset.isPresent() && admitsRead(offset.getAsLong()) ? offset : OptionalLong.empty();
+    }
+
+    /** Returns false for the offset of a new record if there is no heap to track it. */
+    boolean admitsRead(long offset) {
+        return offset < partition.endOffset() || host.heap().admitsRecords(partition.runCount());
+    }
+
+    long lookAheadBytes() {
+        return ordered == null ? 0 : ordered.heapBytes();
     }
 
     int runCount() {
@@ -131,33 +148,50 @@ final class HostedSharePartition {
     }
 
     /** Acquires the currently available records for a member. The result is empty if there are none. */
-    Future<Optional<ShareFetchResult>> fetch(String memberId, ShareFetchParams wishes, ShareConfig config) {
+    Future<Optional<ShareFetchResult>> fetch(String memberId, ShareFetchParams params, ShareConfig config) {
+        if (!reading) {
+            configure(config);
+        }
+        if (ordered != null) {
+            ordered.addConsumer(memberId, config.lockMs());
+        }
         OptionalLong next = next();
         if (next.isEmpty()) {
             return Future.succeededFuture(Optional.empty());
         }
-        partition.setLimits(limits(config));
         long offset = next.getAsLong();
         reading = true;
-        int readBytes = readBytes(wishes);
+        Future<Optional<ShareFetchResult>> result = ordered != null
+                ? ordered.fetch(memberId, params)
+                : readNow(offset, readBytes(params), isolation(config))
+                        .compose(outcome -> outcome instanceof Outcome.Done<FetchedPartition> done
+                                ? Future.succeededFuture(acquire(memberId, params, offset, done.value()))
+                                : onReadError(outcome.error()));
+        return result.onComplete(done -> {
+            reading = false;
+            writes.begin();
+        });
+    }
+
+    private void configure(ShareConfig config) {
+        partition.setLimits(limits(config));
+        if (!config.orderedByKey()) {
+            partition.stopOrdering();
+            ordered = null;
+        } else if (ordered == null || ordered.isolation() != isolation(config)) {
+            ordered = new KeyOrderedReader(host, this, partition.orderByKey(), isolation(config));
+        }
+    }
+
+    /** Reads from the log without waiting for new records. */
+    Future<Outcome<FetchedPartition>> readNow(long offset, int maxBytes, FetchIsolation isolation) {
         FetchCommand command = new FetchCommand(
-                isolation(config),
-                0,
-                readBytes,
-                0,
-                List.of(read(offset, readBytes)),
-                Optional.empty(),
-                FetchPurpose.SHARE_GROUP);
-        return services.fetches()
-                .fetch(command)
-                .compose(outcomes -> outcomes.get(0) instanceof Outcome.Done<FetchedPartition> done
-                        ? Future.succeededFuture(acquire(memberId, wishes, offset, done.value()))
-                        : onReadError(outcomes.get(0).error()))
-                .onComplete(done -> reading = false);
+                isolation, 0, maxBytes, 0, List.of(read(offset, maxBytes)), Optional.empty(), FetchPurpose.SHARE_GROUP);
+        return services.fetches().fetch(command).map(outcomes -> outcomes.get(0));
     }
 
     /** Handles a failed read. If retention has deleted the records, the next read starts after them. */
-    private Future<Optional<ShareFetchResult>> onReadError(OperationError operationError) {
+    Future<Optional<ShareFetchResult>> onReadError(OperationError operationError) {
         if (operationError.reason()
                 == Reason.RECORDS_UNREADABLE) { // Delay the error, because members retry immediately.
             return services.vertx()
@@ -222,7 +256,7 @@ final class HostedSharePartition {
         });
     }
 
-    private void logStartsAt(long offset) {
+    void logStartsAt(long offset) {
         partition
                 .firstArchiving()
                 .filter(run -> run.first() < offset)
@@ -252,7 +286,6 @@ final class HostedSharePartition {
                             wishes.exact(),
                             wishes.batchSize()),
                     nowMs());
-            writes.begin();
             if (!acquired.isEmpty()) {
                 RecordSlice wanted = records.prefix(
                         end(batches, acquired.get(acquired.size() - 1).last()));
@@ -312,6 +345,9 @@ final class HostedSharePartition {
 
     /** Releases all records that a member has acquired. */
     void release(String memberId) {
+        if (ordered != null) {
+            ordered.removeConsumer(memberId);
+        }
         partition.release(memberId);
         writes.begin();
         deadLetterWriter.begin();
@@ -352,12 +388,22 @@ final class HostedSharePartition {
         return partition.stats();
     }
 
+    Optional<KeyOrderingStats> orderingStats() {
+        return Optional.ofNullable(ordered).map(KeyOrderedReader::stats);
+    }
+
     /** Completes when all state changes so far are persisted. */
     Future<Optional<OperationError>> whenPersisted() {
         return writes.whenPersisted();
     }
 
+    /** Returns whether another instance may have taken over the partition. */
+    boolean isAbandoned() {
+        return abandoned;
+    }
+
     void abandon(OperationError why) {
+        abandoned = true;
         deadLetterWriter.close();
         writes.abandon(why);
     }

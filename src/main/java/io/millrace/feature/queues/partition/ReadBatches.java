@@ -84,7 +84,7 @@ final class ReadBatches {
         window.flip();
     }
 
-    private static boolean isAborted(RecordBatch batch, List<AbortedTransaction> aborted) {
+    static boolean isAborted(RecordBatch batch, List<AbortedTransaction> aborted) {
         return batch.isTransactional()
                 && !batch.isControl()
                 && aborted.stream()

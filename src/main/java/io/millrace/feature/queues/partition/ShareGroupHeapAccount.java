@@ -20,6 +20,8 @@ final class ShareGroupHeapAccount {
     private static final int PARTITION_IN_SESSION_BYTES = 110;
     private static final int PARTITION_BYTES = 900;
     private static final int RUN_BYTES = 200;
+    private static final int CACHE_PERCENT = 25;
+    private static final int LOOK_AHEAD_PERCENT = 40;
 
     /** A partition with no more runs than this always gets new records, so that consumers that acknowledge are never stopped. */
     private static final int ALWAYS_ALLOWED_RUNS = 8;
@@ -39,7 +41,7 @@ final class ShareGroupHeapAccount {
             bytes += SESSION_BYTES + (long) session.size() * PARTITION_IN_SESSION_BYTES;
         }
         for (HostedSharePartition share : partitions.served()) {
-            bytes += (long) share.runCount() * RUN_BYTES;
+            bytes += (long) share.runCount() * RUN_BYTES + share.lookAheadBytes();
         }
         heap.resize(bytes);
     }
@@ -59,6 +61,16 @@ final class ShareGroupHeapAccount {
                 ? Optional.empty()
                 : Optional.of(heap.reject(
                         Reason.SHARE_SESSION_LIMIT_REACHED, "open or extend a share session of group " + groupId));
+    }
+
+    /** Whether look-aheads may have their full size. They stop growing well before new groups would be rejected. */
+    boolean admitsLookAhead() {
+        return heap.usedBytes() < heap.limitBytes() / 100 * LOOK_AHEAD_PERCENT;
+    }
+
+    /** Whether records may stay in memory between fetches. */
+    boolean admitsCaching() {
+        return heap.usedBytes() < heap.limitBytes() / 100 * CACHE_PERCENT;
     }
 
     /** Whether a partition with this many runs may deliver new records. Otherwise its consumers wait until they have acknowledged some. */

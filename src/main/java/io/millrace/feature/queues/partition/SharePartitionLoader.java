@@ -106,6 +106,7 @@ final class SharePartitionLoader {
     }
 
     private ShareStateWriter writes(ShareState state, SharePartition partition) {
-        return new ShareStateWriter(key, partition, services.states(), state.stateEpoch(), leaderEpoch, onLost);
+        return new ShareStateWriter(
+                key, partition, services.states(), state.stateEpoch(), leaderEpoch, host::wake, onLost);
     }
 }

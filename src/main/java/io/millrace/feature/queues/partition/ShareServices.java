@@ -9,8 +9,12 @@ import io.millrace.partition.service.FetchService;
 import io.millrace.partition.service.OffsetService;
 import io.millrace.security.access.AclAuthorizer;
 import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
 
-/** The dependencies of each {@link HostedShareGroup}. Immutable. */
+/** The dependencies of each {@link HostedShareGroup}. Immutable.
+ *
+ * @param keyWorkers the threads that decompress and split batches for key-ordered groups
+ */
 public record ShareServices(
         Vertx vertx,
         Clock clock,
@@ -24,4 +28,5 @@ public record ShareServices(
         DeadLetterWriter deadLetterWriter,
         RaisedAlerts alerts,
         AcknowledgementMetrics acknowledgements,
-        CoordinatorHeap heap) {}
+        CoordinatorHeap heap,
+        WorkerExecutor keyWorkers) {}

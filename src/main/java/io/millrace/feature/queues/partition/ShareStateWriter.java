@@ -24,17 +24,22 @@ final class ShareStateWriter {
     private final int stateEpoch;
     private final int leaderEpoch;
     private final Consumer<OperationError> onLost;
+    private final Runnable onDeliverable;
     private List<Promise<Optional<OperationError>>> waiting = new ArrayList<>();
     private boolean writing;
 
-    /** @param onLost called when a write fails, which leaves the in-memory state ahead of the persisted state */
+    /**
+     * @param onDeliverable called when a write may have made records deliverable
+     * @param onLost called when a write fails, which leaves the in-memory state ahead of the persisted state */
     ShareStateWriter(
             ShareKey key,
             SharePartition partition,
             ShareStateStore store,
             int stateEpoch,
             int leaderEpoch,
+            Runnable onDeliverable,
             Consumer<OperationError> onLost) {
+        this.onDeliverable = onDeliverable;
         this.key = key;
         this.partition = partition;
         this.store = store;
@@ -79,8 +84,12 @@ final class ShareStateWriter {
             onLost.accept(refused.error());
             return;
         }
+        boolean deliverable = partition.onPersisted();
         answered.forEach(promise -> promise.complete(Optional.empty()));
         begin();
+        if (deliverable) {
+            onDeliverable.run();
+        }
     }
 
     /** Completes all queued waiters with the given error. */

@@ -1,10 +1,10 @@
-package io.millrace.monitoring;
+package io.millrace.log.record;
 
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * A record key as stored in a ranking. A long key is reduced to a prefix and a checksum of the whole key. Immutable by
+ * A record key of bounded size. A long key is reduced to a prefix and a checksum of the whole key. Immutable by
  * convention: the buffer's position and content are never changed.
  *
  * @param bytes the stored bytes; for a truncated key, the last four are the checksum
@@ -13,7 +13,7 @@ public record RecordKey(ByteBuffer bytes, boolean truncated) {
     private static final int MAX_BYTES = 512;
 
     /** Copies a key out of a view. */
-    static RecordKey of(ByteBuffer view) {
+    public static RecordKey of(ByteBuffer view) {
         int length = view.remaining();
         if (length <= MAX_BYTES) {
             return new RecordKey(
