@@ -1,0 +1,71 @@
+package io.millrace.contract;
+
+import io.millrace.cli.terminal.CapturedConsole;
+import io.millrace.testkit.HttpProbe;
+import io.vertx.core.json.Json;
+import java.io.IOException;
+import java.util.Arrays;
+
+/** Runs the steps of a {@link Script} against one broker. Confined to the test's thread. */
+final class StepRunner {
+    private final HttpProbe http;
+
+    /** What a step showed. It is {@code repeatable} if it changed nothing. */
+    record Observation(Facts facts, String text, boolean repeatable) {}
+
+    StepRunner(HttpProbe http) {
+        this.http = http;
+    }
+
+    Observation run(String step) throws IOException {
+        String[] words = step.split(" ", 3);
+        return switch (words[0]) {
+            case "routes" -> new Observation(Inventories.routes(http), "", false);
+            case "options" -> new Observation(Inventories.options(), "", false);
+            case "config-keys" -> new Observation(Inventories.configKeys(), "", false);
+            case "alert-rules" -> new Observation(Inventories.alertRules(), "", false);
+            case "metrics" -> new Observation(Inventories.metrics(http), "", true);
+            case "millrace", "columns", "lines" -> command(step.split(" "));
+            default -> request(words[0], words[1], words.length > 2 ? words[2] : "");
+        };
+    }
+
+    private Observation request(String method, String path, String body) {
+        String[] typeAndBody = body.startsWith("application/")
+                ? body.split(" ", 2)
+                : new String[] {body.isEmpty() ? "" : "application/json", body};
+        HttpProbe.Answer response = http.send(method, path, typeAndBody[0], typeAndBody[1]);
+        String type = response.mediaType().replaceFirst(";.*", "");
+        Facts facts = new Facts().add(("status " + response.status() + " " + type).strip());
+        if (type.equals("text/event-stream")) {
+            String event = "message";
+            for (String line : response.body().lines().toList()) {
+                if (line.startsWith("event:")) {
+                    event = line.substring("event:".length()).strip();
+                } else if (line.startsWith("data:") && !event.equals("progress")) { // Sent only by a slow search.
+                    facts.addJson(event, Json.decodeValue(line.substring("data:".length())));
+                }
+            }
+        } else if (type.endsWith("ndjson")) {
+            response.body().lines().forEach(line -> facts.addJson("$", Json.decodeValue(line)));
+        } else if (type.endsWith("json") && !response.body().isEmpty()) {
+            facts.addJson("$", Json.decodeValue(response.body()));
+        }
+        boolean repeatable = method.equals("GET") || path.contains("dry_run=true") || response.status() == 503;
+        return new Observation(facts, response.status() + " " + response.body(), repeatable);
+    }
+
+    private static Observation command(String[] words) {
+        CapturedConsole console = new CapturedConsole("");
+        int exitCode = console.runner().run(Arrays.copyOfRange(words, 1, words.length));
+        Facts facts = new Facts().add("exit " + exitCode);
+        if (words[0].equals("columns")) {
+            console.out().lines().limit(1).forEach(header -> facts.add(header.replaceAll(" {2,}", ", ")));
+        } else if (words[0].equals("lines")) {
+            console.out().lines().forEach(facts::add);
+        } else if (Arrays.asList(words).contains("--json")) {
+            console.out().lines().forEach(line -> facts.addJson("$", Json.decodeValue(line)));
+        }
+        return new Observation(facts, "exit " + exitCode + " " + console.out() + console.err(), false);
+    }
+}

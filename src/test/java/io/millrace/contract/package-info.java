@@ -1,0 +1,5 @@
+/** Checks that everything a program could rely on in a released version is still there, with the same type. */
+@NullMarked
+package io.millrace.contract;
+
+import org.jspecify.annotations.NullMarked;
