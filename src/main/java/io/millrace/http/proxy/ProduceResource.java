@@ -29,6 +29,7 @@ import io.millrace.http.records.RecordParser;
 import io.millrace.http.records.RecordProducer;
 import io.millrace.http.records.RecordProducer.RecordLocation;
 import io.millrace.http.records.ScheduleFields;
+import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.ScheduleTopics;
@@ -102,7 +103,7 @@ public final class ProduceResource {
         return topics.findOrCreate(name, () -> request.permissions().requireCreation(name))
                 .map(Problems::valueOf)
                 .compose(topic -> codec.visibleTo(request.permissions())
-                        .encode(schemaTopic(topic), format, schemas, records)
+                        .encode(schemaTopic(topic), format, schemas, addressedTo(topic, request, records))
                         .compose(encoded -> produce(topic, encoded, request.errorFormat(), async)));
     }
 
@@ -134,6 +135,18 @@ public final class ProduceResource {
         }
         request.permissions().require(RoutePermission.onTopic(WRITE, found.get(0)));
         return found.get(0);
+    }
+
+    /** The partitions in a request are those of the topic in its path, even if its records go to a schedule topic. */
+    private List<IncomingRecord> addressedTo(
+            TopicRegistration topic, ApiRequest request, List<IncomingRecord> records) {
+        return topic.name().equals(request.pathParameter("topic"))
+                        || !cluster.supports(ChangeKind.SCHEDULE_PARTITIONING)
+                ? records
+                : records.stream()
+                        .map(record -> ScheduleFields.viaScheduleTopic(
+                                record, topic.partitions().size()))
+                        .toList();
     }
 
     /** A scheduled record is read from its target, so its schemas belong to that topic's subjects. */

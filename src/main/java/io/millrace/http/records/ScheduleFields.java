@@ -2,12 +2,14 @@ package io.millrace.http.records;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.millrace.common.config.topic.ScheduleSettings;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.log.record.RecordHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -40,5 +42,18 @@ public final class ScheduleFields {
         used = true;
         return Optional.of(new RecordHeader(
                 field.replace('_', '-'), ByteBuffer.wrap(parser.getText().getBytes(StandardCharsets.UTF_8))));
+    }
+
+    /** Readdresses a record that names a partition of the target to a schedule topic with this many partitions. */
+    public static IncomingRecord viaScheduleTopic(IncomingRecord record, int schedulePartitions) {
+        if (record.partition().isEmpty()) {
+            return record;
+        }
+        int target = record.partition().get();
+        List<RecordHeader> headers = new ArrayList<>(record.headers());
+        headers.add(new RecordHeader(
+                ScheduleSettings.PARTITION_HEADER, StandardCharsets.UTF_8.encode(Integer.toString(target))));
+        return new IncomingRecord(
+                Optional.of(target % schedulePartitions), record.timestampMs(), record.key(), record.value(), headers);
     }
 }

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -126,6 +127,60 @@ class SchedulesTest {
 
         assertThat(read("txn", 2)).extracting(ConsumerRecord::value).containsExactly("plain", "committed");
         awaitPending("txn", 0);
+    }
+
+    @Test
+    void cancelsRecordsWhoseTransactionIsStillOpen() throws Exception {
+        create("open", Map.of(), Map.of());
+        try (var transactional = Clients.producer(broker.bootstrap(), Map.of("transactional.id", "open"))) {
+            transactional.initTransactions();
+            transactional.beginTransaction();
+            for (String id : List.of("a", "b", "c", "d", "kept")) {
+                transactional
+                        .send(Delivered.record("open-later", null, id, "schedule-id=" + id))
+                        .get();
+            }
+
+            send("open", null, "schedule-id=a");
+            send("open", "", "schedule-cancel=1");
+            assertThat(Stream.of("?id=c", "/0/3", "?id=a", "/0/3"))
+                    .extracting(which -> broker.http()
+                            .delete("/admin/schedules/open-later" + which)
+                            .status())
+                    .containsExactly(200, 200, 404, 404);
+            transactional.commitTransaction();
+        }
+
+        assertThat(read("open", 1)).extracting(ConsumerRecord::value).containsExactly("kept");
+    }
+
+    @Test
+    void deliversToThePartitionThatTheProducerChose() throws Exception {
+        admin.createTopics(List.of(new NewTopic("wide", 6, (short) 1).configs(Map.of("cleanup.policy", "compact"))))
+                .all()
+                .get();
+        createTopic("wide-later", Map.of("schedule.target", "wide", "schedule.partitioner", "crc32"))
+                .get();
+
+        broker.http().postKafka("/topics/wide/partitions/4", "json", """
+                {"records": [{"key": "k", "value": 4, "deliver_after": 0}]}""");
+        producer.send(Delivered.record("wide-later", "123456789", Long.toString(0xCBF43926L % 6)))
+                .get();
+        admin.createTopics(List.of(new NewTopic("wide-same", Optional.empty(), Optional.empty())
+                        .configs(Map.of("schedule.target", "wide"))))
+                .all()
+                .get();
+        for (int partition = 0; partition < 6; partition++) {
+            producer.send(new ProducerRecord<>("wide-same", partition, "same", Integer.toString(partition)))
+                    .get();
+        }
+
+        assertThat(read("wide", 8)).allSatisfy(record -> {
+            assertThat(record.partition()).hasToString(record.value());
+            assertThat(Delivered.headers(record)).doesNotContainKey("deliver-partition");
+        });
+        assertThat(rejection("wide", "k", "deliver-partition=6")).hasMessageContaining("Partition 6");
+        assertThat(rejection("wide", "k", "deliver-partition=-1")).hasMessageContaining("partition number");
     }
 
     @Test

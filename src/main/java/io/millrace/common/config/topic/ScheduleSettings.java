@@ -11,6 +11,10 @@ import java.util.Map;
  */
 public record ScheduleSettings(String target, long maxDelayMs, long deliveryTimeoutMs) {
     public static final String DLQ_SUFFIX = ".dlq";
+
+    /** The header that names a record's partition in the target. */
+    public static final String PARTITION_HEADER = "deliver-partition";
+
     public static final String TARGET_KEY = "schedule.target";
     public static final String PARTITIONER_KEY = "schedule.partitioner";
     public static final String MAX_DELAY_KEY = "schedule.max.delay.ms";

@@ -1,6 +1,7 @@
 package io.millrace.feature.schedules.delivery;
 
 import io.millrace.common.TopicPartition;
+import io.millrace.common.config.topic.ScheduleSettings;
 import io.millrace.feature.schedules.index.ScheduledRecord;
 import io.millrace.feature.schedules.timing.ScheduleHeaders;
 import io.millrace.log.record.RecordHeader;
@@ -17,8 +18,14 @@ final class DeliveredHeaders {
 
     private DeliveredHeaders() {}
 
-    /** The timing headers are removed, so that an application can schedule a delivered record again. */
+    /** The {@code deliver-} headers are removed, so that an application can schedule a delivered record again. */
     static List<RecordHeader> forTarget(TopicPartition source, ScheduledRecord record) {
+        List<RecordHeader> headers = withoutTiming(source, record);
+        headers.removeIf(header -> header.key().equals(ScheduleSettings.PARTITION_HEADER));
+        return headers;
+    }
+
+    private static List<RecordHeader> withoutTiming(TopicPartition source, ScheduledRecord record) {
         List<RecordHeader> headers = new ArrayList<>(record.headers());
         headers.removeIf(header -> ScheduleHeaders.isTiming(header.key())
                 || header.key().equals(SCHEDULED_FOR)
@@ -33,7 +40,7 @@ final class DeliveredHeaders {
      * renamed, because a redrive would otherwise replace a newer record or end a repetition.
      */
     static List<RecordHeader> forDeadLetter(TopicPartition source, ScheduledRecord record, String error) {
-        List<RecordHeader> headers = forTarget(source, record);
+        List<RecordHeader> headers = withoutTiming(source, record);
         headers.replaceAll(header ->
                 header.key().equals("schedule-id") ? new RecordHeader("scheduled-id", header.value()) : header);
         add(headers, "__dlq.errors.topic", source.topic());

@@ -4,11 +4,11 @@ import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.transaction.ProducerIdentity;
+import io.millrace.feature.schedules.index.ScheduledRecord;
 import io.vertx.core.Future;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The cluster as the leader of one schedule partition sees it, in one leader epoch. Futures complete on the calling
@@ -33,8 +33,8 @@ public interface DeliveryCluster {
     /** Ends the transaction, and returns the identity for the next one. */
     Future<Outcome<ProducerIdentity>> end(ProducerIdentity producer, boolean commit);
 
-    /** Returns the target partition for a key, or an error if the metadata shows that it cannot accept records now. */
-    Outcome<TopicPartition> targetOf(@Nullable ByteBuffer key);
+    /** Returns the target partition of a record, or an error if the metadata shows that it cannot accept records now. */
+    Outcome<TopicPartition> targetOf(ScheduledRecord record);
 
     /** Returns the DLQ partition, after creating its topic if necessary. */
     Future<Outcome<TopicPartition>> deadLetterPartition();

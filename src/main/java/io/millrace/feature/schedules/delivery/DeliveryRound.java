@@ -88,7 +88,7 @@ final class DeliveryRound {
             repetitions.put(record.due().offset(), repetition);
             repeatingBytes += DELIVERY_BYTES + record.payloadBytes();
         });
-        Outcome<TopicPartition> target = unlessFailed(cluster.targetOf(record.key()), record);
+        Outcome<TopicPartition> target = unlessFailed(cluster.targetOf(record), record);
         if (target instanceof Outcome.Refused<TopicPartition> refused) {
             onUnavailable(List.of(record), refused.error().message());
             return givesUp;

@@ -7,12 +7,12 @@ import io.millrace.common.Outcome;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.transaction.ProducerIdentity;
 import io.millrace.feature.schedules.index.DueRecord;
-import io.millrace.feature.schedules.index.PendingRecords;
 import io.millrace.feature.schedules.index.Progress;
 import io.millrace.feature.schedules.index.RecordLoader;
 import io.millrace.feature.schedules.index.ScheduleIndex;
 import io.millrace.feature.schedules.index.ScheduleLog;
 import io.millrace.feature.schedules.index.ScheduledRecord;
+import io.millrace.feature.schedules.timing.Instruction;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordBatchBuilder;
@@ -22,9 +22,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,8 +69,7 @@ public final class Dispatcher {
     /** Everything that was acknowledged before a time is below an offset, including the cancellations. */
     private record Horizon(long timeMs, long offset) {}
 
-    private record Cancel(
-            Function<PendingRecords, Optional<DueRecord>> selector, Promise<Outcome<Optional<DueRecord>>> result) {}
+    private record Cancel(Instruction.Cancel request, Promise<Outcome<List<DueRecord>>> result) {}
 
     /** Creates a dispatcher. {@code wake} must cause a later call of {@link #poll}. */
     public Dispatcher(Partition partition, DeliveryCluster cluster, Clock clock, DeliveryTotals totals, Runnable wake) {
@@ -93,14 +92,14 @@ public final class Dispatcher {
         return health.postponement();
     }
 
-    /** Cancels a pending record between two rounds. The result is empty if the selector finds none. */
-    public Future<Outcome<Optional<DueRecord>>> cancel(Function<PendingRecords, Optional<DueRecord>> selector) {
+    /** Cancels records between two rounds, and returns them. */
+    public Future<Outcome<List<DueRecord>>> cancel(Instruction.Cancel request) {
         if (cancels.size() >= MAX_WAITING_CANCELS) {
             return Future.succeededFuture(Outcome.refused(
                     Reason.THROTTLED,
                     "Too many cancellations are waiting for " + partition.name() + ". Retry the request."));
         }
-        Cancel cancel = new Cancel(selector, Promise.promise());
+        Cancel cancel = new Cancel(request, Promise.promise());
         cancels.add(cancel);
         wake.run();
         return cancel.result().future();
@@ -189,11 +188,11 @@ public final class Dispatcher {
     private Future<?> writeCancels() {
         List<Cancel> waiting = List.copyOf(cancels);
         cancels.clear();
-        List<Optional<DueRecord>> found = waiting.stream()
-                .map(cancel -> cancel.selector().apply(partition.index().pending()))
+        List<Outcome<List<DueRecord>>> found = waiting.stream()
+                .map(cancel -> partition.index().canceledBy(cancel.request()))
                 .toList();
         List<Progress.Entry> entries = found.stream()
-                .flatMap(Optional::stream)
+                .flatMap(records -> records.<Stream<DueRecord>>fold(List::stream, error -> Stream.empty()))
                 .map(due -> Progress.Entry.finished(due.offset()))
                 .toList();
         return (entries.isEmpty() ? Future.succeededFuture() : appendProgress(entries)).onComplete(written -> {
@@ -202,7 +201,7 @@ public final class Dispatcher {
                         .result()
                         .complete(
                                 written.succeeded()
-                                        ? Outcome.done(found.get(index))
+                                        ? found.get(index)
                                         : new Outcome.Refused<>(cancelError(written.cause())));
             }
         });

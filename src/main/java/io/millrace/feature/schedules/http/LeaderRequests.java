@@ -9,6 +9,7 @@ import io.millrace.feature.schedules.index.DueRecord;
 import io.millrace.feature.schedules.runtime.ScheduleQueries;
 import io.millrace.feature.schedules.runtime.ScheduleQueries.Position;
 import io.millrace.feature.schedules.runtime.ScheduleQueries.Selection;
+import io.millrace.feature.schedules.timing.Instruction;
 import io.millrace.feature.schedules.timing.ScheduleHeaders;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
@@ -87,13 +88,16 @@ public final class LeaderRequests {
 
     private Future<ApiReply> cancel(ApiRequest request) {
         TopicId topic = topic(cluster, request).id();
-        List<Future<Optional<JsonObject>>> results = new ArrayList<>();
+        List<Future<List<JsonObject>>> results = new ArrayList<>();
         for (int number : partitions(request)) {
             PartitionId partition = new PartitionId(topic, number);
-            Future<Outcome<Optional<DueRecord>>> canceled = request.path().containsKey("offset")
-                    ? queries.cancelOffset(partition, offset(request))
-                    : queries.cancelId(partition, id(request).orElseThrow());
-            results.add(canceled.map(outcome -> Problems.valueOf(outcome).map(due -> json(number, due))));
+            Instruction.Cancel cancel = request.path().containsKey("offset")
+                    ? new Instruction.CancelOffset(offset(request))
+                    : new Instruction.CancelId(id(request).orElseThrow());
+            results.add(queries.cancel(partition, cancel)
+                    .map(outcome -> Problems.valueOf(outcome).stream()
+                            .map(due -> json(number, due))
+                            .toList()));
         }
         return Future.all(results)
                 .map(all -> ApiReply.json(new JsonArray(results.stream()

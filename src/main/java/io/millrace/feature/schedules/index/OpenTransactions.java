@@ -3,7 +3,10 @@ package io.millrace.feature.schedules.index;
 import io.millrace.common.file.PagedSet;
 import io.millrace.common.file.Pages;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 
@@ -41,6 +44,32 @@ final class OpenTransactions {
     /** Returns the lowest offset at which an open transaction starts. */
     OptionalLong firstOffset() {
         return byProducer.values().stream().mapToLong(Transaction::firstOffset).min();
+    }
+
+    /** Returns the lowest offset at which another client's open transaction starts, or {@link Long#MAX_VALUE}. */
+    long firstClientOffsetExcept(long producerId) {
+        long first = Long.MAX_VALUE;
+        for (Map.Entry<Long, Transaction> open : byProducer.entrySet()) {
+            if (open.getKey() != producerId && !open.getValue().isDelivery()) {
+                first = Math.min(first, open.getValue().firstOffset());
+            }
+        }
+        return first;
+    }
+
+    /** Returns whether a producer's record at an offset belongs to its open transaction. */
+    boolean contains(long producerId, long offset) {
+        long[] first = batches.find(producerId);
+        return first != null && first[1] <= offset;
+    }
+
+    /** Returns the offsets of at most {@code limit} batches. */
+    List<Long> batchOffsets(int limit) {
+        List<Long> offsets = new ArrayList<>();
+        for (Iterator<long[]> all = batches.from(0, 0); all.hasNext() && offsets.size() < limit; ) {
+            offsets.add(all.next()[1]);
+        }
+        return offsets;
     }
 
     /** Removes a transaction's first batch and returns its offset. If none is left, it removes the transaction. */

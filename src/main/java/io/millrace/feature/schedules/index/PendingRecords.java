@@ -30,7 +30,7 @@ public final class PendingRecords {
 
     private final MessageDigest digest = sha256();
 
-    private record IdHash(long upper, long lower) {}
+    record IdHash(long upper, long lower) {}
 
     PendingRecords(Pages pages) {
         dueByOffset = new PagedSet(pages, 2);
@@ -139,7 +139,7 @@ public final class PendingRecords {
         return -1;
     }
 
-    private IdHash hash(String id) {
+    IdHash hash(String id) {
         ByteBuffer hash = ByteBuffer.wrap(digest.digest(id.getBytes(StandardCharsets.UTF_8)));
         return new IdHash(hash.getLong(), hash.getLong());
     }

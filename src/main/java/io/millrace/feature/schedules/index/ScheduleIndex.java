@@ -1,5 +1,6 @@
 package io.millrace.feature.schedules.index;
 
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.file.Pages;
 import io.millrace.feature.schedules.timing.Instruction;
@@ -12,6 +13,7 @@ import io.millrace.log.record.RecordHeader;
 import io.millrace.log.record.RecordReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -32,6 +34,7 @@ public final class ScheduleIndex implements LiveRecords {
     private final ReentrantLock lock = new ReentrantLock();
     private final OpenTransactions openTransactions;
 
+    private final EarlyCancellations early;
     private long position;
     private int lastEpoch = RecordBatch.NO_LEADER_EPOCH;
     private volatile long decidedOffset;
@@ -41,10 +44,44 @@ public final class ScheduleIndex implements LiveRecords {
         this.log = log;
         this.pending = new PendingRecords(pages);
         this.openTransactions = new OpenTransactions(pages);
+        this.early = new EarlyCancellations(pages);
     }
 
     public PendingRecords pending() {
         return pending;
+    }
+
+    /** Returns the records that a cancellation would end: a pending one, and those that open transactions would add. */
+    public Outcome<List<DueRecord>> canceledBy(Instruction.Cancel cancel) {
+        List<DueRecord> found = new ArrayList<>();
+        pendingOf(cancel).ifPresent(found::add);
+        try {
+            UncommittedRecords.Matches matches = new UncommittedRecords(log, openTransactions).find(cancel, position);
+            matches.records().stream()
+                    .filter(match -> !isCanceledEarly(match.due().offset(), match.id()))
+                    .forEach(match -> found.add(match.due()));
+            return matches.complete() || !found.isEmpty()
+                    ? Outcome.done(found)
+                    : Outcome.refused(
+                            Reason.THROTTLED,
+                            "The record is not pending, and the open transactions are too large to search."
+                                    + " Retry after they end, or cancel the record by its offset.");
+        } catch (IOException | CorruptRecordException unreadable) {
+            return Outcome.refused(
+                    Reason.STORAGE_ERROR, "Failed to read an open transaction: " + unreadable.getMessage());
+        }
+    }
+
+    private Optional<DueRecord> pendingOf(Instruction.Cancel cancel) {
+        return cancel instanceof Instruction.CancelId named
+                ? pending.withId(named.id())
+                : pending.at(((Instruction.CancelOffset) cancel).offset());
+    }
+
+    private boolean isCanceledEarly(long offset, Optional<String> id) {
+        return !early.isEmpty()
+                && (early.isCanceled(offset)
+                        || (id.isPresent() && offset < early.canceledBefore(pending.hash(id.get()))));
     }
 
     /** Returns the offset of the next batch to read. */
@@ -121,6 +158,7 @@ public final class ScheduleIndex implements LiveRecords {
         try {
             applyAll(batches, maxBytes);
             decidedOffset = openTransactions.firstOffset().orElse(position);
+            early.dropBefore(decidedOffset);
             firstNeededOffset = Math.min(decidedOffset, pending.firstOffset());
         } finally {
             lock.unlock();
@@ -193,43 +231,68 @@ public final class ScheduleIndex implements LiveRecords {
 
     /** Applies the records from an offset on, because the log can start inside a batch. */
     private void apply(RecordBatch batch, long fromOffset) throws IOException, CorruptRecordException {
+        long openOffset = openTransactions.firstClientOffsetExcept(batch.producerId());
         try (RecordReader record = RecordReader.open(batch)) {
             while (record.next()) {
                 if (record.offset() >= fromOffset) {
                     List<RecordHeader> headers = record.headers();
                     Optional<Progress> progress = Progress.read(record, headers);
                     if (progress.isPresent()) {
-                        apply(progress.get());
+                        apply(progress.get(), openOffset);
                     } else {
-                        apply(record, ScheduleHeaders.parse(headers, record.value() != null, record.timestampMs()));
+                        apply(
+                                record,
+                                ScheduleHeaders.parse(headers, record.value() != null, record.timestampMs()),
+                                openOffset);
                     }
                 }
             }
         }
     }
 
-    private void apply(Progress progress) throws IOException {
+    private void apply(Progress progress, long openOffset) throws IOException {
         for (Progress.Entry entry : progress.entries()) {
             if (entry.nextDueMs().isPresent()) {
                 pending.reschedule(entry.offset(), entry.nextDueMs().getAsLong());
             } else {
-                pending.remove(entry.offset());
+                remove(entry.offset(), openOffset);
             }
         }
     }
 
-    private void apply(RecordReader record, Outcome<Instruction> parsed) throws IOException {
+    /** Records from {@code openOffset} on may belong to another transaction that is still open. */
+    private void apply(RecordReader record, Outcome<Instruction> parsed, long openOffset) throws IOException {
         long offset = record.offset();
+        Optional<String> id = Optional.empty();
         if (!(parsed instanceof Outcome.Done<Instruction> done)) {
-            pending.add(offset, record.timestampMs(), Optional.empty()); // Delivery writes it to the DLQ.
+            add(offset, record.timestampMs(), id); // Delivery writes it to the DLQ.
         } else if (done.value() instanceof Instruction.Deliver deliver) {
-            pending.add(offset, deliver.dueMs(), deliver.id());
-        } else {
-            Optional<DueRecord> canceled = done.value() instanceof Instruction.CancelId cancel
-                    ? pending.withId(cancel.id())
-                    : pending.at(((Instruction.CancelOffset) done.value()).offset());
-            canceled.filter(due -> due.offset() < offset).ifPresent(due -> pending.remove(due.offset()));
+            id = deliver.id();
+            add(offset, deliver.dueMs(), id);
+        } else if (done.value() instanceof Instruction.CancelId cancel) {
+            id = Optional.of(cancel.id());
+            pendingOf(cancel).filter(due -> due.offset() < offset).ifPresent(due -> pending.remove(due.offset()));
+        } else if (done.value() instanceof Instruction.CancelOffset cancel && cancel.offset() < offset) {
+            remove(cancel.offset(), openOffset);
         }
+        if (id.isPresent() && openOffset < offset) {
+            early.cancelBefore(pending.hash(id.get()), offset);
+        }
+    }
+
+    /** A record that was canceled before its commit still replaces an earlier one. */
+    private void add(long offset, long dueMs, Optional<String> id) throws IOException {
+        pending.add(offset, dueMs, id);
+        if (isCanceledEarly(offset, id)) {
+            pending.remove(offset);
+        }
+    }
+
+    private void remove(long offset, long openOffset) throws IOException {
+        if (offset >= openOffset && pending.at(offset).isEmpty()) {
+            early.cancel(offset);
+        }
+        pending.remove(offset);
     }
 
     /** Forgets everything and releases all pages. The next {@link #advance} starts at the log start offset. */
@@ -240,6 +303,7 @@ public final class ScheduleIndex implements LiveRecords {
             firstNeededOffset = 0;
             position = 0;
             openTransactions.clear();
+            early.clear();
             pending.clear();
         } finally {
             lock.unlock();

@@ -46,6 +46,7 @@ public final class RecordValidation implements ScheduleValidator {
             TopicRegistration topic,
             ScheduleSettings settings,
             Optional<String> targetError,
+            int targetPartitions,
             boolean needsKey,
             long nowMs) {}
 
@@ -78,6 +79,9 @@ public final class RecordValidation implements ScheduleValidator {
                 topic,
                 settings,
                 ScheduleTopics.targetError(image, settings.target()),
+                image.topic(settings.target())
+                        .map(found -> found.partitions().size())
+                        .orElse(0),
                 target.filter(TopicConfig::cleanupCompact).isPresent(),
                 clock.nowMs());
         try {
@@ -145,7 +149,21 @@ public final class RecordValidation implements ScheduleValidator {
             return Optional.of(
                     "The target topic " + rules.settings().target() + " is compacted, so the record needs a key.");
         }
-        return rules.targetError().or(() -> delayError(deliver, rules));
+        return rules.targetError().or(() -> delayError(deliver, rules)).or(() -> partitionError(headers, rules));
+    }
+
+    private static Optional<String> partitionError(List<RecordHeader> headers, Rules rules) {
+        return ScheduleHeaders.partition(headers)
+                .fold(
+                        named -> named.orElse(0) < rules.targetPartitions()
+                                ? Optional.empty()
+                                : Optional.of(
+                                        "Partition %d of the target topic %s does not exist. The partition count is %d."
+                                                .formatted(
+                                                        named.orElse(0),
+                                                        rules.settings().target(),
+                                                        rules.targetPartitions())),
+                        invalid -> Optional.of(invalid.message()));
     }
 
     private static Optional<String> delayError(Instruction.Deliver deliver, Rules rules) {

@@ -10,7 +10,7 @@ import io.millrace.common.config.topic.ScheduleSettings;
 import io.millrace.coordinator.transaction.ProducerIdentity;
 import io.millrace.feature.BrokerServices;
 import io.millrace.feature.schedules.delivery.DeliveryCluster;
-import io.millrace.http.records.RecordPartitioner;
+import io.millrace.feature.schedules.index.ScheduledRecord;
 import io.millrace.log.AppendOutcome;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
@@ -29,7 +29,6 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** Sends a dispatcher's requests to the brokers that the metadata names. Confined to the schedules' thread. */
 final class RoutedDelivery implements DeliveryCluster {
@@ -109,19 +108,32 @@ final class RoutedDelivery implements DeliveryCluster {
     }
 
     @Override
-    public Outcome<TopicPartition> targetOf(@Nullable ByteBuffer key) {
+    public Outcome<TopicPartition> targetOf(ScheduledRecord record) {
         ClusterImage image = services.cluster().image();
         String name = hosted.log().config().schedule().target();
         Optional<String> unusable = ScheduleTopics.targetError(image, name);
-        return unusable.isPresent()
-                ? Outcome.refused(Reason.INVALID_TOPIC, unusable.get())
-                : writable(image, image.topic(name).orElseThrow(), key);
+        TopicRegistration source = image.topicsById().get(hosted.topicId());
+        if (unusable.isPresent() || source == null) {
+            return Outcome.refused(Reason.INVALID_TOPIC, unusable.orElse("The schedule topic has been deleted."));
+        }
+        TopicRegistration target = image.topic(name).orElseThrow();
+        TargetPartitioner partitioner = new TargetPartitioner(
+                source.overrides()
+                        .getOrDefault(ScheduleSettings.PARTITIONER_KEY, TargetPartitioner.AUTO)
+                        .trim(),
+                hosted.topicPartition().partition(),
+                source.partitions().size(),
+                target.partitions().size());
+        return writable(image, target, partitioner.partitionOf(record));
     }
 
     /** The coordinator could not end a transaction that includes a partition which rejects its marker. */
-    private Outcome<TopicPartition> writable(ClusterImage image, TopicRegistration topic, @Nullable ByteBuffer key) {
-        int count = topic.partitions().size();
-        int number = key == null ? hosted.topicPartition().partition() % count : RecordPartitioner.ofKey(key, count);
+    private Outcome<TopicPartition> writable(ClusterImage image, TopicRegistration topic, int number) {
+        if (number >= topic.partitions().size()) {
+            return Outcome.refused(
+                    Reason.UNKNOWN_TOPIC_OR_PARTITION,
+                    "Partition " + number + " of topic '" + topic.name() + "' does not exist.");
+        }
         PartitionRegistration partition = topic.partitions().get(number);
         TopicPartition name = new TopicPartition(topic.name(), number);
         if (partition.hasLeader()
@@ -169,7 +181,10 @@ final class RoutedDelivery implements DeliveryCluster {
         }
         return shared.configs().of(image, topic).isDeadLetterTopic()
                         && image.mirrors().sourceOf(topic.id()).isEmpty()
-                ? writable(image, topic, null)
+                ? writable(
+                        image,
+                        topic,
+                        hosted.topicPartition().partition() % topic.partitions().size())
                 : Outcome.refused(
                         Reason.TOPIC_NOT_ALLOWED,
                         "Topic " + name + " is not a writable DLQ. Enable it with: millrace topic alter " + name

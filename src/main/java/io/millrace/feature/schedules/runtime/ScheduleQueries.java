@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Function;
 
 /** Lists and cancels the pending records of the partitions that this broker leads. Thread-safe. */
 public final class ScheduleQueries {
@@ -133,24 +132,14 @@ public final class ScheduleQueries {
         });
     }
 
-    /** Cancels the record at an offset. The result is empty if it is not pending. */
-    public Future<Outcome<Optional<DueRecord>>> cancelOffset(PartitionId partition, long offset) {
-        return cancel(partition, pending -> pending.at(offset));
-    }
-
-    /** Cancels a partition's record with an ID. The result is empty if none is pending. */
-    public Future<Outcome<Optional<DueRecord>>> cancelId(PartitionId partition, String id) {
-        return cancel(partition, pending -> pending.withId(id));
-    }
-
-    private Future<Outcome<Optional<DueRecord>>> cancel(
-            PartitionId id, Function<PendingRecords, Optional<DueRecord>> selector) {
+    /** Cancels records of a partition, and returns them. */
+    public Future<Outcome<List<DueRecord>>> cancel(PartitionId id, Instruction.Cancel request) {
         return schedules
                 .call(id, partition -> {
                     Outcome<Dispatcher> leading = partition.leaderDispatcher();
                     return leading instanceof Outcome.Done<Dispatcher> done
-                            ? done.value().cancel(selector)
-                            : Future.succeededFuture(leading.map(none -> Optional.<DueRecord>empty()));
+                            ? done.value().cancel(request)
+                            : Future.succeededFuture(leading.map(none -> List.<DueRecord>of()));
                 })
                 .timeout(CANCEL_TIMEOUT_MS, TimeUnit.MILLISECONDS)
                 .recover(failure -> failure instanceof TimeoutException

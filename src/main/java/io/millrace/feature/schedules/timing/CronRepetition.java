@@ -85,7 +85,7 @@ final class CronRepetition implements Repetition {
         }
         try {
             return ExecutionTime.forCron((fields.length == 5 ? FIVE_FIELDS : SIX_FIELDS)
-                    .parse(String.join(" ", fields))
+                    .parse(CronRanges.expand(fields))
                     .validate());
         } catch (RuntimeException rejected) { // The library uses several exception types for invalid input.
             throw invalid(expression, EmbeddedMessage.asSentence(String.valueOf(rejected.getMessage())));

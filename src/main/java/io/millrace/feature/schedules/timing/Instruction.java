@@ -12,9 +12,12 @@ public sealed interface Instruction {
      */
     record Deliver(Optional<String> id, long dueMs, Optional<Repetition> repetition) implements Instruction {}
 
+    /** Cancel an earlier record. */
+    sealed interface Cancel extends Instruction {}
+
     /** Cancel the partition's pending record with this ID. */
-    record CancelId(String id) implements Instruction {}
+    record CancelId(String id) implements Cancel {}
 
     /** Cancel the partition's pending record at this offset. */
-    record CancelOffset(long offset) implements Instruction {}
+    record CancelOffset(long offset) implements Cancel {}
 }

@@ -2,6 +2,7 @@ package io.millrace.feature.schedules.timing;
 
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
+import io.millrace.common.config.topic.ScheduleSettings;
 import io.millrace.log.record.RecordHeader;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
@@ -25,6 +27,7 @@ public final class ScheduleHeaders {
     static final String EVERY = "deliver-every";
     static final String CRON = "deliver-cron";
     static final String ZONE = "deliver-zone";
+    static final String PARTITION = ScheduleSettings.PARTITION_HEADER;
     static final String ID = "schedule-id";
     static final String CANCEL = "schedule-cancel";
 
@@ -56,11 +59,32 @@ public final class ScheduleHeaders {
     public static Optional<String> unknownHeaderError(List<RecordHeader> headers) {
         return headers.stream()
                 .map(RecordHeader::key)
-                .filter(name -> !NAMES.contains(name) && RESERVED.matcher(name).lookingAt())
+                .filter(name -> !NAMES.contains(name)
+                        && !name.equals(PARTITION)
+                        && RESERVED.matcher(name).lookingAt())
                 .findFirst()
                 .map(name -> "The header '" + name
                         + "' is not recognized, and names that start with deliver- are reserved. Use "
-                        + String.join(", ", AT, AFTER, EVERY, CRON) + " or " + ZONE + ", or rename it.");
+                        + String.join(", ", AT, AFTER, EVERY, CRON, PARTITION) + " or " + ZONE + ", or rename it.");
+    }
+
+    /** Returns the target partition that a record names, or INVALID_RECORD. It has no effect on the record's due time. */
+    public static Outcome<OptionalInt> partition(List<RecordHeader> headers) {
+        List<RecordHeader> found = headers.stream()
+                .filter(header -> header.key().equals(PARTITION))
+                .toList();
+        if (found.isEmpty()) {
+            return Outcome.done(OptionalInt.empty());
+        }
+        try {
+            String text = text(found.get(0));
+            if (found.size() > 1 || !TimeText.isNumber(text) || TimeText.number(text) > Integer.MAX_VALUE) {
+                throw new InvalidHeaderException(PARTITION, text, "must be a partition number, and must occur once.");
+            }
+            return Outcome.done(OptionalInt.of((int) TimeText.number(text)));
+        } catch (InvalidHeaderException invalid) {
+            return Outcome.refused(Reason.INVALID_RECORD, String.valueOf(invalid.getMessage()));
+        }
     }
 
     /** Parses a time in the format of {@code deliver-at}. {@code name} is used in the error message. */

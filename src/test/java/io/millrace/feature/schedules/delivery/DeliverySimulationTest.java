@@ -8,6 +8,7 @@ import io.millrace.common.Outcome;
 import io.millrace.common.TopicPartition;
 import io.millrace.feature.schedules.index.DueRecord;
 import io.millrace.feature.schedules.index.ScheduleIndex;
+import io.millrace.feature.schedules.timing.Instruction;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordBatchBuilder;
 import io.millrace.log.record.RecordHeader;
@@ -286,9 +287,7 @@ class DeliverySimulationTest {
             append(RecordBatchBuilder.uncompressed()
                     .logAppendTime(wallMs)
                     .append(wallMs, null, null, List.of(header("schedule-cancel", record.offset))));
-            if (!uncommitted.contains(record)) {
-                record.cancel();
-            }
+            record.cancel();
             if (random.nextBoolean()) { // It becomes due before the index has read the cancellation.
                 setClock(Math.max(wallMs, record.dueMs));
                 dispatchers.get(dispatchers.size() - 1).poll();
@@ -298,10 +297,10 @@ class DeliverySimulationTest {
         record.minDeliveries = 0;
         dispatchers
                 .get(dispatchers.size() - 1)
-                .cancel(pending -> pending.at(record.offset))
+                .cancel(new Instruction.CancelOffset(record.offset))
                 .onSuccess(result -> {
-                    if (result instanceof Outcome.Done<Optional<DueRecord>> done
-                            && done.value().isPresent()
+                    if (result instanceof Outcome.Done<List<DueRecord>> done
+                            && !done.value().isEmpty()
                             && !record.repeats) {
                         record.maxDeliveries = 0; // A confirmed cancellation holds even for a record that was due.
                     }

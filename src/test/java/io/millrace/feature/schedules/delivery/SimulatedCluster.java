@@ -8,6 +8,7 @@ import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.transaction.ProducerIdentity;
+import io.millrace.feature.schedules.index.ScheduledRecord;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.nio.ByteBuffer;
@@ -23,7 +24,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A transaction coordinator, a schedule partition, two target partitions and a DLQ. Each request, response and marker
@@ -237,9 +237,9 @@ final class SimulatedCluster {
         }
 
         @Override
-        public Outcome<TopicPartition> targetOf(@Nullable ByteBuffer key) {
+        public Outcome<TopicPartition> targetOf(ScheduledRecord record) {
             plannedAtMs = clock.nowMs();
-            int partition = key == null ? 0 : 1;
+            int partition = record.key() == null ? 0 : 1;
             return targetOffline && partition == 1
                     ? error(Reason.LEADER_NOT_AVAILABLE)
                     : Outcome.done(TARGETS.get(partition));
