@@ -84,7 +84,8 @@ public record BrokerServices(
                 data.fetch(),
                 ReadOnlyServices.offsets(data.offsets()),
                 data.producers(),
-                ReadOnlyServices.markers());
+                ReadOnlyServices.markers(),
+                data.lookups());
         return with(
                 new ReadOnlyMetadata(metadata),
                 readOnlyData,

@@ -90,7 +90,7 @@ public final class GroupMetrics implements MetricsSource {
         topics.forEach(one -> out.sample(one.committed(), "consumergroup", one.groupId(), "topic", one.topic()));
         out.gauge("kafka_consumergroup_lag_seconds_max", "Age of the oldest record that a group has not consumed");
         groups.stream()
-                .filter(group -> group.hasLag() && !unknown.affectsLag(group, topic -> true))
+                .filter(group -> !group.isShare() && !unknown.affectsLag(group, topic -> true))
                 .forEach(group -> out.sample(group.lagMs(topic -> true) / 1e3, "consumergroup", group.groupId()));
         out.gauge("kafka_consumergroup_members", "Number of members in a group");
         groups.forEach(group -> out.sample(group.members(), "consumergroup", group.groupId()));
@@ -113,12 +113,13 @@ public final class GroupMetrics implements MetricsSource {
 
     private static Stream<TopicSeries> byTopic(GroupSummary group, UnavailablePartitions unknown) {
         return group.topics()
-                .filter(topic -> topic.committed().isPresent())
+                .filter(topic ->
+                        !group.isShare() && (topic.committed().isPresent() || topic.lag() > topic.assumedLag()))
                 .map(topic -> new TopicSeries(
                         group.groupId(),
                         topic.topic(),
-                        topic.lag(),
-                        topic.committed().getAsLong(),
+                        topic.lag() - topic.assumedLag(),
+                        topic.committed().orElse(0),
                         !unknown.affectsLag(topic)));
     }
 
@@ -135,7 +136,9 @@ public final class GroupMetrics implements MetricsSource {
     private void addPartitionMetrics(Exposition out, List<GroupSummary> groups, UnavailablePartitions unknown) {
         List<PartitionSeries> most = topByLag(
                 groups,
-                group -> group.partitions().stream().map(partition -> new PartitionSeries(group.groupId(), partition)),
+                group -> group.partitions().stream()
+                        .filter(partition -> !group.isShare() && (partition.committed() >= 0 || partition.lagKnown()))
+                        .map(partition -> new PartitionSeries(group.groupId(), partition)),
                 PartitionSeries::lag);
         List<PartitionSeries> known = most.stream()
                 .filter(one -> one.partition().lagKnown()

@@ -2,6 +2,7 @@ package io.millrace.monitoring;
 
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.group.monitor.GroupSummary;
+import io.millrace.coordinator.group.monitor.Health;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
@@ -44,8 +45,13 @@ public final class UnavailablePartitions {
 
     /** Whether the total lag of a group in some topics is unknown. */
     public boolean affectsLag(GroupSummary group, Predicate<String> topics) {
-        return group.topics()
-                .anyMatch(each -> each.committed().isPresent() && affectsLag(each) && topics.test(each.topic()));
+        return group.topics().anyMatch(each -> affectsLag(each) && topics.test(each.topic()));
+    }
+
+    /** Returns the health of a group in some topics. Its latest check may predate an outage, in which it cannot be called healthy. */
+    public Health healthOf(GroupSummary group, Predicate<String> topics) {
+        Health health = group.health(topics);
+        return !health.status().isUnhealthy() && affectsLag(group, topics) ? Health.UNKNOWN : health;
     }
 
     /** A leader that is reachable can still fail to respond, for example when its disk hangs. */

@@ -23,7 +23,7 @@ import io.millrace.coordinator.group.service.HostedGroupService;
 import io.millrace.coordinator.group.service.ImageGroupTimings;
 import io.millrace.coordinator.group.service.ImageStreamsSettings;
 import io.millrace.coordinator.group.service.ImageTopicCatalog;
-import io.millrace.coordinator.group.service.LogViews;
+import io.millrace.coordinator.group.service.LagReader;
 import io.millrace.coordinator.group.service.RaisedAlerts;
 import io.millrace.coordinator.group.service.ShareStateEffects;
 import io.millrace.coordinator.group.service.ShareStateLifecycle;
@@ -117,7 +117,7 @@ final class GroupWiring {
     }
 
     /** Creates the group monitor without starting it. */
-    GroupMonitor createMonitor(GroupService service, LogViews logs, RaisedAlerts raised) {
+    GroupMonitor createMonitor(GroupService service, LagReader lags, RaisedAlerts raised) {
         GroupConfig.Alerts alerts = config.alerts();
         AlertRules rules = new AlertRules(
                 alerts.lagRecords(),
@@ -126,7 +126,7 @@ final class GroupWiring {
                 alerts.rebalancesPerHour(),
                 alerts.clearMs(),
                 alerts.stalledMs());
-        return new GroupMonitor(vertx, clock, service, hosting.directory(), logs, rules, raised, heap.maxHeapBytes());
+        return new GroupMonitor(vertx, clock, service, hosting.directory(), lags, rules, raised, heap.maxHeapBytes());
     }
 
     /**

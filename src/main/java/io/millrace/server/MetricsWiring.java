@@ -14,6 +14,7 @@ import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.MinInsyncReplicas;
 import io.millrace.monitoring.BrokerDiagnostics;
 import io.millrace.monitoring.FlushMetrics;
+import io.millrace.monitoring.GroupHealthMetrics;
 import io.millrace.monitoring.GroupMetrics;
 import io.millrace.monitoring.KeyRanking;
 import io.millrace.monitoring.LocalReplicas;
@@ -102,6 +103,11 @@ final class MetricsWiring {
         int series = broker.config().http().metricsPartitions();
         List<MetricsSource> sources = new ArrayList<>(List.of(
                 new GroupMetrics(
+                        services.groupDiagnostics(),
+                        () -> UnavailablePartitions.of(cluster.image(), quorum()),
+                        series * 20,
+                        series * 20),
+                new GroupHealthMetrics(
                         services.groupDiagnostics(),
                         () -> UnavailablePartitions.of(cluster.image(), quorum()),
                         series * 20,

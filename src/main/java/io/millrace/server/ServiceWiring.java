@@ -8,8 +8,11 @@ import io.millrace.common.concurrent.TimedWait;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.coordinator.group.service.GroupMonitor;
 import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.coordinator.group.service.LagReader;
 import io.millrace.coordinator.group.service.LogViews;
+import io.millrace.coordinator.group.service.OffsetLookups;
 import io.millrace.coordinator.group.service.RaisedAlerts;
+import io.millrace.coordinator.group.service.ShareProgress;
 import io.millrace.coordinator.runtime.CoordinatorLookup;
 import io.millrace.coordinator.transaction.service.TransactionOwners;
 import io.millrace.feature.BrokerContext;
@@ -121,7 +124,9 @@ final class ServiceWiring {
         GroupService groups = coordinators.groups().service(cluster);
         LogViews logViews = new LogViews(broker.nodeId(), hosted, cluster, coldReads, peers, viewReader);
         RaisedAlerts groupAlerts = new RaisedAlerts(broker.vertx(), broker.clock());
-        GroupMonitor groupMonitor = groupMonitor(groups, logViews, groupAlerts);
+        ShareProgress shares = extensions.find(ShareProgress.class).orElse(ShareProgress.UNAVAILABLE);
+        GroupMonitor groupMonitor =
+                groupMonitor(groups, new LagReader(logViews, peers, data.lookups(), shares), groupAlerts);
         Runnable stopTokenCleaner = new ExpiredTokenCleaner(commands, cluster, broker.nodeId(), broker.clock())
                 .start(broker.vertx(), config.delegationTokens().expiryCheckIntervalMs());
         broker.steps().done("delegation token expiration", stopTokenCleaner::run);
@@ -220,7 +225,8 @@ final class ServiceWiring {
                         extensions.find(ReadSource.class),
                         new RemoteRangeDeletions(cluster, broker.nodeId())),
                 new HostedProducerStateService(vertx, hosted, cluster),
-                coordinators.markers());
+                coordinators.markers(),
+                new OffsetLookups(broker.clock()));
     }
 
     private RoutedAppends auditAppends(EventBusPeerCalls peers) {
@@ -229,8 +235,8 @@ final class ServiceWiring {
         return RoutedAppends.forAuditLog(own, cluster, peers, broker.nodeId());
     }
 
-    private GroupMonitor groupMonitor(GroupService groups, LogViews logViews, RaisedAlerts raised) {
-        GroupMonitor monitor = coordinators.groups().createMonitor(groups, logViews, raised);
+    private GroupMonitor groupMonitor(GroupService groups, LagReader lags, RaisedAlerts raised) {
+        GroupMonitor monitor = coordinators.groups().createMonitor(groups, lags, raised);
         broker.steps().done("the group monitor", monitor::stop);
         monitor.start(config.groups().alerts().checkIntervalMs());
         return monitor;

@@ -6,6 +6,7 @@ import io.millrace.common.TopicPartition;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.logging.LoggerLevels;
 import io.millrace.common.memory.HeapBudget;
+import io.millrace.coordinator.group.service.OffsetLookups;
 import io.millrace.coordinator.runtime.CoordinatorLookup;
 import io.millrace.kafka.api.ApiTable;
 import io.millrace.kafka.api.access.AccessApis;
@@ -41,7 +42,8 @@ public final class ComposedApis {
         TelemetryApis.addTo(apis, metadata, new ClientMetricsStore(SystemClock.INSTANCE), new Random(1));
         DataApis.addTo(
                 apis,
-                new DataApis.Services(services, services, services, services, services),
+                new DataApis.Services(
+                        services, services, services, services, services, new OffsetLookups(new ManualClock(0))),
                 metadata,
                 BrokerConfig.defaults(),
                 HeapBudget.ofThisJvm(),

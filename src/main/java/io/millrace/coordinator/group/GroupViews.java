@@ -131,6 +131,17 @@ final class GroupViews {
         partitions.addAll(committed.keySet());
         partitions.addAll(owners.keySet());
         subscription(group).forEach(topic -> catalog.byName(topic).ifPresent(known -> addAll(known, partitions)));
+        if (group instanceof ShareGroup share) {
+            share.initialized()
+                    .values()
+                    .forEach(topic -> catalog.byId(topic.topicId()).ifPresent(known -> addAll(known, partitions)));
+        } else if (!group.hasMembers() && !group.protocolType().isEmpty()) {
+            // Its members subscribed to whole topics, and may have left before they reached every partition.
+            committed.keySet().stream()
+                    .map(TopicPartition::topic)
+                    .distinct()
+                    .forEach(topic -> catalog.byName(topic).ifPresent(known -> addAll(known, partitions)));
+        }
         List<PartitionView> positions = new ArrayList<>(partitions.size());
         for (TopicPartition partition : partitions) {
             Optional<CommittedOffset> position = Optional.ofNullable(committed.get(partition));
@@ -159,6 +170,8 @@ final class GroupViews {
         if (group instanceof ConsumerGroup consumer) {
             consumer.members()
                     .forEach(member -> addOwner(names.byName(member.assignment().held()), member.memberId(), owners));
+        } else if (group instanceof ShareGroup share) {
+            share.members().forEach(member -> addOwner(names.byName(member.assigned()), member.memberId(), owners));
         } else if (group instanceof StreamsGroup streams) {
             streams.members().forEach(member -> addOwner(inputPartitions(streams, member), member.memberId(), owners));
         } else if (group instanceof ClassicGroup classic

@@ -4,6 +4,7 @@ import io.millrace.common.concurrent.TimedWait;
 import io.millrace.common.metrics.MetricsSource;
 import io.millrace.coordinator.InternalTopicCodec;
 import io.millrace.coordinator.group.common.ShareTimings;
+import io.millrace.coordinator.group.service.ShareProgress;
 import io.millrace.coordinator.group.service.ShareStartOffsets;
 import io.millrace.coordinator.group.service.ShareStateLifecycle;
 import io.millrace.feature.BrokerContext;
@@ -48,6 +49,7 @@ final class QueuesWiring implements BrokerFeature {
         this.broker = context.broker();
         this.coordination = new ShareCoordination(broker, context.shardHosts(), context.controller());
         context.extensions().provide(ShareTimings.class, coordination.settings());
+        context.extensions().provide(ShareProgress.class, new StoredShareProgress(coordination));
         context.extensions().provide(ShareStateLifecycle.class, new ShareStateLifecycleHandler(coordination::states));
         context.extensions()
                 .provide(

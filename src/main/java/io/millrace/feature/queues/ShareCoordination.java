@@ -87,6 +87,10 @@ final class ShareCoordination {
         return settings;
     }
 
+    boolean isServing() {
+        return states != null;
+    }
+
     ShareStateStore states() {
         return Objects.requireNonNull(states, "the share coordinator has not started yet");
     }

@@ -22,7 +22,6 @@ import io.millrace.http.Problems;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.ScatterGather;
-import io.millrace.http.group.GroupMonitorResource;
 import io.millrace.http.proxy.TopicViews;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
@@ -165,7 +164,7 @@ public final class AdminGroupResource {
             }
             return ApiReply.json(new JsonObject()
                     .put("group_id", group.groupId())
-                    .put("lag", GroupMonitorResource.isLagKnown(group) ? group.lag() : null)
+                    .put("lag", group.isLagKnown() ? group.lag() : null)
                     .put("partitions", positions));
         });
     }

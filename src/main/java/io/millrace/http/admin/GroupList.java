@@ -66,8 +66,7 @@ final class GroupList {
                 @Nullable GroupSummary summary,
                 UnavailablePartitions unavailable,
                 CallerPermissions callerPermissions) {
-            boolean unknown = summary != null
-                    && (!summary.hasLag() || unavailable.affectsLag(summary, callerPermissions::canSeeTopic));
+            boolean unknown = summary != null && unavailable.affectsLag(summary, callerPermissions::canSeeTopic);
             return summary == null
                     ? new Row(group.groupId(), group.state(), group.type(), group.protocolType(), null, null, null)
                     : new Row(

@@ -103,14 +103,6 @@ public final class GroupMonitorResource {
                 .put("partitions", partitions);
     }
 
-    /** Whether the leader of every partition with a committed offset has responded, so that the sum of their lags is the group's lag. */
-    public static boolean isLagKnown(GroupLag look) {
-        return look.hasLag()
-                && look.partitions().stream()
-                        .allMatch(partition -> partition.committed().isEmpty()
-                                || partition.lag().isPresent());
-    }
-
     private static JsonObject json(GroupLag look) {
         JsonArray partitions = new JsonArray();
         look.partitions().forEach(partition -> partitions.add(json(partition)));
@@ -120,8 +112,8 @@ public final class GroupMonitorResource {
                 .put("group", look.groupId())
                 .put("state", look.view().state())
                 .put("type", look.view().type())
-                .put("lag", isLagKnown(look) ? look.lag() : null)
-                .put("lag_ms", isLagKnown(look) ? look.lagMs() : null)
+                .put("lag", look.isLagKnown() ? look.lag() : null)
+                .put("lag_ms", look.isLagKnown() ? look.lagMs() : null)
                 .put("since_commit_ms", look.sinceCommitMs().orElse(null))
                 .put("since_heard_ms", look.sinceLastSeenMs().orElse(null))
                 .put("rebalance_count", look.view().rebalanceCount())

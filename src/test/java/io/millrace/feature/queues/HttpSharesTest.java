@@ -162,8 +162,12 @@ class HttpSharesTest {
                 .getJsonObject(0);
         assertThat(partition.getLong("in_flight")).isEqualTo(5);
         assertThat(partition.getLong("lag")).isEqualTo(20);
-        assertThat(http.get("/admin/groups/together/lag").json().getMap()).containsEntry("lag", null);
-        Await.until("it is checked", () -> http.get("/metrics").body().contains("members{consumergroup=\"together\"}"));
+        assertThat(http.get("/admin/groups/together/lag").json().getMap()).containsEntry("lag", 20);
+        Await.until(
+                "it is checked",
+                () -> http.get("/metrics")
+                        .body()
+                        .contains("millrace_group_lag{consumergroup=\"together\",type=\"share\"} 20"));
         assertThat(http.get("/metrics").body()).doesNotContain("lag_seconds_max{consumergroup=\"together\"}");
         assertThat(partition.getLong("oldest_lock_left_ms")).isBetween(1L, 30_000L);
         assertThat(partition.getJsonArray("consumers").getJsonObject(0).getString("client"))

@@ -133,10 +133,10 @@ final class GroupKeys {
                 broker(
                         "group.alert.stalled.ms",
                         LONG,
-                        "180000",
+                        "90000",
                         atLeast(0),
-                        "The time that a group with members and lag can go without committing a new offset before an"
-                                + " alert is raised."),
+                        "The time that a partition can have a consumer and lag, but no progress, before it is stalled."
+                                + " Lag trends are measured over two thirds of this time."),
                 broker(
                         "group.alert.retention.ms",
                         LONG,

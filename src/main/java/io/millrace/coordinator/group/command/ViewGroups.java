@@ -44,6 +44,16 @@ public record ViewGroups(List<String> groupIds) implements GroupCommand<ViewGrou
             rebalances = List.copyOf(rebalances);
         }
 
+        /** Returns whether this is a share group, whose offsets the group coordinator does not store. */
+        public boolean isShare() {
+            return type.equalsIgnoreCase("share");
+        }
+
+        /** Returns whether the group only stores the offsets of consumers that assign their own partitions. */
+        public boolean isSelfAssigned() {
+            return members.isEmpty() && protocolType.isEmpty();
+        }
+
         /** The cost of monitoring the group, in partitions. */
         public int weight() {
             return 4 + members.size() + partitions.size();
@@ -75,7 +85,7 @@ public record ViewGroups(List<String> groupIds) implements GroupCommand<ViewGrou
      *
      * @param topicId {@link TopicId#ZERO} if neither the commit nor the metadata provides it
      * @param committed empty if no offset is committed
-     * @param ownerId the consuming member; empty if there is none or only the clients know it
+     * @param ownerId the consuming member, or one of them in a share group; empty if there is none or only the clients know it
      */
     public record PartitionView(
             TopicId topicId, TopicPartition partition, Optional<CommittedOffset> committed, Optional<String> ownerId) {}

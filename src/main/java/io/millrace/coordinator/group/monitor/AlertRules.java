@@ -8,7 +8,7 @@ package io.millrace.coordinator.group.monitor;
  * @param lossWarningMs how long before data loss to warn: {@code group.alert.retention.ms}
  * @param maxRebalancesPerHour the limit for unplanned rebalances: {@code group.alert.rebalances.per.hour}
  * @param clearAfterMs how long a group must be healthy before an alert is cleared: {@code group.alert.clear.ms}
- * @param stalledMs how long a group with members may have lag without committing progress: {@code
+ * @param stalledMs how long a partition with a consumer may have lag without progress: {@code
  *     group.alert.stalled.ms}
  */
 public record AlertRules(
@@ -20,5 +20,5 @@ public record AlertRules(
         long stalledMs) {
 
     /** The default thresholds. */
-    public static final AlertRules DEFAULTS = new AlertRules(10_000, 60_000, 3_600_000, 1, 30_000, 180_000);
+    public static final AlertRules DEFAULTS = new AlertRules(10_000, 60_000, 3_600_000, 1, 30_000, 90_000);
 }

@@ -12,13 +12,13 @@ public record GroupAlert(Kind kind, String groupId, String message, long raisedM
         /** The group's lag exceeds the threshold. */
         LAG("lag"),
 
-        /** A subscribed partition is not assigned to any member. */
+        /** A partition is stopped: it has no consumer. */
         NO_OWNER("no-owner"),
 
         /** Retention has deleted unconsumed records, or is about to. */
         DATA_LOSS("data-loss"),
 
-        /** The group has members but makes no progress: they wait for one that does not rejoin, or do not commit. */
+        /** A partition is stalled: its consumer does not commit, or waits for a member that does not rejoin. */
         STANDSTILL("standstill"),
 
         /** The group rebalances repeatedly because members are lost or too slow. */
@@ -31,7 +31,10 @@ public record GroupAlert(Kind kind, String groupId, String message, long raisedM
         DEAD_LETTERS("dead-letters"),
 
         /** So many records are being dead-lettered that a dependency of the consumers is probably down. */
-        DEAD_LETTER_FLOOD("dead-letter-flood");
+        DEAD_LETTER_FLOOD("dead-letter-flood"),
+
+        /** The consumers make progress, but their backlog is not shrinking. */
+        FALLING_BEHIND("group_falling_behind");
 
         private final String label;
 

@@ -12,7 +12,7 @@ import java.util.Objects;
 
 /**
  * The alerts for the groups that one broker coordinates. Owned by the monitor. Holds a condition of each kind for every
- * observed group, and a forecast for each of their partitions.
+ * observed group.
  *
  * <p>Abandoned groups must not drown out important alerts, so an empty group raises an alert only while the number of
  * active alerts of that kind is below a limit. The limit is higher for a group that has lost its members than for one
@@ -36,15 +36,15 @@ public final class GroupAlerts {
     /** The newly raised alerts, the newly cleared ones, and all active ones. Immutable. */
     public record Changes(List<GroupAlert> raised, List<GroupAlert> cleared, List<GroupAlert> active) {}
 
-    /** Evaluates one check of a group. */
-    public void observe(GroupLag look, long nowMs) {
-        GroupAlertState group = groups.computeIfAbsent(look.groupId(), id -> new GroupAlertState(rules));
-        boolean hasMembers = !look.view().members().isEmpty();
+    /** Updates the alerts of a group from a check whose health has been evaluated. */
+    public void observe(GroupLag check, long nowMs) {
+        GroupAlertState group = groups.computeIfAbsent(check.groupId(), id -> new GroupAlertState(rules));
+        boolean hasMembers = check.isConsuming();
         group.hadMembers |= hasMembers;
         int limit = hasMembers ? Integer.MAX_VALUE : group.hadMembers ? MAX_OF_EMPTIED_GROUPS : MAX_OF_ABANDONED_GROUPS;
-        for (GroupFinding finding : group.findings.evaluate(look, nowMs)) {
+        for (GroupFinding finding : group.findings.evaluate(check, nowMs)) {
             boolean isRaised = group.condition(finding.kind(), rules).observe(finding.level(), nowMs);
-            updateAlert(look.groupId(), finding, isRaised, limit, nowMs);
+            updateAlert(check.groupId(), finding, isRaised, limit, nowMs);
         }
     }
 
@@ -101,9 +101,7 @@ public final class GroupAlerts {
         }
 
         private Hysteresis condition(Kind kind, AlertRules rules) {
-            return conditions.computeIfAbsent(
-                    kind,
-                    unused -> new Hysteresis(kind == Kind.NO_OWNER ? rules.ownerlessMs() : 0, rules.clearAfterMs()));
+            return conditions.computeIfAbsent(kind, unused -> new Hysteresis(rules.clearAfterMs()));
         }
     }
 }

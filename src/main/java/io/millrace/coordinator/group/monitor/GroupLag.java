@@ -1,5 +1,6 @@
 package io.millrace.coordinator.group.monitor;
 
+import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.group.command.ViewGroups.GroupView;
 import io.millrace.coordinator.group.command.ViewGroups.MemberView;
 import io.millrace.coordinator.group.command.ViewGroups.PartitionView;
@@ -7,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -14,21 +16,62 @@ import java.util.function.Predicate;
  *
  * @param view the coordinator's view of the group
  * @param checkedMs the wall-clock time of the check
+ * @param rebalanceBlocked whether a member has blocked a rebalance for long enough to stall the group
  */
-public record GroupLag(GroupView view, List<PartitionLag> partitions, long checkedMs) {
+public record GroupLag(GroupView view, List<PartitionLag> partitions, long checkedMs, boolean rebalanceBlocked) {
     public GroupLag {
         partitions = List.copyOf(partitions);
     }
 
-    /**
-     * Computes the lag from log offsets fetched after the view. A log is missing if its leader could not be queried.
-     */
+    /** Creates a check whose health is not evaluated yet. */
+    public GroupLag(GroupView view, List<PartitionLag> partitions, long checkedMs) {
+        this(view, partitions, checkedMs, false);
+    }
+
+    /** Computes the lag of committed offsets. A log is missing if its leader could not be queried. */
     public static GroupLag of(GroupView view, Map<PartitionView, LogView> logs, long nowMs) {
+        return of(view, Map.of(), partition -> Optional.ofNullable(logs.get(partition)), nowMs);
+    }
+
+    /**
+     * Computes the lag from log offsets fetched after the view.
+     *
+     * @param starts what is known about the partitions without a committed offset
+     */
+    public static GroupLag of(
+            GroupView view,
+            Map<TopicPartition, StartOffset> starts,
+            Function<PartitionView, Optional<LogView>> logs,
+            long nowMs) {
         List<PartitionLag> partitions = new ArrayList<>(view.partitions().size());
-        for (PartitionView position : view.partitions()) {
-            partitions.add(PartitionLag.of(position, Optional.ofNullable(logs.get(position)), nowMs));
+        for (PartitionView partition : view.partitions()) {
+            StartOffset start = starts.getOrDefault(partition.partition(), StartOffset.Missing.NOT_OBSERVED);
+            partitions.add(PartitionLag.of(partition, start, logs.apply(partition), nowMs));
         }
         return new GroupLag(view, partitions, nowMs);
+    }
+
+    GroupLag withHealth(boolean blocked, Function<PartitionLag, Health> health) {
+        return new GroupLag(
+                view,
+                partitions.stream()
+                        .map(each -> each.withHealth(health.apply(each)))
+                        .toList(),
+                checkedMs,
+                blocked);
+    }
+
+    /** Returns the health of the worst partition. */
+    public Health health() {
+        return partitions.stream()
+                .map(PartitionLag::health)
+                .reduce(Health.ofMembership(rebalanceBlocked), Health::worse);
+    }
+
+    /** Returns whether any part of the group has a status. */
+    boolean has(HealthStatus status) {
+        return (rebalanceBlocked && status == HealthStatus.STALLED)
+                || partitions.stream().anyMatch(partition -> partition.has(status));
     }
 
     /** Returns the lag restricted to the matching topics. */
@@ -36,19 +79,24 @@ public record GroupLag(GroupView view, List<PartitionLag> partitions, long check
         List<PartitionLag> seen = partitions.stream()
                 .filter(partition -> topics.test(partition.partition().topic()))
                 .toList();
-        return seen.size() == partitions.size() ? this : new GroupLag(view, seen, checkedMs);
+        return seen.size() == partitions.size() ? this : new GroupLag(view, seen, checkedMs, rebalanceBlocked);
     }
 
     public String groupId() {
         return view.groupId();
     }
 
-    /** See {@link GroupSummary#hasLag()}. */
-    public boolean hasLag() {
-        return GroupSummary.hasLag(view.type());
+    /** Returns whether the group has members, or self-assigning consumers that were seen to make progress. */
+    boolean isConsuming() {
+        return !view.members().isEmpty() || has(HealthStatus.FALLING_BEHIND) || has(HealthStatus.CATCHING_UP);
     }
 
-    /** Returns the total lag in records, over the partitions with a committed offset and known log offsets. */
+    /** Returns whether {@link #lag()} covers every partition. */
+    public boolean isLagKnown() {
+        return partitions.stream().allMatch(PartitionLag::isLagKnown);
+    }
+
+    /** Returns the total lag in records, over the partitions whose lag is known. */
     public long lag() {
         return partitions.stream()
                 .mapToLong(partition -> partition.lag().orElse(0L))

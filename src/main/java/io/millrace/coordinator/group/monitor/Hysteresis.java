@@ -1,7 +1,7 @@
 package io.millrace.coordinator.group.monitor;
 
 /**
- * A condition that is raised after being bad for a minimum time and cleared after being good for a minimum time.
+ * A condition that is raised when it is bad, and cleared after being good for a minimum time.
  * Otherwise it keeps its state. Owned by the monitor.
  */
 final class Hysteresis {
@@ -13,14 +13,12 @@ final class Hysteresis {
         BAD
     }
 
-    private final long raiseAfterMs;
     private final long clearAfterMs;
     private Level level = Level.GOOD;
     private long levelSinceMs;
     private boolean raised;
 
-    Hysteresis(long raiseAfterMs, long clearAfterMs) {
-        this.raiseAfterMs = raiseAfterMs;
+    Hysteresis(long clearAfterMs) {
         this.clearAfterMs = clearAfterMs;
     }
 
@@ -31,7 +29,7 @@ final class Hysteresis {
             levelSinceMs = nowMs;
         }
         long heldMs = nowMs - levelSinceMs;
-        if (level == Level.BAD && heldMs >= raiseAfterMs) {
+        if (level == Level.BAD) {
             raised = true;
         } else if (level == Level.GOOD && heldMs >= clearAfterMs) {
             raised = false;

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
@@ -26,6 +27,8 @@ public final class MonitoredGroups {
     private final Map<String, GroupSummary> summaries = new ConcurrentHashMap<>();
     private final Map<Integer, Set<String>> idsByShard = new HashMap<>();
     private final Map<String, Long> rebalanceCounts = new HashMap<>();
+    private final Map<String, HealthEvaluator> evaluators = new HashMap<>();
+    private final AlertRules rules;
     private final TrackedGroups tracked;
     private final GroupAlerts alerts;
     private final LagHistory history = new LagHistory(KEPT_ROUNDS, KEPT_GROUPS, KEPT_PARTITIONS);
@@ -40,6 +43,7 @@ public final class MonitoredGroups {
      * @param onRebalance receives the rebalances that a tracked group has finished since its previous check
      */
     public MonitoredGroups(AlertRules rules, long maxTrackedWeight, BiConsumer<String, Rebalance> onRebalance) {
+        this.rules = rules;
         this.alerts = new GroupAlerts(rules);
         this.tracked = new TrackedGroups(maxTrackedWeight, this::evicted);
         this.onRebalance = onRebalance;
@@ -53,12 +57,17 @@ public final class MonitoredGroups {
     /**
      * Records one check of a group.
      *
-     * @param alerting false for a group that must not have alerts
+     * @param alerting false for a group that is not expected to consume on this cluster. It has no alerts, and is never unhealthy
      */
-    public void observe(int shard, GroupLag group, boolean alerting) {
-        String groupId = group.groupId();
+    public void observe(int shard, GroupLag check, boolean alerting) {
+        String groupId = check.groupId();
         idsByShard.computeIfAbsent(shard, unused -> new HashSet<>()).add(groupId);
-        boolean isTracked = tracked.offer(group);
+        boolean isTracked = tracked.offer(check);
+        GroupLag group = isTracked && alerting
+                ? evaluators
+                        .computeIfAbsent(groupId, unused -> new HealthEvaluator(rules))
+                        .evaluate(check)
+                : evaluateOnce(check, alerting);
         GroupSummary summary = GroupSummary.of(group);
         summaries.put(groupId, isTracked ? summary : summary.withoutPartitions());
         if (!isTracked) {
@@ -72,6 +81,22 @@ public final class MonitoredGroups {
         } else {
             alerts.remove(groupId);
         }
+    }
+
+    private GroupLag evaluateOnce(GroupLag check, boolean alerting) {
+        return alerting
+                ? HealthEvaluator.evaluateOnce(check, rules)
+                : check.withHealth(
+                        false, each -> each.lag().equals(Optional.of(0L)) ? Health.KEEPING_UP : Health.UNKNOWN);
+    }
+
+    /** Adds the health as of the latest round to a check that was made for a request. Any thread may call this. */
+    public GroupLag withLatestHealth(GroupLag check, boolean alerting) {
+        GroupSummary latest = summaries.get(check.groupId());
+        return latest == null
+                        || (latest.partitions().isEmpty() && !check.partitions().isEmpty())
+                ? evaluateOnce(check, alerting)
+                : latest.copyHealthTo(check);
     }
 
     /** Nothing is reported at the first check of a group: another coordinator may have reported it. */
@@ -104,6 +129,7 @@ public final class MonitoredGroups {
     private void evicted(String groupId) {
         summaries.computeIfPresent(groupId, (id, summary) -> summary.withoutPartitions());
         rebalanceCounts.remove(groupId);
+        evaluators.remove(groupId);
         history.remove(groupId);
         alerts.remove(groupId);
     }

@@ -9,7 +9,8 @@ import java.util.Optional;
  * A group's lag in one partition. Immutable. No value is negative: the log offsets are fetched after the committed
  * offset, and impossible values are clamped to zero.
  *
- * @param committed the next offset to consume, or empty if none is committed
+ * @param committed the committed offset or the share-partition start offset, if there is one
+ * @param start empty if the group coordinator has a committed offset
  * @param log empty if the partition leader could not be queried
  * @param lag the unconsumed offsets up to the last stable offset; 0 if they hold only markers and aborted records
  * @param lagMs the age of the first unconsumed record, or 0 if there is none
@@ -20,32 +21,82 @@ public record PartitionLag(
         TopicPartition partition,
         Optional<String> ownerId,
         Optional<Long> committed,
+        Optional<StartOffset> start,
         Optional<Long> sinceCommitMs,
         Optional<LogView> log,
         Optional<Long> lag,
         Optional<Long> lagMs,
         long unstable,
-        long lost) {
+        long lost,
+        Health health) {
 
     /** Computes the lag of a committed offset from log offsets that were fetched after it. */
-    public static PartitionLag of(PartitionView position, Optional<LogView> log, long nowMs) {
-        Optional<Long> committed = position.committed().map(CommittedOffset::offset);
-        Optional<Long> sinceCommitMs = position.committed().map(at -> Math.max(0, nowMs - at.commitTimestampMs()));
-        Optional<Long> lag = committed.flatMap(from -> log.map(view -> view.lagOf(from)));
-        Optional<Long> lagMs = lag.flatMap(records -> lagMs(records, log, nowMs));
+    public static PartitionLag of(PartitionView view, Optional<LogView> log, long nowMs) {
+        return of(view, StartOffset.Missing.NOT_OBSERVED, log, nowMs);
+    }
+
+    /** Computes the lag of the committed offset or, if there is none, of {@code fallback}. The health is not evaluated yet. */
+    public static PartitionLag of(PartitionView view, StartOffset fallback, Optional<LogView> log, long nowMs) {
+        Optional<StartOffset> start = view.committed().isPresent() ? Optional.empty() : Optional.of(fallback);
+        Optional<Long> from = view.committed().map(CommittedOffset::offset).or(fallback::from);
+        Optional<Long> committed = from.filter(offset -> start.isEmpty() || fallback instanceof StartOffset.Shared);
+        Optional<Long> lag = from.flatMap(offset -> log.map(found -> found.lagOf(offset + completed(start))));
+        boolean assumed = start.equals(Optional.of(StartOffset.Missing.NOT_OBSERVED));
         return new PartitionLag(
-                position.partition(),
-                position.ownerId(),
+                view.partition(),
+                view.ownerId(),
                 committed,
-                sinceCommitMs,
+                start,
+                view.committed().map(at -> Math.max(0, nowMs - at.commitTimestampMs())),
                 log,
                 lag,
-                lagMs,
-                log.map(view -> Math.max(0, view.highWatermark() - view.lastStableOffset()))
+                lag.filter(records -> records == 0 || !assumed).flatMap(records -> lagMs(records, log, nowMs)),
+                log.map(found -> Math.max(0, found.highWatermark() - found.lastStableOffset()))
                         .orElse(0L),
                 committed
-                        .flatMap(from -> log.map(view -> Math.max(0, view.logStartOffset() - from)))
-                        .orElse(0L));
+                        .flatMap(offset ->
+                                log.map(found -> Math.max(0, found.logStartOffset() - offset - completed(start))))
+                        .orElse(0L),
+                Health.UNKNOWN);
+    }
+
+    PartitionLag withHealth(Health evaluated) {
+        return new PartitionLag(
+                partition, ownerId, committed, start, sinceCommitMs, log, lag, lagMs, unstable, lost, evaluated);
+    }
+
+    /** Returns false if the partition leader or the share coordinator did not respond. */
+    public boolean isLagKnown() {
+        return lag.isPresent() || start.equals(Optional.of(StartOffset.Missing.NOT_STARTED));
+    }
+
+    /** Returns whether the lag is only an upper bound, because it is not known where the consumer started. */
+    public boolean isLagAssumed() {
+        return start.equals(Optional.of(StartOffset.Missing.NOT_OBSERVED));
+    }
+
+    /** Returns the offset of the first unconsumed record that the log still has. */
+    public Optional<Long> nextOffset() {
+        return from().map(offset ->
+                Math.max(offset, log.map(LogView::logStartOffset).orElse(0L)));
+    }
+
+    /** Returns a number that grows by one with each consumed record. */
+    long consumed() {
+        return from().orElse(0L) + completed(start);
+    }
+
+    /** A partition that is losing records also has the status of its progress. */
+    boolean has(HealthStatus status) {
+        return health.status() == status || health.progress() == status;
+    }
+
+    private Optional<Long> from() {
+        return committed.or(() -> start.flatMap(StartOffset::from));
+    }
+
+    private static long completed(Optional<StartOffset> start) {
+        return start.orElse(null) instanceof StartOffset.Shared shared ? shared.completed() : 0;
     }
 
     private static Optional<Long> lagMs(long records, Optional<LogView> log, long nowMs) {

@@ -29,7 +29,7 @@ final class PoisonPillDetector {
                 look.view().members().stream().map(MemberView::memberId).collect(Collectors.toSet());
         List<PartitionLag> behind = look.partitions().stream()
                 .filter(partition ->
-                        partition.committed().isPresent() && partition.lag().orElse(0L) > 0)
+                        partition.start().isEmpty() && partition.lag().orElse(0L) > 0)
                 .toList();
         ownerLosses
                 .keySet()

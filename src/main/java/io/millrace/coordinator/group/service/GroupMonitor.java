@@ -6,7 +6,6 @@ import io.millrace.common.Outcome;
 import io.millrace.coordinator.group.command.RebalanceHistory;
 import io.millrace.coordinator.group.command.ViewGroups;
 import io.millrace.coordinator.group.command.ViewGroups.GroupView;
-import io.millrace.coordinator.group.command.ViewGroups.PartitionView;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.monitor.AlertRules;
 import io.millrace.coordinator.group.monitor.GroupAlert;
@@ -41,7 +40,7 @@ public final class GroupMonitor implements GroupDiagnostics {
 
     private static final Logger log = LoggerFactory.getLogger(GroupMonitor.class);
 
-    /** One partition is tracked for this many bytes of heap. It costs about a twentieth of that. */
+    /** One partition is tracked for this many bytes of heap. It costs about a tenth of that. */
     private static final int HEAP_BYTES_PER_TRACKED_PARTITION = 6_400;
 
     /** A larger heap tracks more groups, but a round takes no more than this weight from a queue. */
@@ -51,7 +50,7 @@ public final class GroupMonitor implements GroupDiagnostics {
     private final Clock clock;
     private final GroupService groups;
     private final CoordinatorDirectory<GroupEvent> shards;
-    private final LogViews logs;
+    private final LagReader reader;
     private final GroupEvents events;
     private final RaisedAlerts raised;
     private final long maxTrackedWeight;
@@ -70,7 +69,7 @@ public final class GroupMonitor implements GroupDiagnostics {
             Clock clock,
             GroupService groups,
             CoordinatorDirectory<GroupEvent> shards,
-            LogViews logs,
+            LagReader reader,
             AlertRules rules,
             RaisedAlerts raised,
             long maxHeapBytes) {
@@ -79,7 +78,7 @@ public final class GroupMonitor implements GroupDiagnostics {
         this.clock = clock;
         this.groups = groups;
         this.shards = shards;
-        this.logs = logs;
+        this.reader = reader;
         this.events = new GroupEvents(vertx.eventBus());
         this.maxTrackedWeight = maxHeapBytes / HEAP_BYTES_PER_TRACKED_PARTITION;
         this.monitored = new MonitoredGroups(rules, maxTrackedWeight, events::publishRebalance);
@@ -102,7 +101,7 @@ public final class GroupMonitor implements GroupDiagnostics {
                     log.error("Failed to start consumer group monitoring", failed);
                     worker.tryFail(failed);
                 });
-        logs.serve()
+        reader.serve()
                 .onFailure(failed ->
                         log.error("Failed to register the handler for log offset requests from other brokers", failed));
     }
@@ -128,18 +127,14 @@ public final class GroupMonitor implements GroupDiagnostics {
     }
 
     private Future<Void> runRound() {
+        reader.removeExpiredLookups();
         monitored.beginRound(clock.nowMs());
         int budget = (int) Math.min(maxTrackedWeight, MAX_ROUND_BUDGET);
-        return new GroupMonitorRound(++round, budget, shards.all(), carryOver, monitored, this::lags, logs).run();
+        return new GroupMonitorRound(++round, budget, shards.all(), carryOver, monitored, this::lags, reader).run();
     }
 
     private Future<List<GroupLag>> lags(List<GroupView> views) {
-        List<PartitionView> positions =
-                views.stream().flatMap(view -> view.partitions().stream()).toList();
-        return logs.viewsAt(positions)
-                .map(around -> views.stream()
-                        .map(view -> GroupLag.of(view, around, clock.nowMs()))
-                        .toList());
+        return reader.read(views, monitored.summaries(), clock::nowMs);
     }
 
     private void publish() {
@@ -166,9 +161,12 @@ public final class GroupMonitor implements GroupDiagnostics {
     @Override
     public Future<Outcome<GroupLag>> lag(String groupId) {
         return groups.submit(groupId, new ViewGroups(List.of(groupId)))
-                .compose(outcome -> outcome instanceof Outcome.Done<ViewGroups.Reply> done
-                        ? lags(done.value().groups()).map(looks -> Outcome.done(looks.get(0)))
-                        : Future.succeededFuture(outcome.propagate()));
+                .compose(outcome -> outcome.fold(
+                        reply -> lags(reply.groups())
+                                .map(checks -> checks.get(0))
+                                .map(check -> Outcome.done(
+                                        monitored.withLatestHealth(check, reader.expectsConsumers(check)))),
+                        error -> Future.succeededFuture(outcome.propagate())));
     }
 
     @Override

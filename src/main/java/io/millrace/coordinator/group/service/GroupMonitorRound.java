@@ -38,7 +38,7 @@ final class GroupMonitorRound {
     private final CarryOver carryOver;
     private final MonitoredGroups monitored;
     private final Function<List<GroupView>, Future<List<GroupLag>>> lags;
-    private final LogViews logs;
+    private final LagReader reader;
     private final Map<Integer, Set<Queue>> due = new HashMap<>();
     private final Map<String, PageEntry> page = new LinkedHashMap<>();
     private int pageWeight;
@@ -70,14 +70,14 @@ final class GroupMonitorRound {
             CarryOver carryOver,
             MonitoredGroups monitored,
             Function<List<GroupView>, Future<List<GroupLag>>> lags,
-            LogViews logs) {
+            LagReader reader) {
         this.round = round;
         this.budget = budget;
         this.shards = shards;
         this.carryOver = carryOver;
         this.monitored = monitored;
         this.lags = lags;
-        this.logs = logs;
+        this.reader = reader;
     }
 
     Future<Void> run() {
@@ -163,20 +163,12 @@ final class GroupMonitorRound {
     }
 
     private void observe(int shard, GroupLag group) {
-        monitored.observe(shard, group, isActiveLocally(group));
-        if (group.partitions().stream()
-                .anyMatch(partition -> partition.log().isEmpty() && logs.exists(partition.partition()))) {
+        monitored.observe(shard, group, reader.expectsConsumers(group));
+        if (reader.isIncomplete(group)) {
             carryOver
                     .retries()
                     .computeIfAbsent(shard, unused -> new ArrayList<>())
                     .add(group.groupId());
         }
-    }
-
-    /** A group that is active on a mirror's source cluster is monitored there. */
-    private boolean isActiveLocally(GroupLag look) {
-        return look.partitions().isEmpty()
-                || !look.view().members().isEmpty()
-                || look.partitions().stream().anyMatch(partition -> !logs.isMirror(partition.partition()));
     }
 }

@@ -22,7 +22,7 @@ import java.util.Optional;
  * </pre>
  */
 final class LogViewMessages {
-    /** The offset of a group that has not committed in the partition. */
+    /** Requests only the start and end offsets of the log. */
     static final long NO_OFFSET = -1;
 
     private static final int MAX_OFFSETS = 1_000_000;
@@ -35,7 +35,7 @@ final class LogViewMessages {
     /** An offset in a partition. */
     record PartitionOffset(TopicPartition partition, long offset) {}
 
-    private static int count(DataInput in) throws IOException {
+    static int count(DataInput in) throws IOException {
         int count = in.readInt();
         if (count < 0 || count > MAX_OFFSETS) {
             throw new IOException("invalid partition count " + count);

@@ -2,12 +2,9 @@ package io.millrace.coordinator.group.service;
 
 import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.common.Outcome;
-import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.UnreadRecords;
 import io.millrace.common.config.TopicConfig;
-import io.millrace.coordinator.group.command.ViewGroups.PartitionView;
-import io.millrace.coordinator.group.event.CommittedOffset;
 import io.millrace.coordinator.group.monitor.LogView;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
@@ -66,14 +63,15 @@ public final class LogViews {
     }
 
     /** Returns the state of the logs at these offsets, omitting unavailable ones. Never fails. */
-    Future<Map<PartitionView, LogView>> viewsAt(List<PartitionView> positions) {
-        Map<Integer, List<PartitionView>> byLeader = new LinkedHashMap<>();
-        for (PartitionView position : positions) {
-            leaderOf(position.partition())
-                    .ifPresent(leader -> byLeader.computeIfAbsent(leader, unused -> new ArrayList<>())
-                            .add(position));
-        }
-        Map<PartitionView, LogView> views = new HashMap<>();
+    Future<Map<LogViewMessages.PartitionOffset, LogView>> viewsAt(List<LogViewMessages.PartitionOffset> offsets) {
+        Map<Integer, List<LogViewMessages.PartitionOffset>> byLeader = new LinkedHashMap<>();
+        // Many groups are at the same offset: it is looked up once.
+        offsets.stream()
+                .distinct()
+                .forEach(offset -> leaderOf(offset.partition())
+                        .ifPresent(leader -> byLeader.computeIfAbsent(leader, unused -> new ArrayList<>())
+                                .add(offset)));
+        Map<LogViewMessages.PartitionOffset, LogView> views = new HashMap<>();
         List<Future<Void>> asked = byLeader.entrySet().stream()
                 .map(entry -> queryLeader(entry.getKey(), entry.getValue(), views))
                 .toList();
@@ -82,8 +80,8 @@ public final class LogViews {
 
     /** Returns the end offsets visible to consumers, omitting unavailable partitions. Never fails. */
     public Future<Map<TopicPartition, Long>> endOffsets(List<TopicPartition> partitions) {
-        List<PartitionView> positions = partitions.stream()
-                .map(partition -> new PartitionView(TopicId.ZERO, partition, Optional.empty(), Optional.empty()))
+        List<LogViewMessages.PartitionOffset> positions = partitions.stream()
+                .map(partition -> new LogViewMessages.PartitionOffset(partition, LogViewMessages.NO_OFFSET))
                 .toList();
         return viewsAt(positions).map(views -> {
             Map<TopicPartition, Long> ends = new HashMap<>();
@@ -107,7 +105,7 @@ public final class LogViews {
                 .isPresent();
     }
 
-    private Optional<Integer> leaderOf(TopicPartition partition) {
+    Optional<Integer> leaderOf(TopicPartition partition) {
         return cluster.image()
                 .topic(partition.topic())
                 .flatMap(topic -> topic.partition(partition.partition()))
@@ -115,31 +113,22 @@ public final class LogViews {
                 .filter(leader -> leader != PartitionRegistration.NO_LEADER);
     }
 
-    private Future<Void> queryLeader(int leader, List<PartitionView> positions, Map<PartitionView, LogView> views) {
-        // Many groups are at the same offset: it is looked up once.
-        List<LogViewMessages.PartitionOffset> places =
-                positions.stream().map(LogViews::toPartitionOffset).distinct().toList();
-        Future<Outcome<List<Optional<LogView>>>> answer = leader == nodeId
-                ? inspectLocal(places).map(Outcome::done)
-                : peers.call(leader, LogViewMessages.KIND, places, PEER_TIMEOUT_MS);
-        return answer.map(outcome -> {
-            if (outcome instanceof Outcome.Done<List<Optional<LogView>>> done) {
-                Map<LogViewMessages.PartitionOffset, LogView> found = new HashMap<>();
-                for (int i = 0; i < places.size() && i < done.value().size(); i++) {
-                    LogViewMessages.PartitionOffset place = places.get(i);
-                    done.value().get(i).ifPresent(view -> found.put(place, view));
-                }
-                positions.forEach(
-                        position -> views.compute(position, (same, before) -> found.get(toPartitionOffset(position))));
+    /** If a leader does not respond, its partitions stay unknown in this round. */
+    private Future<Void> queryLeader(
+            int leader,
+            List<LogViewMessages.PartitionOffset> offsets,
+            Map<LogViewMessages.PartitionOffset, LogView> views) {
+        Future<Outcome<List<Optional<LogView>>>> response = leader == nodeId
+                ? inspectLocal(offsets).map(Outcome::done)
+                : peers.call(leader, LogViewMessages.KIND, offsets, PEER_TIMEOUT_MS);
+        return response.map(outcome -> {
+            List<Optional<LogView>> found = outcome.fold(value -> value, error -> List.of());
+            for (int i = 0; i < offsets.size() && i < found.size(); i++) {
+                LogViewMessages.PartitionOffset offset = offsets.get(i);
+                found.get(i).ifPresent(view -> views.put(offset, view));
             }
-            return null; // If a leader does not respond, its partitions stay unknown in this round.
+            return null;
         });
-    }
-
-    private static LogViewMessages.PartitionOffset toPartitionOffset(PartitionView position) {
-        return new LogViewMessages.PartitionOffset(
-                position.partition(),
-                position.committed().map(CommittedOffset::offset).orElse(LogViewMessages.NO_OFFSET));
     }
 
     /** Returns results in request order; empty for partitions that this broker does not lead. */

@@ -7,6 +7,7 @@ import io.millrace.common.Clock;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.memory.HeapBudget;
 import io.millrace.common.memory.HeapUse;
+import io.millrace.coordinator.group.service.OffsetLookups;
 import io.millrace.kafka.api.ApiTable;
 import io.millrace.kafka.api.RequiredPermission;
 import io.millrace.metadata.ClusterView;
@@ -28,7 +29,8 @@ public final class DataApis {
             FetchService fetch,
             OffsetService offsets,
             ProducerStateService producers,
-            TransactionMarkers markers) {}
+            TransactionMarkers markers,
+            OffsetLookups lookups) {}
 
     public static void addTo(
             ApiTable.Builder apis,
@@ -49,7 +51,12 @@ public final class DataApis {
                         RequiredPermission.none(),
                         new HintedProduceHandler(new ProduceHandler(services.produce(), cluster), cluster))
                 .add(ApiKeys.FETCH, 4, 18, RequiredPermission.none(), new HintedFetchHandler(fetch, cluster))
-                .add(ApiKeys.LIST_OFFSETS, 1, 11, RequiredPermission.none(), new ListOffsetsHandler(services.offsets()))
+                .add(
+                        ApiKeys.LIST_OFFSETS,
+                        1,
+                        11,
+                        RequiredPermission.none(),
+                        new ListOffsetsHandler(services.offsets(), services.lookups()))
                 .add(
                         ApiKeys.DELETE_RECORDS,
                         0,

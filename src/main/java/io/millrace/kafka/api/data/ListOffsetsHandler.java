@@ -12,6 +12,8 @@ import static org.apache.kafka.common.requests.ListOffsetsRequest.MAX_TIMESTAMP;
 import io.millrace.common.Outcome;
 import io.millrace.common.TimestampOffset;
 import io.millrace.common.TopicId;
+import io.millrace.common.TopicPartition;
+import io.millrace.coordinator.group.service.OffsetLookups;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
@@ -48,8 +50,10 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData, Lis
     private static final short LEADER_EPOCH_SINCE = 4;
 
     private final OffsetService offsets;
+    private final OffsetLookups lookups;
 
-    ListOffsetsHandler(OffsetService offsets) {
+    ListOffsetsHandler(OffsetService offsets, OffsetLookups lookups) {
+        this.lookups = lookups;
         this.offsets = offsets;
     }
 
@@ -78,7 +82,7 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData, Lis
                     } else if (twice.contains(partition.partitionIndex())) {
                         pending.add(reject(slot, Errors.INVALID_REQUEST));
                     } else {
-                        pending.add(find(context.apiVersion(), topic, partition, isolation, slot));
+                        pending.add(find(context, topic, partition, isolation, slot));
                     }
                 }
             }
@@ -107,18 +111,27 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData, Lis
     }
 
     private Future<?> find(
-            short version,
+            RequestContext context,
             String topic,
             ListOffsetsPartition partition,
             FetchIsolation isolation,
             ListOffsetsPartitionResponse slot) {
+        short version = context.apiVersion();
         long timestamp = partition.timestamp();
         if (version < firstVersionOf(timestamp)) {
             return reject(slot, Errors.UNSUPPORTED_VERSION);
         }
         PartitionRef ref =
                 new PartitionRef(TopicId.ZERO, topic, partition.partitionIndex(), partition.currentLeaderEpoch());
-        return offsets.find(ref, query(timestamp, isolation)).onSuccess(outcome -> fill(version, slot, outcome));
+        return offsets.find(ref, query(timestamp, isolation)).onSuccess(outcome -> {
+            fill(version, slot, outcome);
+            lookups.add(
+                    new TopicPartition(topic, partition.partitionIndex()),
+                    context.clientId(),
+                    "/" + context.clientHost(),
+                    timestamp,
+                    slot.offset());
+        });
     }
 
     private static int firstVersionOf(long timestamp) {

@@ -20,15 +20,20 @@ class GroupAlertsTest {
     private static final long STEP_MS = 5_000;
 
     private final GroupAlerts alerts = new GroupAlerts(RULES);
+    private final HealthEvaluator health = new HealthEvaluator(RULES);
     private long nowMs = 10_000_000;
 
     private GroupAlerts.Changes look(long lag, boolean owned, int rebalances) {
         nowMs += STEP_MS;
-        return round(List.of(Looks.look("app", 0, lag, owned, rebalances, nowMs)), nowMs);
+        GroupLag check = health.evaluate(Looks.look("app", 0, lag, owned, rebalances, nowMs));
+        // The lag alert applies to a group that will not catch up within an hour.
+        alerts.observe(
+                check.withHealth(false, each -> Health.worse(each.health(), Health.catchingUp(7_200_000))), nowMs);
+        return alerts.drainChanges();
     }
 
     private GroupAlerts.Changes round(List<GroupLag> looks, long atMs) {
-        looks.forEach(look -> alerts.observe(look, atMs));
+        looks.forEach(look -> alerts.observe(health.evaluate(look), atMs));
         return alerts.drainChanges();
     }
 
@@ -149,6 +154,7 @@ class GroupAlertsTest {
         Random random = Seeds.random("GroupAlertsTest", repetition.getCurrentRepetition());
         Set<Kind> standing = new HashSet<>();
         Map<Kind, Long> wellSinceMs = new HashMap<>();
+        int unassignedChecks = 0;
         for (int step = 0; step < 2_000; step++) {
             long lag = 700L + random.nextInt(400);
             boolean owned = random.nextInt(10) > 0;
@@ -157,7 +163,8 @@ class GroupAlertsTest {
             GroupAlerts.Changes changes = look(lag, owned, rebalances);
 
             noteWell(wellSinceMs, Kind.LAG, lag < 800);
-            noteWell(wellSinceMs, Kind.NO_OWNER, owned);
+            unassignedChecks = owned ? 0 : unassignedChecks + 1;
+            noteWell(wellSinceMs, Kind.NO_OWNER, (unassignedChecks - 1) * STEP_MS < RULES.ownerlessMs());
             noteWell(wellSinceMs, Kind.REBALANCES, rebalances <= 1);
             for (GroupAlert alert : changes.raised()) {
                 assertThat(standing.add(alert.kind()))

@@ -89,7 +89,7 @@ final class Looks {
     /** A group whose members came together once and that has been at work since. */
     record Beginning(long beganMs) {
         GroupLag look(String groupId, long lag, long nowMs) {
-            GroupLag look = Looks.look(groupId, 0, lag, true, 0, nowMs);
+            GroupLag look = Looks.look(groupId, 100_000 - lag, 100_000, true, 0, nowMs);
             GroupView view = look.view();
             Rebalance first = new Rebalance(1, List.of("member m-1 joined"), Optional.empty(), beganMs, 3_000, 1);
             GroupView begun = new GroupView(
@@ -110,7 +110,8 @@ final class Looks {
         CommittedOffset committed = new CommittedOffset(new TopicId(7, 1), 0, -1, "", committedMs, Optional.empty());
         PartitionView position =
                 new PartitionView(new TopicId(7, 1), PARTITION, Optional.of(committed), Optional.empty());
-        GroupView view = new GroupView(groupId, "Empty", "Classic", "", List.of(), List.of(position), 0, List.of());
+        GroupView view =
+                new GroupView(groupId, "Empty", "Classic", "consumer", List.of(), List.of(position), 0, List.of());
         LogView log = new LogView(
                 0, lag, lag, Optional.of(new LogView.FirstUnconsumed(nowMs - 1, Optional.empty(), Optional.empty())));
         return GroupLag.of(view, Map.of(position, log), nowMs);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.coordinator.group.monitor.GroupAlert.Kind;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -54,7 +55,7 @@ class MonitoredGroupsTest {
     @Test
     void aSlowGroupAndAnIdleGroupAreNotStalled() {
         for (int round = 0; round < 200; round++) {
-            assertThat(consume(round / 20, 100).active()).isEmpty();
+            assertThat(consume(round / 17, 100).active()).isEmpty();
         }
         for (int round = 0; round < 200; round++) {
             assertThat(consume(100, 100).active()).isEmpty();
@@ -64,9 +65,14 @@ class MonitoredGroupsTest {
 
     @Test
     void abandonedGroupsAllHaveASummaryButFewHaveAlerts() {
+        round(() -> crowd(0));
+        nowMs += AlertRules.DEFAULTS.ownerlessMs();
+
         GroupAlerts.Changes changes = round(() -> crowd(0));
 
-        assertThat(changes.raised()).hasSize(GroupAlerts.MAX_OF_ABANDONED_GROUPS);
+        assertThat(changes.raised().stream().collect(Collectors.groupingBy(GroupAlert::kind)))
+                .containsOnlyKeys(Kind.LAG, Kind.NO_OWNER)
+                .allSatisfy((kind, raised) -> assertThat(raised).hasSize(GroupAlerts.MAX_OF_ABANDONED_GROUPS));
         assertThat(changes.cleared()).isEmpty();
         assertThat(monitored.summaries().values()).hasSize(2_000).allMatch(group -> group.lag(topic -> true) == 50_000);
         assertThat(monitored.summaries().values())

@@ -29,6 +29,25 @@ class PartitionLagTest {
     }
 
     @Test
+    void countsFromTheStartOffsetWithoutACommit() {
+        PartitionView fresh = new PartitionView(TopicId.ZERO, Looks.PARTITION, Optional.empty(), Optional.of("m-1"));
+        Optional<LogView> log = Optional.of(log(0, 30, 30));
+
+        assertThat(PartitionLag.of(fresh, new StartOffset.Reset(25, "m-1"), log, NOW_MS)
+                        .lag())
+                .contains(5L);
+        assertThat(PartitionLag.of(fresh, new StartOffset.Shared(10, 4), log, NOW_MS)
+                        .lag())
+                .contains(16L);
+        assertThat(PartitionLag.of(fresh, StartOffset.Missing.NOT_STARTED, log, NOW_MS)
+                        .isLagKnown())
+                .isTrue();
+        assertThat(PartitionLag.of(fresh, StartOffset.Missing.UNAVAILABLE, log, NOW_MS)
+                        .isLagKnown())
+                .isFalse();
+    }
+
+    @Test
     void isNeverNegative() {
         PartitionLag ahead = PartitionLag.of(Looks.position(50, true), Optional.of(log(0, 30, 30)), NOW_MS - 10_000);
 
@@ -63,11 +82,11 @@ class PartitionLagTest {
     }
 
     @Test
-    void saysNothingWhereNothingWasCommittedOrNobodyAnswered() {
+    void countsTheWholeLogWithoutACommitAndIsUnknownWithoutALeader() {
         PartitionView fresh = new PartitionView(TopicId.ZERO, Looks.PARTITION, Optional.empty(), Optional.of("m-1"));
 
         assertThat(PartitionLag.of(fresh, Optional.of(log(0, 30, 30)), NOW_MS).lag())
-                .isEmpty();
+                .contains(30L);
         assertThat(PartitionLag.of(Looks.position(10, true), Optional.empty(), NOW_MS)
                         .lag())
                 .isEmpty();

@@ -2,10 +2,12 @@ package io.millrace.kafka.api.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.coordinator.group.service.OffsetLookups;
 import io.millrace.partition.service.FetchIsolation;
 import io.millrace.partition.service.OffsetService.OffsetQuery;
 import io.millrace.testkit.FakeDataServices;
 import io.millrace.testkit.FakeRequestContext;
+import io.millrace.testkit.ManualClock;
 import java.util.List;
 import org.apache.kafka.common.message.DeleteRecordsRequestData;
 import org.apache.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsPartition;
@@ -21,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class OffsetHandlersTest {
     private final FakeDataServices services = new FakeDataServices();
-    private final ListOffsetsHandler handler = new ListOffsetsHandler(services);
+    private final ListOffsetsHandler handler = new ListOffsetsHandler(services, new OffsetLookups(new ManualClock(0)));
 
     /** The first version of each question, as a running Kafka 4.4 answers it. */
     @ParameterizedTest

@@ -25,9 +25,9 @@ import java.util.stream.IntStream;
  * and discarded records are rejected. The group's lag is therefore the number of unresolved records, also in Kafka's
  * tools. Updates run sequentially on the broker that resolves records; any broker may read.
  */
-final class DeadLetterLedger {
+public final class DeadLetterLedger {
     /** The share group that stores the state. */
-    static final String GROUP = "dlq.redrive";
+    public static final String GROUP = "dlq.redrive";
 
     private static final ShareLimits LIMITS = new ShareLimits(1_000, 5, 2_000, ShareBackoff.NONE);
 

@@ -1,0 +1,122 @@
+package io.millrace.coordinator.group.monitor;
+
+import io.millrace.common.text.Amounts;
+import io.millrace.coordinator.group.command.ViewGroups.MemberView;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Explains the health of a group, in the same words for alerts, the console and the CLI. Stateless. */
+public final class HealthMessages {
+    private static final int MAX_NAMED_PARTITIONS = 3;
+    private static final long MINUTE_MS = 60_000;
+
+    private HealthMessages() {}
+
+    /** Explains the group's status. Only the partitions in {@code group} are named. */
+    public static String explain(GroupLag group) {
+        return explain(group, group.health().status());
+    }
+
+    /** Explains a status that the group {@linkplain GroupLag#has has}. */
+    static String explain(GroupLag group, HealthStatus status) {
+        List<PartitionLag> affected = group.partitions().stream()
+                .filter(partition -> partition.has(status))
+                .sorted(Comparator.comparing(PartitionLag::health, Health.BY_SEVERITY.reversed()))
+                .toList();
+        String subject = "Group " + group.groupId();
+        return switch (status) {
+            case KEEPING_UP ->
+                subject + (group.view().members().isEmpty() && group.lag() == 0 ? " has no lag." : " is keeping up.");
+            case UNKNOWN -> "The health of group " + group.groupId() + " is unknown. " + unknownCause(affected);
+            case CATCHING_UP ->
+                subject + " is catching up: its lag is " + lag(affected) + ", with about "
+                        + Amounts.duration(affected.get(0).health().catchUpMs().orElseThrow()) + " left.";
+            case FALLING_BEHIND ->
+                subject + " is falling behind in " + names(affected) + ": its lag of " + lag(affected)
+                        + " is not shrinking. Add consumers or speed up processing.";
+            case STOPPED -> subject + " is stopped. " + stopped(group, affected);
+            case STALLED ->
+                subject + " is stalled" + (group.rebalanceBlocked() ? blocked(group) : stalled(group, affected));
+            case LOSING_RECORDS -> subject + loss(affected);
+        };
+    }
+
+    private static String unknownCause(List<PartitionLag> affected) {
+        List<PartitionLag> unavailable =
+                affected.stream().filter(partition -> !partition.isLagKnown()).toList();
+        if (!unavailable.isEmpty()) {
+            return "No broker reported the offsets of " + names(unavailable) + ".";
+        }
+        return affected.stream().allMatch(PartitionLag::isLagAssumed)
+                ? "It has no committed offset for " + names(affected) + ", so all records there count as lag."
+                : "It has lag, and no trend has been measured.";
+    }
+
+    private static String stopped(GroupLag group, List<PartitionLag> affected) {
+        return "No member of group " + group.groupId() + " is assigned " + names(affected) + ", where the lag is "
+                + lag(affected) + ". "
+                + (group.view().members().isEmpty()
+                        ? "Start its consumers."
+                        : "Check the subscriptions, or delete the offsets of topics that it no longer consumes.");
+    }
+
+    private static String blocked(GroupLag group) {
+        List<MemberView> awaited = group.view().members().stream()
+                .filter(MemberView::blocksRebalance)
+                .toList();
+        return ". Its rebalance is waiting for " + name(awaited.get(0)) + more(awaited.size() - 1)
+                + " to rejoin. Restart that consumer.";
+    }
+
+    private static String stalled(GroupLag group, List<PartitionLag> affected) {
+        PartitionLag first = affected.get(0);
+        String consumer = group.view().members().stream()
+                .filter(member -> first.ownerId().equals(Optional.of(member.memberId())))
+                .map(HealthMessages::name)
+                .findFirst()
+                .orElse("its consumer");
+        return " at offset " + first.nextOffset().orElse(0L) + " of " + first.partition() + more(affected.size() - 1)
+                + ": the lag is " + lag(affected) + ", without progress for "
+                + Amounts.duration(first.health().waitingMs())
+                + " (group.alert.stalled.ms). Check the logs of " + consumer + ", and restart it if it is hung.";
+    }
+
+    private static String loss(List<PartitionLag> affected) {
+        PartitionLag worst = Collections.max(affected, Comparator.comparingLong(PartitionLag::lost));
+        return worst.lost() > 0
+                ? " has lost " + Amounts.count(worst.lost(), "record") + " from " + worst.partition()
+                        + ". The data was deleted before the group consumed it."
+                : " will lose data from " + worst.partition() + " in "
+                        + Amounts.duration(
+                                Math.max(MINUTE_MS, worst.health().lossInMs().orElseThrow()))
+                        + ". Retention will delete records that the group has not consumed.";
+    }
+
+    private static String lag(List<PartitionLag> partitions) {
+        return Amounts.count(
+                partitions.stream()
+                        .mapToLong(partition -> partition.lag().orElse(0L))
+                        .sum(),
+                "record");
+    }
+
+    private static String name(MemberView member) {
+        return member.client().clientId() + " at "
+                + member.client().clientHost().replaceFirst("^/", "");
+    }
+
+    private static String names(List<PartitionLag> partitions) {
+        return partitions.stream()
+                        .limit(MAX_NAMED_PARTITIONS)
+                        .map(partition -> partition.partition().toString())
+                        .collect(Collectors.joining(", "))
+                + more(partitions.size() - MAX_NAMED_PARTITIONS);
+    }
+
+    private static String more(int count) {
+        return count > 0 ? " and " + Amounts.count(count) + " more" : "";
+    }
+}

@@ -1,0 +1,109 @@
+package io.millrace.coordinator.group.monitor;
+
+/**
+ * A group's progress in one partition across checks. Committing the same offset again, as a hung consumer's background thread can,
+ * is not progress. Time is measured between checks, because record timestamps can be old. Owned by the monitor.
+ */
+final class PartitionProgress {
+    private static final long NEVER = Long.MAX_VALUE;
+
+    /** A commit trails the consumer, so it may miss the previous end offset by this fraction of its advance. */
+    private static final double COMMIT_TOLERANCE = 0.2;
+
+    private final RetentionForecast forecast = new RetentionForecast();
+    private long consumed = -1;
+    private long endOffset;
+    private long firstEndOffset;
+    private boolean assumed;
+    private long advance;
+    private int advancesBehind;
+    private long advancedMs;
+    private long waitingSinceMs = NEVER;
+    private long unassignedSinceMs = NEVER;
+    private Health health = Health.UNKNOWN;
+
+    /**
+     * Records one check.
+     *
+     * @param restartMs a consumer that takes over after the partition was unassigned for this long gets time to start
+     */
+    void observe(PartitionLag partition, long restartMs, long nowMs) {
+        boolean assigned = partition.ownerId().isPresent();
+        if (assigned && unassignedSinceMs != NEVER && unassignedMs(nowMs) >= restartMs) {
+            waitingSinceMs = NEVER;
+        }
+        unassignedSinceMs = assigned ? NEVER : Math.min(unassignedSinceMs, nowMs);
+        advance = 0;
+        if (partition.lag().isPresent()) {
+            observeOffsets(partition, partition.log().orElseThrow().lastStableOffset(), nowMs);
+        }
+    }
+
+    private void observeOffsets(PartitionLag partition, long end, long nowMs) {
+        long next = partition.consumed();
+        if (consumed < 0 || next < consumed) {
+            firstEndOffset = end;
+            waitingSinceMs = NEVER;
+        } else if (next > consumed && partition.committed().isPresent()) {
+            advance = next - consumed;
+            advancedMs = nowMs;
+            advancesBehind = endOffset - next > COMMIT_TOLERANCE * advance ? Math.min(2, advancesBehind + 1) : 0;
+            waitingSinceMs = NEVER;
+        }
+        consumed = next;
+        endOffset = end;
+        // A consumer that started at the end has nothing to commit until a record arrives.
+        assumed = partition.isLagAssumed() && end == firstEndOffset;
+        if (partition.lag().orElse(0L) == 0 || assumed) {
+            waitingSinceMs = NEVER;
+            advancesBehind = 0;
+        } else {
+            waitingSinceMs = Math.min(waitingSinceMs, nowMs);
+        }
+    }
+
+    /** Returns the records consumed since the previous check. */
+    long advance() {
+        return advance;
+    }
+
+    /** Returns whether the latest advance left records unconsumed that existed at the check before it. */
+    boolean isBehind() {
+        return advancesBehind > 0;
+    }
+
+    /** Returns when the consumer last worked on a backlog that it still has, which takes more than one late commit. */
+    long backlogAdvancedMs() {
+        return advancesBehind > 1 ? advancedMs : Long.MIN_VALUE;
+    }
+
+    /** Returns whether all of the lag may be records that the consumer has deliberately skipped. */
+    boolean isAssumed() {
+        return assumed;
+    }
+
+    boolean isWaiting() {
+        return waitingSinceMs != NEVER;
+    }
+
+    /** Returns how long there has been lag without progress. */
+    long waitingMs(long nowMs) {
+        return Math.max(0, nowMs - waitingSinceMs);
+    }
+
+    long unassignedMs(long nowMs) {
+        return Math.max(0, nowMs - unassignedSinceMs);
+    }
+
+    RetentionForecast forecast() {
+        return forecast;
+    }
+
+    Health health() {
+        return health;
+    }
+
+    void setHealth(Health health) {
+        this.health = health;
+    }
+}

@@ -1,0 +1,36 @@
+package io.millrace.coordinator.group.monitor;
+
+import java.util.Optional;
+
+/** Where a group's unconsumed records begin in a partition for which the group coordinator has no committed offset. Immutable. */
+public sealed interface StartOffset {
+
+    /** A share-partition start offset, and the number of later records whose delivery is complete. */
+    record Shared(long offset, long completed) implements StartOffset {}
+
+    /** The offset that a member looked up when it was assigned the partition, according to its {@code auto.offset.reset}. */
+    record Reset(long offset, String memberId) implements StartOffset {}
+
+    /** The cases without an offset. */
+    enum Missing implements StartOffset {
+        /** The consumer may have started anywhere, so the whole log counts as lag. */
+        NOT_OBSERVED,
+
+        /** The share group has not fetched from the partition yet, and has no lag in it. */
+        NOT_STARTED,
+
+        /** The share coordinator did not respond. */
+        UNAVAILABLE
+    }
+
+    /** Returns the offset from which the log is unconsumed, which may be below the log start offset. */
+    default Optional<Long> from() {
+        if (this instanceof Shared shared) {
+            return Optional.of(shared.offset());
+        }
+        if (this instanceof Reset reset) {
+            return Optional.of(reset.offset());
+        }
+        return this == Missing.NOT_OBSERVED ? Optional.of(0L) : Optional.empty();
+    }
+}

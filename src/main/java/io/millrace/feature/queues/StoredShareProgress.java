@@ -1,0 +1,49 @@
+package io.millrace.feature.queues;
+
+import io.millrace.common.OperationError;
+import io.millrace.common.TopicId;
+import io.millrace.coordinator.group.monitor.StartOffset;
+import io.millrace.coordinator.group.service.ShareProgress;
+import io.millrace.feature.queues.coordinator.ShareCommand;
+import io.millrace.feature.queues.coordinator.ShareKey;
+import io.millrace.feature.queues.coordinator.ShareState;
+import io.millrace.feature.queues.http.dlq.DeadLetterLedger;
+import io.vertx.core.Future;
+
+/** Reports the persisted state of share-partitions to the group monitor. Thread-safe because it has no mutable state. */
+final class StoredShareProgress implements ShareProgress {
+    private final ShareCoordination coordination;
+
+    StoredShareProgress(ShareCoordination coordination) {
+        this.coordination = coordination;
+    }
+
+    @Override
+    public Future<StartOffset> read(String groupId, TopicId topicId, int partition) {
+        if (!coordination.isServing()) {
+            return UNAVAILABLE.read(groupId, topicId, partition);
+        }
+        return coordination
+                .states()
+                .send(new ShareCommand.Read(new ShareKey(groupId, topicId, partition), ShareCommand.ANY_EPOCH))
+                .map(outcome -> outcome.fold(StoredShareProgress::startOffset, StoredShareProgress::missing));
+    }
+
+    private static StartOffset startOffset(ShareState state) {
+        return state.startOffset() == ShareState.UNSET
+                ? StartOffset.Missing.NOT_STARTED
+                : new StartOffset.Shared(state.startOffset(), Math.max(0, state.settledCount()));
+    }
+
+    /** The share coordinator rejects the read of a partition that is not initialized as invalid. */
+    private static StartOffset missing(OperationError error) {
+        return error.reason() == OperationError.Reason.INVALID_REQUEST
+                ? StartOffset.Missing.NOT_STARTED
+                : StartOffset.Missing.UNAVAILABLE;
+    }
+
+    @Override
+    public boolean isInternal(String groupId) {
+        return groupId.equals(DeadLetterLedger.GROUP);
+    }
+}
