@@ -1,5 +1,6 @@
 package io.millrace.metadata;
 
+import io.millrace.common.Invariants;
 import io.millrace.common.Secret;
 import io.millrace.common.TopicId;
 import io.millrace.metadata.move.MoveRegistration;
@@ -127,7 +128,12 @@ public sealed interface MetadataChange {
      *
      * @param controllerEpoch incremented on every controller election
      */
-    record ControllerElected(int nodeId, int controllerEpoch) implements MetadataChange {}
+    record ControllerElected(int nodeId, int controllerEpoch) implements MetadataChange {
+        public ControllerElected {
+            // Epoch 0 means that there was no election, so a snapshot would omit this change.
+            Invariants.check(controllerEpoch > 0, "controller epoch %d is not positive", controllerEpoch);
+        }
+    }
 
     /** Replaces the ACLs of a resource pattern. The list may be empty. */
     record AclsChanged(ResourcePattern pattern, List<AclEntry> acls) implements MetadataChange {

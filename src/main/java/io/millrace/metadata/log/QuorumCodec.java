@@ -1,6 +1,7 @@
 package io.millrace.metadata.log;
 
 import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.quorum.EntryId;
 import io.millrace.metadata.quorum.Message;
 import io.millrace.metadata.quorum.MetadataLogState;
@@ -10,6 +11,8 @@ import java.io.DataInputStream;
 import java.io.DataOutput;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /** Serializes quorum messages : a kind byte, then the fields. Stateless. */
@@ -203,8 +206,36 @@ public final class QuorumCodec {
     private static MetadataLogState readLogState(DataInputStream in) throws IOException {
         EntryId last = EntryFields.readEntryId(in);
         Set<Integer> voters = EntryFields.readVoters(in);
-        ClusterState state = ClusterState.empty(MetadataLogState.NO_CONTROLLER).apply(EntryFields.readChanges(in));
+        List<MetadataChange> changes = EntryFields.readChanges(in);
+        rejectDuplicates(changes);
+        ClusterState state = ClusterState.empty(MetadataLogState.NO_CONTROLLER).apply(changes);
         return new MetadataLogState(last, voters, state.withVersion(last.version()));
+    }
+
+    /** A second definition would replace only part of the first, which leaves a state that no snapshot can represent. */
+    private static void rejectDuplicates(List<MetadataChange> snapshot) throws IOException {
+        Set<String> seen = new HashSet<>();
+        for (MetadataChange change : snapshot) {
+            for (String name : definedBy(change)) {
+                if (!seen.add(name)) {
+                    throw new IOException("a metadata snapshot contains " + name + " twice");
+                }
+            }
+        }
+    }
+
+    private static List<String> definedBy(MetadataChange change) {
+        if (change instanceof MetadataChange.TopicCreated created) {
+            return List.of(
+                    "topic " + created.topic().name(),
+                    "topic ID " + created.topic().id());
+        }
+        if (change instanceof MetadataChange.ViewChanged changed) {
+            return changed.view()
+                    .map(view -> List.of("view " + view.name(), "view ID " + view.id()))
+                    .orElse(List.of());
+        }
+        return change instanceof MetadataChange.KafkaImported ? List.of("imported Kafka metadata") : List.of();
     }
 
     private static IOException newerVersionError(String where) {

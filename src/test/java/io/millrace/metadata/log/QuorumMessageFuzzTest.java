@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 
 /** A quorum message is either rejected with an {@link IOException}, or can be written and read again. */
 class QuorumMessageFuzzTest extends FuzzTarget {
@@ -51,6 +52,21 @@ class QuorumMessageFuzzTest extends FuzzTarget {
                     .isEqualTo(message.get());
         }
         return message.isPresent();
+    }
+
+    /** Among these is a controller election with epoch 0, which a snapshot cannot represent. */
+    @Test
+    void rejectsOrPreservesASnapshotWithAnyByteCleared() throws Exception {
+        byte[] snapshot = seeds().get(1);
+        int accepted = 0;
+
+        for (int position = 0; position < snapshot.length; position++) {
+            byte[] input = snapshot.clone();
+            input[position] = 0;
+            accepted += snapshot[position] != 0 && check(input) ? 1 : 0;
+        }
+
+        assertThat(accepted).isPositive();
     }
 
     private static Optional<Message> decode(byte[] input) {
