@@ -72,7 +72,7 @@ final class LeaderAppends {
             return;
         }
         ProduceTransaction transaction = append.batch().transaction();
-        if (transaction == null || passesVerification(append, transaction)) {
+        if (transaction == null || verificationQueue.admit(append, transaction)) {
             appendAdmitted(append, acks);
         }
     }
@@ -95,26 +95,19 @@ final class LeaderAppends {
         return weaker ? least : asked;
     }
 
-    private boolean passesVerification(QueuedAppend append, ProduceTransaction transaction) {
-        TransactionVerificationQueue.Admission passage = verificationQueue.admit(append, transaction);
-        if (passage == TransactionVerificationQueue.Admission.OUT_OF_ORDER) {
-            complete(
-                    append,
-                    rejected(new OperationError(
-                            OperationError.Reason.OUT_OF_ORDER_SEQUENCE,
-                            log.topicPartition() + " has no state for the producer with transactional ID '"
-                                    + transaction.transactionalId()
-                                    + "', and this is not the producer's first batch")));
-        }
-        return passage == TransactionVerificationQueue.Admission.OPEN;
-    }
-
     /** Applies the coordinator's verification result and resumes the appends that were waiting for it. */
     void onVerified(VerificationRequest verification, Optional<OperationError> refusal) {
         for (QueuedAppend append : verificationQueue.onVerified(verification, refusal)) {
             Optional<OperationError> closed = refusal.isPresent() ? refusal : admit(append, acks(append));
             if (closed.isPresent()) {
                 rejectAndTrack(append, closed.get());
+            } else if (verificationQueue.skipsFirstBatch(append)) {
+                complete(
+                        append,
+                        rejected(new OperationError(
+                                OperationError.Reason.OUT_OF_ORDER_SEQUENCE,
+                                log.topicPartition() + " has no state for producer " + verification.producerId()
+                                        + ", and this is not the producer's first batch")));
             } else {
                 appendAdmitted(append.asVerified(), acks(append));
             }

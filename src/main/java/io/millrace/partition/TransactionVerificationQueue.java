@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,10 +30,17 @@ final class TransactionVerificationQueue {
     private final HostedPartition partition;
     private final PartitionLog log;
     private final Map<Producer, Queue> waiting = new LinkedHashMap<>();
-    private final Map<Producer, Integer> firstSequences = new LinkedHashMap<>();
+    private final Map<Long, FirstSequence> firstSequences = new LinkedHashMap<>();
     private long attempts;
 
     private record Producer(long id, short epoch) {}
+
+    /** The lowest sequence number that a producer has sent with its highest epoch. */
+    private record FirstSequence(short epoch, int sequence) {
+        FirstSequence merge(FirstSequence other) {
+            return other.epoch > epoch || (other.epoch == epoch && other.sequence < sequence) ? other : this;
+        }
+    }
 
     /** The appends that are waiting for the verification of one producer's transaction. */
     private static final class Queue {
@@ -51,68 +59,54 @@ final class TransactionVerificationQueue {
         this.log = partition.log();
     }
 
-    /** The decision for an append. */
-    enum Admission {
-        /** The append may proceed. */
-        OPEN,
-        /** The append is queued until its transaction is verified. */
-        WAITS,
-        /** An earlier batch has not arrived yet. */
-        OUT_OF_ORDER
-    }
-
-    /** Decides whether an append may proceed, given the log's producer state. */
-    Admission admit(QueuedAppend append, ProduceTransaction transaction) {
+    /** Returns whether an append may proceed. Otherwise it is queued until its transaction is verified. */
+    boolean admit(QueuedAppend append, ProduceTransaction transaction) {
         if (append.records().remaining() < RecordBatch.HEADER_BYTES) {
-            return Admission.OPEN;
+            return true;
         }
         RecordBatch batch =
                 new RecordBatch().wrap(append.records(), append.records().position());
         if (!batch.isTransactional()) {
-            return Admission.OPEN;
+            return true;
         }
         Producer producer = new Producer(batch.producerId(), batch.producerEpoch());
         Queue queue = waiting.get(producer);
         if (queue == null) {
             if (log.inTransaction(producer.id(), producer.epoch())) {
-                return Admission.OPEN;
-            }
-            if (!mayBeFirst(producer, batch.baseSequence(), transaction)) {
-                return Admission.OUT_OF_ORDER;
+                return true;
             }
             queue = new Queue(transaction);
             waiting.put(producer, queue);
             requestVerification(producer, queue);
         }
         queue.appends.add(append);
-        return Admission.WAITS;
+        firstSequences.merge(
+                producer.id(), new FirstSequence(producer.epoch(), batch.baseSequence()), FirstSequence::merge);
+        if (firstSequences.size() > MAX_FIRST_SEQUENCES) {
+            firstSequences.remove(firstSequences.keySet().iterator().next());
+        }
+        return false;
     }
 
     /**
      * The log accepts any sequence from an unknown producer, so the first one is enforced here: 0 if every transaction
      * starts at 0, otherwise the lowest seen.
      */
-    private boolean mayBeFirst(Producer producer, int sequence, ProduceTransaction transaction) {
-        if (isKnown(producer)) {
-            return true;
-        }
-        if (transaction.addsPartitions()) {
-            return sequence == 0;
-        }
-        int first = Math.min(sequence, firstSequences.getOrDefault(producer, Integer.MAX_VALUE));
-        firstSequences.put(producer, first);
-        if (firstSequences.size() > MAX_FIRST_SEQUENCES) {
-            firstSequences.remove(firstSequences.keySet().iterator().next());
-        }
-        return sequence == first;
+    boolean skipsFirstBatch(QueuedAppend verified) {
+        RecordBatch batch = new RecordBatch().wrap(verified.records(), verified.start());
+        FirstSequence first = firstSequences.get(batch.producerId());
+        boolean later = Objects.requireNonNull(verified.batch().transaction()).addsPartitions()
+                ? batch.baseSequence() > 0
+                : first != null && batch.baseSequence() > first.sequence();
+        return later && !isKnown(batch.producerId());
     }
 
     /** A producer whose state cannot be read is treated as new, which admits less; its append then reports the storage error. */
-    private boolean isKnown(Producer producer) {
+    private boolean isKnown(long producerId) {
         try {
-            return log.hasProducer(producer.id());
+            return log.hasProducer(producerId);
         } catch (IOException unreadable) {
-            LOG.debug("{}: cannot read the state of producer {}", log.topicPartition(), producer.id(), unreadable);
+            LOG.debug("{}: cannot read the state of producer {}", log.topicPartition(), producerId, unreadable);
             return false;
         }
     }
@@ -142,19 +136,20 @@ final class TransactionVerificationQueue {
             return List.of();
         }
         waiting.remove(producer);
-        if (refusal.isEmpty()) {
-            firstSequences.remove(producer);
-        }
         return queue.appends;
     }
 
     /** Called after an append. A marker invalidates the in-flight verifications for its producer. */
     void onAppended(QueuedAppend append) {
-        if (waiting.isEmpty() || append.origin().isFromProducer()) {
+        boolean plain = append.origin().isFromProducer() && append.batch().transaction() == null;
+        if (plain || (waiting.isEmpty() && firstSequences.isEmpty())) {
             return;
         }
         RecordBatch batch = new RecordBatch().wrap(append.records(), append.start());
         long producerId = batch.producerId();
+        if (batch.isTransactional()) {
+            firstSequences.remove(producerId);
+        }
         if (batch.isControl()) {
             waiting.forEach((producer, queue) -> queue.outdated |= producer.id() == producerId);
         }

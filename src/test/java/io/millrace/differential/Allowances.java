@@ -11,11 +11,45 @@ import java.util.Optional;
 final class Allowances {
     static final List<Allowance> ALL = List.of(
             Allowance.of(
+                    "a member that subscribes to no topic",
+                    SEQUENCE,
+                    "consumer-join[^;]* topics=(?![a-z])",
+                    "ConsumerGroupDescribe.*targetAssignment.*"),
+            Allowance.of(
+                    "If an idempotent producer's first batch for a partition is rejected",
+                    SEQUENCE,
+                    "(produce|transact)[^;]* is=overtaking",
+                    "Produce.*errorCode: NONE / OUT_OF_ORDER_SEQUENCE_NUMBER"),
+            Allowance.of(
+                    "If a request is invalid in several ways",
+                    STEP,
+                    "produce[^;]* is=overtaking|transact[^;]* is=(overtaking|out-of-order)",
+                    "Produce.*errorCode: (INVALID_TIMESTAMP|INVALID_RECORD|MESSAGE_TOO_LARGE) / OUT_OF_ORDER_SEQUENCE_NUMBER"),
+            Allowance.of(
+                    "A late retry of a transactional batch",
+                    SEQUENCE,
+                    "transact[^;]* (resend|epoch)=.*; transact(?![^;]* is=)",
+                    "Produce.*errorCode: OUT_OF_ORDER_SEQUENCE_NUMBER / NONE"),
+            Allowance.of(
+                    "An offset commit that is rejected",
+                    SEQUENCE,
+                    "commit[^;]* metadata=4097",
+                    "OffsetDelete.errorCode: NONE / GROUP_ID_NOT_FOUND"),
+            Allowance.of(
+                    "A new classic group is stored with its first assignment",
+                    SEQUENCE,
+                    "restart; describe-group",
+                    ".*groupState: Empty / Dead"),
+            Allowance.of(
+                    "A classic group rebalances when a static member restarts",
+                    SEQUENCE,
+                    "join[^;]* is=restart-with-other-topics",
+                    "JoinGroup.generationId: \\d+ / \\d+"),
+            Allowance.of(
                     "A retried batch that is older than the producer's last five batches",
                     STEP,
                     "produce|transact",
                     ".*errorCode: OUT_OF_ORDER_SEQUENCE_NUMBER / DUPLICATE_SEQUENCE_NUMBER"),
-            Allowance.of("Produce errors include an error message", FIELD, "", "Produce.*logStartOffset: \\d+ / -1"),
             Allowance.of(
                     "A batch that cannot be decoded",
                     STEP,
@@ -49,8 +83,8 @@ final class Allowances {
             Allowance.of(
                     "The response to a duplicate batch",
                     FIELD,
-                    "(produce|transact)[^;]* resend=",
-                    ".*logAppendTimeMs: start.* / -1"),
+                    "(produce|transact)[^;]* is=retry",
+                    ".*logAppendTimeMs: (start.*|now) / -1"),
             Allowance.of(
                     "A batch that is followed by part of another",
                     SEQUENCE,
@@ -60,12 +94,7 @@ final class Allowances {
                     "even if the producer marks the batch as",
                     SEQUENCE,
                     "malformed[^;]*defect=append-time",
-                    "a-0\\[\\d+]: .* at .* / .* at .*"),
-            Allowance.of(
-                    "every new member increments the group epoch",
-                    SEQUENCE,
-                    "consumer-join[^;]* topics=(?![a-z])",
-                    ".*memberEpoch: \\d+ / \\d+"),
+                    "a-0\\[\\d+]: .* at .* / .* at .*|Produce.*errorCode: INVALID_TIMESTAMP / NONE"),
             Allowance.of(
                     "rejects offset deltas that are not consecutive",
                     SEQUENCE,
@@ -94,28 +123,13 @@ final class Allowances {
             Allowance.of(
                     "If a request is invalid in several ways",
                     STEP,
-                    "list-transactions[^;]*state=Nonsense",
-                    ".*errorCode: INVALID_REGULAR_EXPRESSION / NONE"),
-            Allowance.of(
-                    "If a request is invalid in several ways",
-                    STEP,
                     "record-config.*; (malformed)",
                     ".*errorCode: (?!NONE)\\w+ / (?!NONE)\\w+"),
             Allowance.of(
-                    "is rejected at once if its sequence number is not 0",
-                    SEQUENCE,
-                    "transact(?![^;]*producer=x1)",
-                    ".*errorCode: (?!NONE)\\w+ / OUT_OF_ORDER_SEQUENCE_NUMBER"),
-            Allowance.of(
-                    "is rejected at once if its sequence number is not 0",
-                    SEQUENCE,
-                    "transact(?![^;]*producer=x1)[^;]* (gap|epoch)=",
-                    "DescribeTransactions.*"),
-            Allowance.of(
                     "InitProducerId with a wrong producer epoch",
                     SEQUENCE,
-                    "init-transactions[^;]* resume=yes",
-                    "InitProducerId.errorCode: NONE / PRODUCER_FENCED|.*transactionState: CompleteAbort / Ongoing"),
+                    "init-transactions[^;]* epoch=[^;]* resume=yes",
+                    ".*transactionState: (Empty|CompleteAbort) / Ongoing"),
             Allowance.of(
                     "ListOffsets for the maximum timestamp ignores deleted records",
                     STEP,
@@ -124,7 +138,7 @@ final class Allowances {
             Allowance.of(
                     "Producer snapshots contain each of a producer's last five batches",
                     STEP,
-                    "restart.*; ((produce|transact)[^;]* resend=)",
+                    "restart.*; (produce|transact)[^;]* is=retry",
                     ".*errorCode: OUT_OF_ORDER_SEQUENCE_NUMBER / NONE"),
             Allowance.of(
                     "a heartbeat with the member's previous epoch",

@@ -26,6 +26,7 @@ final class Brokers implements AutoCloseable {
             Map.entry("transaction.state.log.num.partitions", "1"),
             Map.entry("log.retention.check.interval.ms", "100"),
             Map.entry("log.cleaner.backoff.ms", "100"),
+            Map.entry("offsets.retention.check.interval.ms", "86400000"),
             Map.entry("producer.id.expiration.ms", "2000000000"),
             Map.entry("group.initial.rebalance.delay.ms", "0"),
             Map.entry("group.consumer.min.heartbeat.interval.ms", "5000"),

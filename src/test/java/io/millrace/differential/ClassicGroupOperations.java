@@ -3,6 +3,7 @@ package io.millrace.differential;
 import io.millrace.testkit.WireClient;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -50,13 +51,13 @@ final class ClassicGroupOperations {
     private static void join(Session session, Step step) {
         String name = step.any("member", "m0", "m1");
         Member member = Member.of(session, name);
-        Set<String> before = memberIds(group(session));
+        DescribedGroup group = group(session);
+        Set<String> before = memberIds(group);
         if (!before.contains(member.id)) {
             member.id = "";
             member.instanceId = step.flag("static") ? name : null;
         }
-        // Kafka does not notice if a static member restarts with other topics, so it keeps them here.
-        boolean restarts = member.instanceId != null && step.flag("restart") && !session.restarted;
+        boolean restarts = member.instanceId != null && step.flag("restart");
         if (member.id.isEmpty() && before.size() > 1) {
             return;
         }
@@ -68,10 +69,15 @@ final class ClassicGroupOperations {
                 .setSessionTimeoutMs(step.rareInt("session", TIMEOUT_MS, TIMEOUT_MS + 1, 1))
                 .setRebalanceTimeoutMs(TIMEOUT_MS)
                 .setProtocolType(step.rarely("type", "consumer", "connect", ""));
-        List<String> topics = restarts && !member.id.isEmpty()
-                ? member.topics
-                : List.of(session.name(step.any("topic", "a", "a", "b")));
+        List<String> topics = List.of(session.name(step.any("topic", "a", "a", "b")));
         byte[] subscription = Utils.toArray(ConsumerProtocol.serializeSubscription(new Subscription(topics)));
+        boolean otherTopics = request.memberId().isEmpty()
+                && group.groupState().equals("Stable")
+                && group.members().stream()
+                        .anyMatch(old -> name.equals(old.groupInstanceId())
+                                && name.equals(member.instanceId)
+                                && !Arrays.equals(old.memberMetadata(), subscription));
+        step.label(otherTopics ? "restart-with-other-topics" : "");
         for (String protocol :
                 step.rarely("protocols", "range", "range,sticky", "sticky", "").split(",", -1)) {
             if (!protocol.isEmpty()) {
@@ -81,10 +87,7 @@ final class ClassicGroupOperations {
         }
         JoinGroupResponseData response = join(session, step, member, request, version, before);
         if (response.errorCode() == Errors.MEMBER_ID_REQUIRED.code()) {
-            response = join(session, step, member, request.setMemberId(response.memberId()), version, before);
-        }
-        if (response.errorCode() == 0) {
-            member.topics = topics;
+            join(session, step, member, request.setMemberId(response.memberId()), version, before);
         }
     }
 

@@ -2,7 +2,6 @@ package io.millrace.differential;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData.TopicPartitions;
@@ -25,7 +24,6 @@ final class ConsumerGroupOperations {
         if (member.epoch == -1) {
             member.instanceId = step.flag("static") ? name : null;
         }
-        boolean keepsTopics = member.instanceId != null && member.epoch != -1;
         boolean newId = member.epoch < 0 || (member.instanceId != null && step.rareFlag("new-id"));
         String id = newId ? name + "-" + session.next() : member.id;
         send(
@@ -37,8 +35,9 @@ final class ConsumerGroupOperations {
                         .setRebalanceTimeoutMs(step.rareInt("timeout", 1_800_000, -1))
                         .setServerAssignor(step.rarely("assignor", "range", "nonsense"))
                         .setRackId(name.equals("m1") ? "rack" : null)
-                        .setSubscribedTopicNames(keepsTopics ? member.topics : topics(session, step))
+                        .setSubscribedTopicNames(topics(session, step))
                         .setTopicPartitions(step.rareFlag("no-partitions") ? null : List.of()));
+        describe(session, step);
     }
 
     private static List<String> topics(Session session, Step step) {
@@ -92,7 +91,6 @@ final class ConsumerGroupOperations {
         }
         member.id = request.memberId();
         member.epoch = response.memberEpoch();
-        member.topics = Objects.requireNonNullElse(request.subscribedTopicNames(), member.topics);
         if (response.assignment() != null) {
             member.assigned = response.assignment().topicPartitions().stream()
                     .map(topic ->

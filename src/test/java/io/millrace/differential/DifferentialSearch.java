@@ -3,6 +3,7 @@ package io.millrace.differential;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,13 +25,13 @@ public final class DifferentialSearch {
     private static final int THREADS = 6;
     private static final int SEQUENCES_PER_ROUND = 400;
     private static final int ROUNDS_PER_BROKERS = 10;
-    private static final Duration SHRINK_BUDGET = Duration.ofMinutes(1);
+    private static final Duration SHRINK_BUDGET = Duration.ofSeconds(Long.getLong("millrace.differential.shrink", 60));
 
     private final Brokers brokers;
     private final Coverage coverage = new Coverage();
     private final Map<String, Difference> confirmed = new LinkedHashMap<>();
+    private final List<String> unrepeated = new ArrayList<>();
     private int sequences;
-    private int unrepeated;
 
     DifferentialSearch(Brokers brokers) {
         this.brokers = brokers;
@@ -61,6 +62,8 @@ public final class DifferentialSearch {
                     seed += SEQUENCES_PER_ROUND;
                 } while (System.nanoTime() < endNanos);
                 System.out.print(search.coverage);
+                System.out.printf("Did not repeat: %d %s%n", search.unrepeated.size(), search.unrepeated);
+                System.out.printf("Unlisted differences: %d %s%n", search.confirmed.size(), search.confirmed.keySet());
                 passed = search.differences().isEmpty();
             }
         }
@@ -95,7 +98,7 @@ public final class DifferentialSearch {
                 .toList());
         System.out.printf(
                 "Seeds from %d: %d sequences, %d steps and %d restarts so far; %d unlisted differences, %d that did not repeat%n",
-                firstSeed, sequences, coverage.steps(), brokers.restarts(), confirmed.size(), unrepeated);
+                firstSeed, sequences, coverage.steps(), brokers.restarts(), confirmed.size(), unrepeated.size());
     }
 
     private void confirm(List<Difference> found) {
@@ -112,7 +115,7 @@ public final class DifferentialSearch {
                     .difference()
                     .filter(again -> again.kind().equals(first.kind()))
                     .isEmpty()) {
-                unrepeated++;
+                unrepeated.add(first.kind());
                 System.out.println("NOT REPEATED " + first.kind() + "\n" + first);
             } else if (!confirmed.containsKey(first.kind())) {
                 Difference shortest = Shrinker.shrink(first, SHRINK_BUDGET, this::replay);

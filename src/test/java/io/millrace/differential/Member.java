@@ -12,7 +12,6 @@ final class Member {
     @Nullable
     String instanceId;
 
-    List<String> topics = List.of();
     List<TopicPartitions> assigned = List.of();
 
     static Member of(Session session, String name) {

@@ -42,9 +42,6 @@ final class OffsetOperations {
         Member member = Member.of(session, step.any("member", "none", "m0", "m1"));
         int version = step.version(ApiKeys.OFFSET_COMMIT);
         String metadata = metadata(step);
-        if (member.epoch < 0 && metadata != null && metadata.length() > MAX_METADATA) {
-            return; // Kafka may keep a group that it does not describe.
-        }
         String topic = session.topic(step);
         session.call(
                 new OffsetCommitRequestData()
@@ -61,6 +58,10 @@ final class OffsetOperations {
                                         .setCommittedLeaderEpoch(step.anyInt("leader-epoch", -1, 0, 5))
                                         .setCommittedMetadata(metadata))))),
                 version);
+        if (metadata != null && metadata.length() > MAX_METADATA) {
+            // Shows whether the group exists. Kafka's reads see a group without records only after an unrelated write.
+            session.call(new OffsetDeleteRequestData().setGroupId(session.name("g")), 0);
+        }
     }
 
     private static void fetch(Session session, Step step) {

@@ -82,7 +82,11 @@ final class ProduceOperations {
         ProduceRequestData request = request(session, topic, partition, records)
                 .setTransactionalId(transactionalId)
                 .setAcks((short) step.rareInt("acks", -1, 1, 1, 1, transactionalId == null ? 2 : 1));
-        if (append(session, request, version).errorCode() == 0 && sequence >= next && epoch == producer.epoch) {
+        var attempt = new Producer.Attempt(topic + partition, producer.id, epoch, sequence);
+        step.label(producer.id < 0 ? "" : producer.classify(attempt, next));
+        boolean success = append(session, request, version).errorCode() == 0;
+        producer.onResponse(attempt, success);
+        if (success && sequence >= next && epoch == producer.epoch) {
             sent.add(new Producer.Sent(sequence, count));
         }
     }

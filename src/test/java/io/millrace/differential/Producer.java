@@ -2,15 +2,26 @@ package io.millrace.differential;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** What an idempotent or transactional producer remembers. */
 final class Producer {
     /** The first sequence number and the size of a batch that the broker accepted. */
     record Sent(int sequence, int count) {}
 
+    /** A batch as the broker sees it, also if its epoch is wrong. */
+    record Attempt(String partition, long producerId, short epoch, int sequence) {
+        boolean hasSameWriter(Attempt other) {
+            return partition.equals(other.partition) && producerId == other.producerId;
+        }
+    }
+
     private final Map<String, List<Sent>> sentByPartition = new HashMap<>();
+    private final Set<Attempt> accepted = new HashSet<>();
+    private final Set<Attempt> rejected = new HashSet<>();
     long id = -1;
     short epoch = -1;
 
@@ -33,6 +44,25 @@ final class Producer {
     /** The epoch to send, which is rarely a wrong one. */
     short epoch(Step step) {
         return (short) Math.max(0, epoch + step.rareInt("epoch", 0, 0, -1, 1));
+    }
+
+    void onResponse(Attempt attempt, boolean success) {
+        (success ? accepted : rejected).add(attempt);
+    }
+
+    /** Describes a batch by its place among the earlier ones. Empty for the batch that is due. */
+    String classify(Attempt attempt, int nextSequence) {
+        if (accepted.contains(attempt)) {
+            return "retry";
+        }
+        if (accepted.stream().noneMatch(attempt::hasSameWriter)
+                && rejected.stream()
+                        .anyMatch(first -> first.hasSameWriter(attempt)
+                                && first.epoch == attempt.epoch
+                                && first.sequence < attempt.sequence)) {
+            return "overtaking";
+        }
+        return attempt.sequence == nextSequence ? "" : "out-of-order";
     }
 
     List<Sent> sent(String topic, int partition) {

@@ -2,7 +2,10 @@ package io.millrace.differential;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /**
  * A mix of operations from which sequences are drawn. An operation that is listed twice is twice as likely. Operations
@@ -49,6 +52,13 @@ enum Scenario {
     private static final int MAX_STEPS = 40;
     private static final String FINAL_CHECKS = "read; read isolation=1; fetch-offsets topics=all";
 
+    private static final List<Scenario> SELECTED = Optional.ofNullable(System.getProperty("millrace.differential.only"))
+            .map(names -> Stream.of(
+                            names.toUpperCase(Locale.ROOT).replace('-', '_').split(","))
+                    .map(Scenario::valueOf)
+                    .toList())
+            .orElse(List.of(values()));
+
     private final String setup;
     private final String mix;
 
@@ -58,7 +68,7 @@ enum Scenario {
     }
 
     static Scenario of(long seed) {
-        return values()[Math.floorMod(seed, values().length)];
+        return SELECTED.get(Math.floorMod(seed, SELECTED.size()));
     }
 
     /** The sequence of a seed. One in four has a restart. */
@@ -71,9 +81,9 @@ enum Scenario {
         int restartAt = random.nextInt(4) == 0 ? random.nextInt(count / 2, count) : -1;
         for (int i = 0; i < count; i++) {
             if (i == restartAt) {
-                // Only Kafka stores a classic group that has never had an assignment.
-                String sync = scenario == CLASSIC_GROUPS ? "sync version=3; sync member=m1 version=3; " : "";
-                steps.addAll(Step.parseAll(sync + Comparison.RESTART));
+                // Only Kafka stores a classic group that has never had an assignment, which the next step detects.
+                steps.addAll(
+                        Step.parseAll(Comparison.RESTART + (scenario == CLASSIC_GROUPS ? "; describe-group" : "")));
             }
             steps.add(Step.parse(mix.get(random.nextInt(mix.size())), random.nextLong()));
         }

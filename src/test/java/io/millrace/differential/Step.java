@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * when the operation first needs it. In a step without a seed, an argument that is not given takes its first option.
  */
 final class Step {
-    private static final int RARE_PERCENT = 12;
+    /** How often an argument is drawn from its unusual options, which are mostly errors. */
+    static final int RARE_PERCENT = Integer.getInteger("millrace.differential.rare", 12);
 
     private final String operation;
     private final @Nullable Long seed;
@@ -59,6 +60,11 @@ final class Step {
     /** The value of an argument, or an empty string if it has its first option. */
     String argument(String name) {
         return arguments.getOrDefault(name, "");
+    }
+
+    /** Prints a fact that follows from the earlier steps as {@code is=FACT}, so that an allowance can require it. Empty for none. */
+    void label(String fact) {
+        arguments.compute("is", (name, old) -> fact.isEmpty() ? null : fact);
     }
 
     /** The same step, with this argument at its first option. */

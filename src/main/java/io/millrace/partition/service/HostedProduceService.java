@@ -3,6 +3,7 @@ package io.millrace.partition.service;
 import io.millrace.common.Clock;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
+import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.log.AppendOutcome;
 import io.millrace.metadata.ClusterView;
@@ -149,6 +150,13 @@ public final class HostedProduceService implements ProduceService {
                 lowSpaceState.of(partition).map(DiskHeadroom::describe).orElse("The disk was full. Retry the request.");
         return new OperationError(
                 OperationError.Reason.DISK_FULL, partition.topicPartition() + " is rejecting writes: " + why);
+    }
+
+    @Override
+    public long logStartOffset(TopicId topicId, String topic, int partition) {
+        return lookup.hosted(topicId, topic, partition)
+                .map(HostedPartition::firstOffset)
+                .orElse(-1L);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.millrace.partition.service;
 
 import io.millrace.common.Outcome;
+import io.millrace.common.TopicId;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,11 @@ public interface ProduceService {
      */
     Future<List<Outcome<AppendReply>>> append(
             List<AppendCommand> commands, Optional<TransactionScope> transaction, short acks, int timeoutMs);
+
+    /** Returns the log start offset of a partition, or -1 if it is not on this broker. */
+    default long logStartOffset(TopicId topicId, String topic, int partition) {
+        return -1;
+    }
 
     /** Returns the throttle time in milliseconds for these appends due to low disk space; normally 0. */
     default long throttleTimeMs(List<AppendCommand> commands) {

@@ -74,6 +74,38 @@ class ConsumerGroupTest {
         assertThat(describe().state()).isEqualTo("Stable");
     }
 
+    @Test
+    void keepsTheEpochOfAMemberThroughConsecutiveRevocations() {
+        int epoch = first.beat().memberEpoch();
+        second.beat();
+        first.beat();
+        new ConsumerClient(driver, "m-3").beat();
+
+        var reply = first.beat();
+
+        assertThat(first.owned.count()).isEqualTo(2);
+        assertThat(reply.memberEpoch()).isEqualTo(epoch);
+    }
+
+    @Test
+    void revokesAnUnsubscribedTopicDuringAnEarlierRevocation() {
+        first.beat();
+        second.beat();
+        first.heartbeat();
+
+        first.subscribedTo("payments").beat();
+
+        assertThat(first.owned.isEmpty()).isTrue();
+    }
+
+    @Test
+    void doesNotRebalanceForAMemberWithoutTopics() {
+        int epoch = first.beat().memberEpoch();
+
+        assertThat(second.subscribedTo().beat().memberEpoch()).isEqualTo(epoch);
+        assertThat(describe().state()).isEqualTo("Stable");
+    }
+
     /** As Kafka 4.3.1 does (KAFKA-20431). */
     @Test
     void showsPartitionsAtTheirOldMemberUntilItHasGivenThemUp() {

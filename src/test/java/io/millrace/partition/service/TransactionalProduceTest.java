@@ -166,11 +166,30 @@ class TransactionalProduceTest {
                 .answer(Optional.of(new OperationError(OperationError.Reason.NOT_COORDINATOR, "it moved")));
         await(first);
 
-        Outcome<AppendReply> later = await(append(VERIFYING, 0, 6));
-        Outcome<AppendReply> laterOfTwo = await(append(ADDING, 0, 6));
+        Outcome<AppendReply> later = awaitVerified(append(VERIFYING, 0, 6));
+        Outcome<AppendReply> laterOfTwo = awaitVerified(append(ADDING, 0, 6));
 
         assertThat(reason(later)).isEqualTo(OperationError.Reason.OUT_OF_ORDER_SEQUENCE);
         assertThat(reason(laterOfTwo)).isEqualTo(OperationError.Reason.OUT_OF_ORDER_SEQUENCE);
+    }
+
+    @Test
+    void remembersTheFirstSequenceOfABatchWithAWrongEpoch() throws Exception {
+        node.transactions.hold();
+        Future<Outcome<AppendReply>> first = append(VERIFYING, 1, 0);
+        node.transactions
+                .take()
+                .answer(Optional.of(new OperationError(OperationError.Reason.PRODUCER_FENCED, "wrong epoch")));
+        await(first);
+
+        Outcome<AppendReply> later = awaitVerified(append(VERIFYING, 0, 3));
+
+        assertThat(reason(later)).isEqualTo(OperationError.Reason.OUT_OF_ORDER_SEQUENCE);
+    }
+
+    private Outcome<AppendReply> awaitVerified(Future<Outcome<AppendReply>> append) throws Exception {
+        node.transactions.take().answer(Optional.empty());
+        return await(append);
     }
 
     @Test

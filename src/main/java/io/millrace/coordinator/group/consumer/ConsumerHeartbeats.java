@@ -78,6 +78,9 @@ public final class ConsumerHeartbeats {
                         group.targetEpoch(),
                         member.target(),
                         (topic, partition) -> group.isFreeFor(member.memberId(), topic, partition),
+                        topic -> catalog.byId(topic)
+                                .filter(known -> group.topics().includes(member.spec(), known.name()))
+                                .isPresent(),
                         owned)
                 .next();
         if (!next.equals(member.assignment())) {

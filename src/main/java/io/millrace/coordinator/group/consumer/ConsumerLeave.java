@@ -10,6 +10,7 @@ import io.millrace.coordinator.group.common.GroupErrors;
 import io.millrace.coordinator.group.common.GroupTimer;
 import io.millrace.coordinator.group.common.PollTimeoutDetector;
 import io.millrace.coordinator.group.common.RebalanceCause;
+import io.millrace.coordinator.group.event.AssignmentEpochs;
 import io.millrace.coordinator.group.event.ConsumerGroupEvent;
 import io.millrace.coordinator.group.event.CurrentAssignment;
 import io.millrace.coordinator.group.event.GroupEvent;
@@ -66,7 +67,8 @@ public final class ConsumerLeave {
                         ReconciliationState.STABLE,
                         member.assignment().assigned(),
                         PartitionSet.EMPTY,
-                        member.assignment().since())));
+                        // Its next incarnation starts at epoch 0.
+                        AssignmentEpochs.since(0, member.assignment().assigned()))));
         decisionBuilder.cancel(new GroupTimer.Revocation(group.groupId(), member.memberId()));
         sessions.start(group, member, decisionBuilder);
     }

@@ -100,9 +100,23 @@ public final class ConsumerMembership {
                     "Group " + group.groupId() + " has reached its maximum size of " + settings.maxSize()
                             + " members (group.consumer.max.size).");
         }
+        boolean rebalances = affectsAssignment(group, spec);
         storeSpec(group, memberId, spec, decisionBuilder);
-        bumpGroupEpoch(group, group.departures().onJoin(memberId), decisionBuilder);
+        if (rebalances) {
+            bumpGroupEpoch(group, group.departures().onJoin(memberId), decisionBuilder);
+        }
         return ConsumerMemberValidator.requireMember(group, memberId);
+    }
+
+    /** A new member without a subscription matters only if it is the first, or requests another assignor. */
+    private static boolean affectsAssignment(ConsumerGroup group, ConsumerMemberSpec spec) {
+        return !spec.topicNames().isEmpty()
+                || spec.topicRegex().isPresent()
+                || group.members().isEmpty()
+                || spec.serverAssignor()
+                        .filter(name ->
+                                !name.equals(TargetAssignments.assignorOf(group).name()))
+                        .isPresent();
     }
 
     private ConsumerMember update(
@@ -206,7 +220,7 @@ public final class ConsumerMembership {
             if (group.members().isEmpty()) {
                 // The timestamp starts the retention of the group's offsets.
                 decisionBuilder.emit(new ConsumerGroupEvent.TargetEpoch(
-                        group.groupId(), group.targetEpoch(), decisionBuilder.nowMs()));
+                        group.groupId(), group.groupEpoch(), decisionBuilder.nowMs()));
             }
         }
     }

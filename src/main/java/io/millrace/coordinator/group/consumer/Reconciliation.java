@@ -6,6 +6,7 @@ import io.millrace.coordinator.group.event.CurrentAssignment;
 import io.millrace.coordinator.group.event.ReconciliationState;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 
 /**
  * Computes one member's next step toward its target assignment: revoke first, then acquire free partitions. A partition
@@ -22,6 +23,7 @@ import java.util.function.BiPredicate;
  *
  * @param targetEpoch the epoch of the target assignment
  * @param free tests that no other member owns a partition
+ * @param subscribed tests that the member subscribes to a topic
  * @param owned the partitions that the member reports owning, or empty if not reported
  */
 record Reconciliation(
@@ -29,21 +31,34 @@ record Reconciliation(
         int targetEpoch,
         PartitionSet target,
         BiPredicate<TopicId, Integer> free,
+        Predicate<TopicId> subscribed,
         Optional<PartitionSet> owned) {
 
     CurrentAssignment next() {
         return switch (member.phase()) {
-            case STABLE -> member.memberEpoch() == targetEpoch ? member : step(member.memberEpoch());
-            case UNREVOKED_PARTITIONS -> mayOwnAnyOf(member.pendingRevocation()) ? member : step(targetEpoch);
-            case UNRELEASED_PARTITIONS -> step(member.memberEpoch());
+            case STABLE -> member.memberEpoch() == targetEpoch ? member : step();
+            case UNREVOKED_PARTITIONS -> mayOwnAnyOf(member.pendingRevocation()) ? revokeUnsubscribed() : step();
+            case UNRELEASED_PARTITIONS -> step();
         };
     }
 
-    private CurrentAssignment step(int epochUntilRevoked) {
+    /** A member that unsubscribes from a topic need not finish an earlier revocation before it is told to release that topic. */
+    private CurrentAssignment revokeUnsubscribed() {
+        PartitionSet dropped = member.assigned().minus(target).filter((topic, partition) -> !subscribed.test(topic));
+        return dropped.isEmpty()
+                ? member
+                : member.to(
+                        member.memberEpoch(),
+                        member.phase(),
+                        member.assigned().minus(dropped),
+                        member.pendingRevocation().plus(dropped));
+    }
+
+    private CurrentAssignment step() {
         PartitionSet kept = member.assigned().intersect(target);
         PartitionSet toRevoke = member.assigned().minus(target);
         if (!toRevoke.isEmpty() && mayOwnAnyOf(toRevoke)) {
-            return member.to(epochUntilRevoked, ReconciliationState.UNREVOKED_PARTITIONS, kept, toRevoke);
+            return member.to(member.memberEpoch(), ReconciliationState.UNREVOKED_PARTITIONS, kept, toRevoke);
         }
         PartitionSet wanted = target.minus(kept);
         PartitionSet available = wanted.filter(free);

@@ -5,6 +5,7 @@ import io.millrace.coordinator.HeapSizes;
 import io.millrace.coordinator.group.common.Subscriptions;
 import io.millrace.coordinator.group.common.TopicCatalog;
 import io.millrace.coordinator.group.event.ConsumerMemberSpec;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -77,6 +78,14 @@ public final class SubscribedTopics {
     /** Returns whether any member subscribes to the topic. An unresolved expression is assumed to match. */
     boolean includes(String topic) {
         return names.contains(topic) || !unmatched.isEmpty();
+    }
+
+    boolean includes(ConsumerMemberSpec member, String topic) {
+        return Collections.binarySearch(member.topicNames(), topic) >= 0
+                || member.topicRegex()
+                        .map(matches::get)
+                        .filter(matched -> matched.contains(topic))
+                        .isPresent();
     }
 
     /** Returns a member's subscribed topic names, which need not exist, plus the cached matches of its expression. */

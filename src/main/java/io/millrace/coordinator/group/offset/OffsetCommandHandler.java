@@ -59,11 +59,14 @@ public final class OffsetCommandHandler {
         List<OffsetCommit.PartitionResult> stored =
                 new ArrayList<>(commit.offsets().size());
         for (OffsetCommit.PartitionOffset position : commit.offsets()) {
-            Optional<OperationError> stale = validateTopic(position)
+            Optional<OperationError> error = validateTopic(position)
+                    .or(() -> validateMetadata(position))
                     .or(() -> group.flatMap(known -> known.validatePartitionCommit(commit, position)))
                     .or(() -> admission.admit(position));
-            stored.add(new OffsetCommit.PartitionResult(
-                    position.partition(), stale.isPresent() ? stale : store(commit, position, decisionBuilder)));
+            if (error.isEmpty()) {
+                store(commit, position, decisionBuilder);
+            }
+            stored.add(new OffsetCommit.PartitionResult(position.partition(), error));
         }
         decisionBuilder.respond(replyTo, new OffsetCommit.Reply(stored));
     }
@@ -92,10 +95,7 @@ public final class OffsetCommandHandler {
                         "Cannot commit an offset for " + fetchOffset.partition() + " because the topic was deleted."));
     }
 
-    private Optional<OperationError> store(
-            OffsetCommit commit,
-            OffsetCommit.PartitionOffset fetchOffset,
-            DecisionBuilder<GroupEvent> decisionBuilder) {
+    private Optional<OperationError> validateMetadata(OffsetCommit.PartitionOffset fetchOffset) {
         if (fetchOffset.metadata().length() > settings.metadataMaxBytes()) {
             return Optional.of(new OperationError(
                     Reason.OFFSET_METADATA_TOO_LARGE,
@@ -103,6 +103,13 @@ public final class OffsetCommandHandler {
                             + fetchOffset.metadata().length() + " characters, and the maximum is "
                             + settings.metadataMaxBytes() + " (offset.metadata.max.bytes)."));
         }
+        return Optional.empty();
+    }
+
+    private static void store(
+            OffsetCommit commit,
+            OffsetCommit.PartitionOffset fetchOffset,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
         CommittedOffset committed = new CommittedOffset(
                 fetchOffset.topicId(),
                 fetchOffset.offset(),
@@ -118,7 +125,6 @@ public final class OffsetCommandHandler {
                         fetchOffset.partition(),
                         committed))
                 .orElseGet(() -> new GroupEvent.OffsetCommitted(commit.groupId(), fetchOffset.partition(), committed)));
-        return Optional.empty();
     }
 
     public void skip(

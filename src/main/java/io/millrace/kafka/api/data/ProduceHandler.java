@@ -132,7 +132,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
         return ProducedRecords.validationError(records, version);
     }
 
-    private static ProduceResponseData response(
+    private ProduceResponseData response(
             short version,
             ProduceRequestData request,
             List<Optional<OperationError>> refusals,
@@ -148,7 +148,8 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
                 partitions.add(
                         refused.isPresent()
                                 ? rejected(partition.index(), refused.get())
-                                : partitionResponse(version, partition.index(), outcome.next()));
+                                : withLogStart(
+                                        request, topic, partitionResponse(version, partition.index(), outcome.next())));
             }
             response.responses()
                     .add(new TopicProduceResponse()
@@ -157,6 +158,21 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
                             .setPartitionResponses(partitions));
         }
         return response;
+    }
+
+    /** As in Kafka, an error has the log start offset if the log rejected the batch for its content or its producer. */
+    private PartitionProduceResponse withLogStart(
+            ProduceRequestData request, TopicProduceData topic, PartitionProduceResponse result) {
+        boolean fromLog = result.errorCode() != Errors.NONE.code()
+                && switch (Errors.forCode(result.errorCode())) {
+                    case INVALID_RECORD, INVALID_TIMESTAMP, OUT_OF_ORDER_SEQUENCE_NUMBER -> true;
+                    case INVALID_PRODUCER_EPOCH -> request.transactionalId() == null;
+                    default -> false;
+                };
+        return fromLog
+                ? result.setLogStartOffset(
+                        service.logStartOffset(TopicIds.of(topic.topicId()), topic.name(), result.index()))
+                : result;
     }
 
     private static PartitionProduceResponse partitionResponse(

@@ -18,6 +18,7 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData.Assignment;
+import org.apache.kafka.common.requests.ConsumerGroupHeartbeatRequest;
 
 /**
  * ConsumerGroupHeartbeat (key 68), versions 0-1 (KIP-848): v1 adds regex subscriptions and client-generated member IDs
@@ -60,7 +61,10 @@ final class ConsumerGroupHeartbeatHandler
     }
 
     private static String memberId(int version, ConsumerGroupHeartbeatRequestData request) {
-        boolean needsOne = version < OWN_MEMBER_ID_SINCE && request.memberId().isEmpty() && request.memberEpoch() == 0;
+        // As in Kafka, a temporary leave without an ID is valid in v0, and fails because no member has the new ID.
+        boolean mayOmit = request.memberEpoch() == 0
+                || request.memberEpoch() == ConsumerGroupHeartbeatRequest.LEAVE_GROUP_STATIC_MEMBER_EPOCH;
+        boolean needsOne = version < OWN_MEMBER_ID_SINCE && request.memberId().isEmpty() && mayOmit;
         return needsOne ? Uuid.randomUuid().toString() : request.memberId();
     }
 

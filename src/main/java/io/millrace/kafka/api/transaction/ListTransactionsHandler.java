@@ -52,16 +52,17 @@ final class ListTransactionsHandler implements ApiHandler<ListTransactionsReques
                 .flatMap(title -> TransactionState.ofLabel(title).stream())
                 .collect(Collectors.toSet());
         ListTransactionsResponseData response = new ListTransactionsResponseData().setUnknownStateFilters(unknown);
-        if (states.isEmpty() && !unknown.isEmpty()) {
-            return Future.succeededFuture(response);
-        }
         Optional<Pattern> ids;
         try {
             ids = Optional.ofNullable(request.transactionalIdPattern())
                     .filter(pattern -> !pattern.isEmpty())
                     .map(Pattern::compile);
         } catch (PatternSyntaxException notAPattern) {
-            return Future.succeededFuture(response.setErrorCode(Errors.INVALID_REGULAR_EXPRESSION.code()));
+            return Future.succeededFuture(
+                    new ListTransactionsResponseData().setErrorCode(Errors.INVALID_REGULAR_EXPRESSION.code()));
+        }
+        if (states.isEmpty() && !unknown.isEmpty()) {
+            return Future.succeededFuture(response);
         }
         // Hidden IDs must not count against the size limit. With a filter by producer ID they are few, and must be
         // detected.
