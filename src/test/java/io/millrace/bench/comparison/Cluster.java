@@ -17,7 +17,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** The running brokers of one column of the table: Kafka, or one build of Millrace. Immutable. */
-record Cluster(String name, String bootstrap, List<ChildProcess> brokers) implements AutoCloseable {
+record Cluster(String name, String bootstrap, Path home, Map<String, String> topicConfigs, List<ChildProcess> brokers)
+        implements AutoCloseable {
     /** The options of Kafka's start script. */
     private static final List<String> KAFKA_JVM_OPTIONS = List.of(
             "-Xms1g",
@@ -48,7 +49,7 @@ record Cluster(String name, String bootstrap, List<ChildProcess> brokers) implem
         for (ChildProcess broker : brokers) {
             broker.awaitLine(line -> line.contains(" ready in "), Await.PATIENCE);
         }
-        return new Cluster(name, layout.bootstrap(), brokers);
+        return new Cluster(name, layout.bootstrap(), home, Map.of(), brokers);
     }
 
     /** Starts Kafka with its default settings. Each broker is also a controller. */
@@ -87,7 +88,22 @@ record Cluster(String name, String bootstrap, List<ChildProcess> brokers) implem
         return new Cluster(
                 "Kafka",
                 bootstrap,
+                home,
+                Map.of(),
                 brokers.stream().map(ReferenceKafka::process).toList());
+    }
+
+    /** Returns the same brokers as a column whose topics Kafka fsyncs before each acknowledgment. */
+    Cluster withFsync() {
+        return new Cluster(name + " with fsync", bootstrap, home, Map.of("flush.messages", "1"), brokers);
+    }
+
+    long residentBytes() throws IOException {
+        long bytes = 0;
+        for (ChildProcess broker : brokers) {
+            bytes += Disk.kernelCounterBytes(Path.of("/proc/" + broker.pid() + "/status"), "VmRSS");
+        }
+        return bytes;
     }
 
     private static List<String> addresses(int count) {

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 
@@ -24,10 +25,13 @@ public final class Comparison implements AutoCloseable {
     /** Each row has its own warm-up, which lasts this fraction of the first one. */
     private static final int ROW_WARMUP_DIVISOR = 3;
 
+    private static final Path PLOTS = Path.of("target", "benchmark-plots");
+
     private final Options options;
     private final Disk disk;
     private final List<Cluster> clusters = new ArrayList<>();
     private final long startNanos = System.nanoTime();
+    private int topicCount;
 
     private Comparison(Options options) {
         this.options = options;
@@ -54,12 +58,19 @@ public final class Comparison implements AutoCloseable {
     private boolean run() throws IOException, InterruptedException, ExecutionException {
         String diskDescription = disk.describe();
         startClusters();
-        run(Row.WARMUP, options.warmup(), 0);
+        for (Cluster cluster : clusters) {
+            if (cluster.topicConfigs().isEmpty()) {
+                progress("warming up " + cluster.name());
+                measure(Row.WARMUP, cluster, options.warmup());
+            }
+        }
         Table table = new Table(clusters.stream().map(Cluster::name).toList());
         boolean complete = true;
         for (Row row : options.rows()) {
             try {
-                table.add(row, run(row, options.warmup().dividedBy(ROW_WARMUP_DIVISOR), options.rounds()));
+                List<List<Measurement>> results = run(row);
+                table.add(row, results);
+                plot(row, results);
             } catch (ExecutionException | IllegalStateException | AssertionError failure) {
                 progress(row.name() + " failed:");
                 failure.printStackTrace(PROGRESS);
@@ -85,41 +96,53 @@ public final class Comparison implements AutoCloseable {
             progress("starting Kafka");
             Path home = Files.createTempDirectory(disk.directory(), "kafka");
             clusters.add(0, Cluster.kafka(clusters.get(0).java(), home, options.nodes(), prefix));
+            clusters.add(1, clusters.get(0).withFsync());
         }
     }
 
-    /** Returns the measured rounds of each cluster. Round 0 is the warm-up. */
-    private List<List<Measurement>> run(Row row, Duration warmup, int rounds)
-            throws IOException, InterruptedException, ExecutionException {
-        List<Topic> topics = new ArrayList<>();
+    /** Returns the rounds of each cluster. */
+    private List<List<Measurement>> run(Row row) throws IOException, InterruptedException, ExecutionException {
         List<List<Measurement>> results = new ArrayList<>();
-        try {
-            for (Cluster cluster : clusters) {
-                Topic topic = new Topic(cluster.bootstrap(), row.name(), row.partitions());
-                topics.add(topic);
-                topic.create(options.replicationFactor());
-                results.add(new ArrayList<>());
+        clusters.forEach(cluster -> results.add(new ArrayList<>()));
+        for (int round = 1; round <= options.rounds(); round++) {
+            for (int index = 0; index < clusters.size(); index++) {
+                Cluster cluster = clusters.get(index);
+                Measurement result =
+                        measure(row, cluster, options.warmup().dividedBy(ROW_WARMUP_DIVISOR), options.duration());
+                progress("%s, round %d of %d, %s: %s"
+                        .formatted(row.name(), round, options.rounds(), cluster.name(), describe(row, result)));
+                results.get(index).add(result);
             }
-            for (int round = 0; round <= rounds; round++) {
-                for (int index = 0; index < clusters.size(); index++) {
-                    Cluster cluster = clusters.get(index);
-                    disk.sync();
-                    Measurement result = Meter.measure(
-                            row.load(), topics.get(index), round == 0 ? warmup : options.duration(), cluster::cpuTime);
-                    String step = round == 0 ? "warm-up" : "round " + round + " of " + rounds;
-                    progress(row.name() + ", " + step + ", " + cluster.name() + ": " + describe(row, result));
-                    if (round > 0) {
-                        results.get(index).add(result);
-                    }
-                }
-            }
-            for (Topic topic : topics) {
-                topic.delete();
-            }
-        } finally {
-            topics.forEach(Topic::close);
         }
         return results;
+    }
+
+    /** Runs a load once for each duration, and returns the last result. Each call has its own topic, which can grow to tens of gigabytes. */
+    private Measurement measure(Row row, Cluster cluster, Duration... durations)
+            throws IOException, InterruptedException, ExecutionException {
+        try (Topic topic = new Topic(cluster, row.name() + "-" + ++topicCount, row.partitions())) {
+            topic.create(options.replicationFactor(), Map.of());
+            Disk.sync();
+            List<Measurement> results = new ArrayList<>();
+            for (Duration duration : durations) {
+                results.add(Meter.measure(row.load(), topic, duration));
+            }
+            topic.delete();
+            topic.awaitRemoval();
+            return results.get(results.size() - 1);
+        }
+    }
+
+    private void plot(Row row, List<List<Measurement>> results) throws IOException {
+        if (row.figures().contains(Figure.P99)) {
+            Path file = Files.createDirectories(PLOTS).resolve(row.name() + ".svg");
+            Files.writeString(
+                    file,
+                    LatencyPlot.draw(
+                            row.description(),
+                            clusters.stream().map(Cluster::name).toList(),
+                            results.stream().map(rounds -> rounds.get(0)).toList()));
+        }
     }
 
     private static String describe(Row row, Measurement result) {
@@ -136,7 +159,7 @@ public final class Comparison implements AutoCloseable {
                                 Runtime.getRuntime().availableProcessors(),
                                 javaVersion(),
                                 options.settings().isEmpty() ? "" : " Millrace settings: " + options.settings() + ".")
-                + "Records of 1 KB with acks=all. Medians of %d rounds of %d s. CPU time is that of all brokers."
+                + "Records of 1 KB unless stated, with acks=all. Medians of %d rounds of %d s. CPU time is that of all brokers."
                         .formatted(options.rounds(), options.duration().toSeconds());
     }
 

@@ -37,7 +37,11 @@ final class Connections implements AutoCloseable {
 
     /** Serves the connections that are ready, or that become ready within the timeout. */
     void poll(long timeoutMs) throws IOException {
-        selector.select(timeoutMs);
+        if (timeoutMs == 0) {
+            selector.selectNow();
+        } else {
+            selector.select(timeoutMs);
+        }
         for (SelectionKey key : selector.selectedKeys()) {
             Connection connection = (Connection) key.attachment();
             if (key.isWritable()) {

@@ -4,6 +4,7 @@ import io.millrace.testkit.ChildProcess;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
@@ -37,8 +38,38 @@ record Disk(Path directory, Duration addedLatency) {
     }
 
     /** Writes back the page cache, so that the records that Kafka left there do not slow down the next round. */
-    void sync() throws IOException, InterruptedException {
+    static void sync() throws IOException, InterruptedException {
         run("sync");
+    }
+
+    /** Removes the segments of a topic from the page cache. */
+    static void evict(Path home, String topic) throws IOException, InterruptedException {
+        run(
+                "find",
+                home.toString(),
+                "-ignore_readdir_race",
+                "-path",
+                "*/" + topic + "-0/*.log",
+                "-exec",
+                "dd",
+                "if={}",
+                "iflag=nocache",
+                "count=0",
+                ";");
+    }
+
+    /** Returns the bytes that this machine has written to all of its disks. */
+    static long writtenBytes() throws IOException {
+        return kernelCounterBytes(Path.of("/proc/vmstat"), "pgpgout");
+    }
+
+    /** Reads a line of a file in {@code /proc} that counts kilobytes. */
+    static long kernelCounterBytes(Path file, String name) throws IOException {
+        return 1024
+                * Files.readAllLines(file).stream()
+                        .filter(line -> line.startsWith(name))
+                        .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
+                        .sum();
     }
 
     /** Measures the disk without the added latency, and returns a description for the report. */

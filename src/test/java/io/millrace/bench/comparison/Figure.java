@@ -8,6 +8,9 @@ enum Figure {
     MEGABYTES_PER_SECOND("MB/s", "%,.0f"),
     P50("p50 latency, ms", "%,.2f"),
     P99("p99 latency, ms", "%,.1f"),
+    P999("p99.9 latency, ms", "%,.1f"),
+    WRITE_AMPLIFICATION("bytes written per record byte", "%,.2f"),
+    RESIDENT("resident MB", "%,.0f"),
     CPU_PER_RECORD("CPU µs/record", "%,.0f"),
     CPU_PER_GIGABYTE("CPU s/GB", "%,.2f");
 
@@ -29,12 +32,15 @@ enum Figure {
 
     double of(Measurement measurement) {
         double records = (double) measurement.records();
-        double bytes = records * Load.RECORD_BYTES;
+        double bytes = records * measurement.recordBytes();
         return switch (this) {
             case RECORDS_PER_SECOND -> records / measurement.seconds();
             case MEGABYTES_PER_SECOND -> bytes / 1e6 / measurement.seconds();
-            case P50 -> measurement.p50Nanos() / 1e6;
-            case P99 -> measurement.p99Nanos() / 1e6;
+            case P50 -> measurement.latencies().p50Nanos() / 1e6;
+            case P99 -> measurement.latencies().p99Nanos() / 1e6;
+            case P999 -> measurement.latencies().p999Nanos() / 1e6;
+            case WRITE_AMPLIFICATION -> measurement.writeAmplification();
+            case RESIDENT -> measurement.residentBytes() / 1e6;
             case CPU_PER_RECORD -> measurement.cpuSeconds() * 1e6 / records;
             case CPU_PER_GIGABYTE -> measurement.cpuSeconds() * 1e9 / bytes;
         };

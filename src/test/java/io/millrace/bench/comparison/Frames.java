@@ -34,9 +34,9 @@ final class Frames {
     private Frames() {}
 
     /** Returns an acks=all request with one batch, in a direct buffer that a socket can send without a copy. */
-    static ByteBuffer produce(String topic, int partition, int recordCount) {
+    static ByteBuffer produce(String topic, int partition, int recordCount, int recordBytes) {
         SimpleRecord[] records = new SimpleRecord[recordCount];
-        Arrays.fill(records, new SimpleRecord(System.currentTimeMillis(), value()));
+        Arrays.fill(records, new SimpleRecord(System.currentTimeMillis(), value(recordBytes)));
         var request = new ProduceRequestData().setAcks((short) -1).setTimeoutMs(TIMEOUT_MS);
         request.topicData()
                 .add(new ProduceRequestData.TopicProduceData()
@@ -48,8 +48,8 @@ final class Frames {
         return ByteBuffer.allocateDirect(frame.remaining()).put(frame).flip();
     }
 
-    static byte[] value() {
-        byte[] value = new byte[Load.RECORD_BYTES];
+    static byte[] value(int sizeBytes) {
+        byte[] value = new byte[sizeBytes];
         new Random(1).nextBytes(value);
         return value;
     }

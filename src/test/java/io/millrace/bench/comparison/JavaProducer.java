@@ -29,7 +29,7 @@ record JavaProducer(long intervalNanos, int lingerMs) implements Load {
     @Override
     @SuppressWarnings("FutureReturnValueIgnored") // The callback receives each result.
     public long run(Topic topic, Meter meter) throws IOException {
-        ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(topic.name(), Frames.value());
+        ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(topic.name(), Frames.value(RECORD_BYTES));
         AtomicReference<Exception> failure = new AtomicReference<>();
         long sent = 0;
         try (KafkaProducer<byte[], byte[]> producer =

@@ -1,6 +1,7 @@
 package io.millrace.bench.comparison;
 
 import java.io.IOException;
+import java.util.concurrent.ExecutionException;
 
 /** Clients that write to a topic with acks=all. Immutable: each call of {@link #run} has its own connections. */
 interface Load {
@@ -12,5 +13,13 @@ interface Load {
      *
      * @return the number of acknowledged records, including those outside the measured time
      */
-    long run(Topic topic, Meter meter) throws IOException;
+    long run(Topic topic, Meter meter) throws IOException, InterruptedException, ExecutionException;
+
+    default int recordBytes() {
+        return RECORD_BYTES;
+    }
+
+    default int minBrokers() {
+        return 1;
+    }
 }

@@ -1,10 +1,12 @@
 package io.millrace.bench.comparison;
 
 import io.millrace.testkit.Await;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
 /**
@@ -12,6 +14,8 @@ import java.util.stream.LongStream;
  * {@link #completed}.
  */
 final class Meter {
+    static final Duration TIMELINE_STEP = Duration.ofMillis(250);
+
     private static final Duration RAMP_UP = Duration.ofMillis(500);
 
     private enum Phase {
@@ -22,28 +26,31 @@ final class Meter {
     }
 
     private final LongStream.Builder latenciesNanos = LongStream.builder();
+    private final List<Long> worstNanos = new ArrayList<>();
     private long records;
+    private long startNanos;
     private volatile Phase phase = Phase.CONNECTING;
 
     private Meter() {}
 
     /** Fails unless the end offsets of the topic advance by exactly the number of acknowledged records. */
-    static Measurement measure(Load load, Topic topic, Duration duration, Supplier<Duration> brokerCpu)
-            throws InterruptedException, ExecutionException {
+    static Measurement measure(Load load, Topic topic, Duration duration)
+            throws IOException, InterruptedException, ExecutionException {
         Meter meter = new Meter();
         long recordsBefore = LongStream.of(topic.endOffsets()).sum();
         FutureTask<Long> acknowledged = new FutureTask<>(() -> load.run(topic, meter));
         new Thread(acknowledged, "load").start();
         Await.until("the clients connect", () -> meter.phase != Phase.CONNECTING || acknowledged.isDone());
+        long writtenBefore = Disk.writtenBytes();
         Await.passing(RAMP_UP);
 
-        Duration cpuBefore = brokerCpu.get();
-        long startNanos = System.nanoTime();
+        Duration cpuBefore = topic.cluster().cpuTime();
+        meter.startNanos = System.nanoTime();
         meter.phase = Phase.MEASURING;
         Await.passing(duration);
         meter.phase = Phase.STOPPED;
-        double seconds = (System.nanoTime() - startNanos) / 1e9;
-        double cpuSeconds = brokerCpu.get().minus(cpuBefore).toNanos() / 1e9;
+        double seconds = (System.nanoTime() - meter.startNanos) / 1e9;
+        double cpuSeconds = topic.cluster().cpuTime().minus(cpuBefore).toNanos() / 1e9;
 
         long expected = acknowledged.get();
         long stored = LongStream.of(topic.endOffsets()).sum() - recordsBefore;
@@ -51,16 +58,28 @@ final class Meter {
             throw new IllegalStateException(
                     expected + " records were acknowledged, but the end offsets advanced by " + stored);
         }
-        return meter.measurement(seconds, cpuSeconds);
+        Disk.sync();
+        double amplification = (double) (Disk.writtenBytes() - writtenBefore) / (stored * load.recordBytes());
+        return new Measurement(
+                meter.records,
+                load.recordBytes(),
+                seconds,
+                cpuSeconds,
+                amplification,
+                topic.cluster().residentBytes(),
+                meter.latencies());
     }
 
-    private Measurement measurement(double seconds, double cpuSeconds) {
+    private Measurement.Latencies latencies() {
         long[] sorted = latenciesNanos.build().sorted().toArray();
         if (sorted.length == 0) {
             throw new IllegalStateException("no request completed in the measured time");
         }
-        return new Measurement(
-                records, seconds, cpuSeconds, sorted[sorted.length / 2], sorted[(int) (sorted.length * 0.99)]);
+        return new Measurement.Latencies(
+                sorted[sorted.length / 2],
+                sorted[(int) (sorted.length * 0.99)],
+                sorted[(int) (sorted.length * 0.999)],
+                worstNanos);
     }
 
     void connected() {
@@ -75,7 +94,15 @@ final class Meter {
     void completed(int count, long sentNanos) {
         if (phase == Phase.MEASURING) {
             records += count;
-            latenciesNanos.add(System.nanoTime() - sentNanos);
+            long nowNanos = System.nanoTime();
+            latenciesNanos.add(nowNanos - sentNanos);
+            int step = (int) ((nowNanos - startNanos) / TIMELINE_STEP.toNanos());
+            while (worstNanos.size() <= step) {
+                worstNanos.add(0L);
+            }
+            if (nowNanos - sentNanos > worstNanos.get(step)) {
+                worstNanos.set(step, nowNanos - sentNanos);
+            }
         }
     }
 }

@@ -38,9 +38,9 @@ record Options(
         List<Path> jars = new ArrayList<>();
         boolean withKafka = true;
         int nodes = 1;
-        List<Row> rows = Row.ALL;
-        int rounds = 3;
-        int seconds = 3;
+        List<Row> rows = List.of();
+        int rounds = 1;
+        int seconds = 60;
         int warmupSeconds = 0;
         Map<String, String> settings = new TreeMap<>();
         Duration fsyncLatency = Duration.ZERO;
@@ -68,7 +68,7 @@ record Options(
                 jars.isEmpty() ? List.of(Path.of("target", "millrace.jar")) : List.copyOf(jars),
                 withKafka,
                 nodes,
-                rows,
+                rows.isEmpty() ? Row.possibleWith(nodes) : rows,
                 rounds,
                 Duration.ofSeconds(seconds),
                 Duration.ofSeconds(warmupSeconds > 0 ? warmupSeconds : WARMUP_SECONDS_PER_NODE * nodes),

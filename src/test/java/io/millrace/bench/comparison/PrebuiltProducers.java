@@ -24,7 +24,8 @@ record PrebuiltProducers(int connectionCount, int inFlight, int recordsPerBatch)
             List<Connection> opened = new ArrayList<>();
             for (int index = 0; index < connectionCount; index++) {
                 int partition = index % leaders.size();
-                Producer producer = new Producer(Frames.produce(topic.name(), partition, recordsPerBatch), meter);
+                Producer producer =
+                        new Producer(Frames.produce(topic.name(), partition, recordsPerBatch, RECORD_BYTES), meter);
                 producers.add(producer);
                 opened.add(connections.open(leaders.get(partition), producer));
                 // One round trip per connection keeps the broker's accept queue from overflowing.

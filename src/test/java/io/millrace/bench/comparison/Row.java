@@ -5,7 +5,10 @@ import static io.millrace.bench.comparison.Figure.CPU_PER_RECORD;
 import static io.millrace.bench.comparison.Figure.MEGABYTES_PER_SECOND;
 import static io.millrace.bench.comparison.Figure.P50;
 import static io.millrace.bench.comparison.Figure.P99;
+import static io.millrace.bench.comparison.Figure.P999;
 import static io.millrace.bench.comparison.Figure.RECORDS_PER_SECOND;
+import static io.millrace.bench.comparison.Figure.RESIDENT;
+import static io.millrace.bench.comparison.Figure.WRITE_AMPLIFICATION;
 
 import java.util.List;
 
@@ -23,7 +26,55 @@ record Row(String name, String description, int partitions, Load load, List<Figu
             new PrebuiltProducers(200, 1, 1),
             List.of(RECORDS_PER_SECOND, CPU_PER_RECORD));
 
+    private static final Load STEADY = new PacedProducers(5_000, 10, Load.RECORD_BYTES);
+    private static final List<Figure> STEADY_FIGURES =
+            List.of(MEGABYTES_PER_SECOND, P50, P99, P999, WRITE_AMPLIFICATION);
+
     static final List<Row> ALL = List.of(
+            new Row("steady", "50 MB/s on 100 partitions", 100, STEADY, STEADY_FIGURES),
+            new Row(
+                    "million",
+                    "1 million records/s of 100 B on 6 partitions",
+                    6,
+                    new PacedProducers(5_000, 200, 100),
+                    STEADY_FIGURES),
+            new Row(
+                    "light",
+                    "2,000 single records/s on 100 partitions",
+                    100,
+                    new PacedProducers(2_000, 1, Load.RECORD_BYTES),
+                    List.of(P50, P99, P999)),
+            new Row(
+                    "backlog",
+                    "50 MB/s while a consumer reads a backlog from disk",
+                    100,
+                    new BesideOtherWork(STEADY, BesideOtherWork.Work.BACKLOG),
+                    STEADY_FIGURES),
+            new Row(
+                    "compaction",
+                    "50 MB/s while another topic is compacted",
+                    100,
+                    new BesideOtherWork(STEADY, BesideOtherWork.Work.COMPACTION),
+                    STEADY_FIGURES),
+            new Row(
+                    "catch-up",
+                    "10 MB/s on 6 partitions while a replica catches up",
+                    6,
+                    new BesideOtherWork(
+                            new PacedProducers(1_000, 10, Load.RECORD_BYTES), BesideOtherWork.Work.CATCH_UP),
+                    STEADY_FIGURES),
+            new Row(
+                    "end-to-end",
+                    "Default Java clients, 5,000 records/s on 100 partitions",
+                    100,
+                    new DefaultClients(5_000),
+                    List.of(P50, P99, P999, CPU_PER_RECORD, RESIDENT)),
+            new Row(
+                    "batches-100",
+                    "100 connections and partitions, one 16 KB batch in flight each",
+                    100,
+                    new PrebuiltProducers(100, 1, 16),
+                    List.of(MEGABYTES_PER_SECOND, WRITE_AMPLIFICATION)),
             new Row(
                     "partitions-6",
                     "200 connections, 6 partitions, one record in flight each",
@@ -73,6 +124,10 @@ record Row(String name, String description, int partitions, Load load, List<Figu
                     1_000,
                     new PrebuiltProducers(1_000, 1, 1),
                     List.of(RECORDS_PER_SECOND, CPU_PER_RECORD)));
+
+    static List<Row> possibleWith(int brokers) {
+        return ALL.stream().filter(row -> row.load.minBrokers() <= brokers).toList();
+    }
 
     static Row named(String name) {
         return ALL.stream()

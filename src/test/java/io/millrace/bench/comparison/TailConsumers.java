@@ -60,7 +60,7 @@ record TailConsumers(int consumersPerPartition, int recordsPerSecond) implements
             this.topic = topic;
             this.partition = partition;
             this.firstOffset = firstOffset;
-            this.request = Frames.produce(topic, partition, 1);
+            this.request = Frames.produce(topic, partition, 1, RECORD_BYTES);
             this.connection = connections.open(leader, (unused, response) -> {
                 Frames.checkProduced(response);
                 acknowledged++;

@@ -3,12 +3,15 @@ package io.millrace.bench.comparison;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.Clients;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicPartition;
@@ -18,22 +21,25 @@ import org.apache.kafka.common.TopicPartitionInfo;
 final class Topic implements AutoCloseable {
     private static final Duration CREATION_TIMEOUT = Duration.ofMinutes(3);
 
-    private final String bootstrap;
+    private final Cluster cluster;
     private final String name;
     private final int partitions;
     private final Admin admin;
 
-    Topic(String bootstrap, String name, int partitions) {
-        this.bootstrap = bootstrap;
+    Topic(Cluster cluster, String name, int partitions) {
+        this.cluster = cluster;
         this.name = name;
         this.partitions = partitions;
-        this.admin = Clients.admin(bootstrap);
+        this.admin = Clients.admin(cluster.bootstrap());
     }
 
     /** Returns when every partition has a full ISR and its leader serves requests. */
-    void create(int replicationFactor) throws InterruptedException, ExecutionException {
-        NewTopic topic = new NewTopic(name, partitions, (short) replicationFactor)
-                .configs(Map.of("min.insync.replicas", Integer.toString(replicationFactor / 2 + 1)));
+    void create(int replicationFactor, Map<String, String> overrides) throws InterruptedException, ExecutionException {
+        Map<String, String> configs = new HashMap<>(cluster.topicConfigs());
+        configs.put("min.insync.replicas", Integer.toString(replicationFactor / 2 + 1));
+        configs.put("file.delete.delay.ms", "100"); // Otherwise the files are removed during a later round.
+        configs.putAll(overrides);
+        NewTopic topic = new NewTopic(name, partitions, (short) replicationFactor).configs(configs);
         admin.createTopics(List.of(topic)).all().get();
         Await.until(
                 "all replicas of " + name + " are in sync",
@@ -42,12 +48,40 @@ final class Topic implements AutoCloseable {
                         && endOffsets().length == partitions);
     }
 
+    /** Moves the first partition, and waits until that is complete. */
+    void reassign(List<Integer> replicas) throws InterruptedException, ExecutionException {
+        admin.alterPartitionReassignments(
+                        Map.of(new TopicPartition(name, 0), Optional.of(new NewPartitionReassignment(replicas))))
+                .all()
+                .get();
+        Await.slowlyUntil(
+                name + " has moved",
+                CREATION_TIMEOUT,
+                () -> admin.listPartitionReassignments().reassignments().get().isEmpty());
+    }
+
     void delete() throws InterruptedException, ExecutionException {
         admin.deleteTopics(List.of(name)).all().get();
     }
 
+    /** Waits until the brokers have removed the files of this deleted topic, which would disturb the next round. */
+    void awaitRemoval() {
+        Await.slowlyUntil("the files of " + name + " are removed", CREATION_TIMEOUT, () -> {
+            try (var found = Files.find(
+                    cluster.home(),
+                    3,
+                    (path, attributes) -> String.valueOf(path.getFileName()).startsWith(name + "-"))) {
+                return found.findAny().isEmpty();
+            }
+        });
+    }
+
     String bootstrap() {
-        return bootstrap;
+        return cluster.bootstrap();
+    }
+
+    Cluster cluster() {
+        return cluster;
     }
 
     String name() {
