@@ -111,6 +111,15 @@ public final class LeaderEpochCache {
         }
     }
 
+    /** As {@link #begin}, but a log that has been idle since its load writes the file only before its first append. */
+    void beginLazily(int leaderEpoch, long logEndOffset) throws IOException {
+        if (starting) {
+            assignRecovered(leaderEpoch, logEndOffset);
+        } else {
+            assign(leaderEpoch, logEndOffset);
+        }
+    }
+
     /**
      * Removes the epochs that start beyond the end of a log that is being loaded. One that starts at the end stays, because elections
      * compare it. Succeeds on a full disk.

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -38,6 +39,11 @@ import org.slf4j.event.Level;
  */
 public final class LogLoader {
     private static final Logger LOG = LoggerFactory.getLogger(LogLoader.class);
+
+    private static final String FIRST_SEGMENT =
+            LogFiles.of(Path.of(""), 0, LogFiles.RECORDS).toString();
+    private static final Set<String> FILES_OF_UNUSED_LOG =
+            Set.of(FIRST_SEGMENT, PartitionMetadataFile.FILE_NAME, LeaderEpochCache.FILE_NAME);
 
     private final LogEnvironment environment;
     private final ByteBuffer window = ByteBuffer.allocateDirect(BatchCursor.SCAN_WINDOW_BYTES);
@@ -60,7 +66,14 @@ public final class LogLoader {
 
     public PartitionLog load(TopicPartition topicPartition, Path directory, TopicConfig config, Checkpoints checkpoints)
             throws IOException {
-        OptionalLong lost = MissingSegments.detect(directory, checkpoints);
+        List<String> names;
+        try (Stream<Path> files = Files.list(directory)) {
+            names = files.map(file -> file.getFileName().toString()).toList();
+        }
+        if (isUnused(directory, names, checkpoints)) {
+            return loadUnused(topicPartition, directory, config, checkpoints.clean());
+        }
+        OptionalLong lost = MissingSegments.detect(directory, names, checkpoints);
         new LeftoverFiles(directory).cleanUp();
         TopicId topicId = PartitionMetadataFile.read(directory).orElse(TopicId.ZERO);
         LeaderEpochCache epochs = loadEpochs(topicPartition, directory, checkpoints.clean());
@@ -122,6 +135,27 @@ public final class LogLoader {
         return new PartitionLog(loaded, config, environment);
     }
 
+    /** Returns whether a log is as it was created, so that there is nothing to recover and nothing can be missing. */
+    private static boolean isUnused(Path directory, List<String> names, Checkpoints checkpoints) throws IOException {
+        return checkpoints.recoveryPoint() <= 0
+                && checkpoints.logStartOffset() <= 0
+                && FILES_OF_UNUSED_LOG.containsAll(names)
+                && names.contains(FIRST_SEGMENT)
+                && Files.size(directory.resolve(FIRST_SEGMENT)) == 0;
+    }
+
+    /** The segment and the producer snapshots are opened on first use. */
+    private PartitionLog loadUnused(TopicPartition topicPartition, Path directory, TopicConfig config, boolean clean)
+            throws IOException {
+        LeaderEpochCache epochs = loadEpochs(topicPartition, directory, clean);
+        epochs.removeEpochsAfter(0);
+        LogSegment active = openSegment(directory, directory.resolve(FIRST_SEGMENT), 0, config);
+        LogRebuild.resume(active, window);
+        TopicId topicId = PartitionMetadataFile.read(directory).orElse(TopicId.ZERO);
+        return new PartitionLog(
+                empty(environment, topicPartition, topicId, directory, active, epochs), config, environment);
+    }
+
     private static OptionalLong lowest(OptionalLong one, OptionalLong other) {
         return LongStream.concat(one.stream(), other.stream()).min();
     }
@@ -147,17 +181,28 @@ public final class LogLoader {
             }
             throw failed;
         }
-        LoadedLog fresh = new LoadedLog(
+        LeaderEpochCache epochs = LeaderEpochCache.load(directory.resolve(LeaderEpochCache.FILE_NAME));
+        return new PartitionLog(
+                empty(environment, topicPartition, topicId, directory, active, epochs), config, environment);
+    }
+
+    private static LoadedLog empty(
+            LogEnvironment environment,
+            TopicPartition topicPartition,
+            TopicId topicId,
+            Path directory,
+            LogSegment active,
+            LeaderEpochCache epochs) {
+        return new LoadedLog(
                 topicPartition,
                 topicId,
                 directory,
                 new LogSegments(List.of(active)),
-                LeaderEpochCache.load(directory.resolve(LeaderEpochCache.FILE_NAME)),
+                epochs,
                 environment.newProducers(topicPartition, directory),
                 0,
                 new LogPosition(0, 0, 0),
                 OptionalLong.empty());
-        return new PartitionLog(fresh, config, environment);
     }
 
     /** Compaction may have been enabled after the last roll, which then did not fsync the segment that it sealed. */

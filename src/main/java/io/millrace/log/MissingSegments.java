@@ -2,7 +2,6 @@ package io.millrace.log;
 
 import io.millrace.log.file.LogFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.NavigableSet;
@@ -10,7 +9,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Finds segments whose log file was removed outside of the broker. The broker creates a segment's offset index after its log file and
@@ -20,11 +18,8 @@ final class MissingSegments {
     private MissingSegments() {}
 
     /** Returns the first offset of a missing segment, and records it durably. Call before leftover files are removed. */
-    static OptionalLong detect(Path directory, LogLoader.Checkpoints checkpoints) throws IOException {
-        List<String> names;
-        try (Stream<Path> files = Files.list(directory)) {
-            names = files.map(file -> file.getFileName().toString()).toList();
-        }
+    static OptionalLong detect(Path directory, List<String> names, LogLoader.Checkpoints checkpoints)
+            throws IOException {
         NavigableSet<Long> present = baseOffsets(names, LogFiles.RECORDS);
         present.addAll(baseOffsets(names, LogFiles.RECORDS + LogFiles.SWAP));
         // Kafka and earlier versions rename the log file first.

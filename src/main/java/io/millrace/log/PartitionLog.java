@@ -339,6 +339,12 @@ public final class PartitionLog {
                 .begin(leaderEpoch, components.state().logEnd().offset());
     }
 
+    /** As {@link #beginLeaderEpoch}, for an epoch that no election needs unless it has records. Writes nothing for an idle log. */
+    public void beginLeaderEpochLazily(int leaderEpoch) throws IOException {
+        components.prepareChange();
+        components.state().epochs().beginLazily(leaderEpoch, logEnd().offset());
+    }
+
     /** Marks everything before {@code highWatermark} as committed, including transaction markers. */
     public void onHighWatermark(long highWatermark) {
         if (components.state().producers().onHighWatermark(highWatermark)) {

@@ -105,7 +105,14 @@ final class RoleChanges {
         }
         if (leadership.isLeader() && !leadership.followsSource()) {
             RemoteLogAlignment.alignWithRemote(log, remote);
-            log.beginLeaderEpoch(leadership.leaderEpoch());
+            // Elections compare the epoch of a leader that appended nothing, because it may have committed older
+            // records.
+            if (log.logEnd().offset() == 0
+                    || leadership.registration().replicas().size() == 1) {
+                log.beginLeaderEpochLazily(leadership.leaderEpoch());
+            } else {
+                log.beginLeaderEpoch(leadership.leaderEpoch());
+            }
         }
     }
 

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -249,22 +250,23 @@ public final class LogDirectory implements AutoCloseable {
 
     /** Directories of deleted partitions and of moves that did not finish. */
     List<Path> leftovers() throws IOException {
-        return directories().stream()
-                .filter(child -> isLeftover(child.getFileName().toString()))
-                .toList();
+        return directories(LogDirectory::isLeftover);
     }
 
     /** Returns the directories of future replicas that were in progress when the broker stopped. */
     List<Path> futures() throws IOException {
-        return directories().stream()
-                .filter(child ->
-                        FUTURE_NAME.matcher(child.getFileName().toString()).matches())
-                .toList();
+        return directories(FUTURE_NAME.asMatchPredicate());
     }
 
     private List<Path> directories() throws IOException {
+        return directories(name -> true);
+    }
+
+    private List<Path> directories(Predicate<String> named) throws IOException {
         try (Stream<Path> children = Files.list(path)) {
-            return children.filter(Files::isDirectory).toList();
+            return children.filter(child -> named.test(child.getFileName().toString()))
+                    .filter(Files::isDirectory)
+                    .toList();
         }
     }
 

@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +29,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ParallelLogLoader {
     private static final Logger LOG = LoggerFactory.getLogger(ParallelLogLoader.class);
+    private static final int PROGRESS_INTERVAL_SECONDS = 2;
 
     private final LogEnvironment environment;
     private final Function<String, TopicConfig> topicConfigs;
@@ -60,16 +62,19 @@ final class ParallelLogLoader {
         ExecutorService workers = Executors.newFixedThreadPool(threadsPerDirectory * directories.size());
         try {
             List<Future<?>> pending = new ArrayList<>();
+            int total = 0;
             for (LogDirectory directory : directories) {
                 Map<TopicPartition, Path> partitions = directory.partitions();
                 List<Map.Entry<TopicPartition, Path>> entries = List.copyOf(partitions.entrySet());
+                total += entries.size();
                 int share = (entries.size() + threadsPerDirectory - 1) / threadsPerDirectory;
                 for (int from = 0; from < entries.size(); from += share) {
                     var part = entries.subList(from, Math.min(from + share, entries.size()));
                     pending.add(workers.submit(() -> load(directory, part)));
                 }
             }
-            await(pending);
+            workers.shutdown();
+            await(workers, pending, total);
         } finally {
             workers.shutdownNow();
         }
@@ -113,15 +118,18 @@ final class ParallelLogLoader {
         }
     }
 
-    private static void await(List<Future<?>> pending) throws IOException {
-        for (Future<?> task : pending) {
-            try {
-                task.get();
-            } catch (ExecutionException failed) {
-                throw new IOException("Failed to load the logs", failed.getCause());
-            } catch (InterruptedException interrupted) {
-                throw new IOException("Interrupted while loading the logs", interrupted);
+    private void await(ExecutorService workers, List<Future<?>> pending, int total) throws IOException {
+        try {
+            while (!workers.awaitTermination(PROGRESS_INTERVAL_SECONDS, TimeUnit.SECONDS)) {
+                LOG.info("Loaded {} of {} logs", logs.size() + unreadable.size(), total);
             }
+            for (Future<?> task : pending) {
+                task.get();
+            }
+        } catch (ExecutionException failed) {
+            throw new IOException("Failed to load the logs", failed.getCause());
+        } catch (InterruptedException interrupted) {
+            throw new IOException("Interrupted while loading the logs", interrupted);
         }
     }
 }

@@ -47,7 +47,9 @@ public final class LeftoverFiles {
         // Log files first: after another crash, one that is still a swap would delete the indexes that are already in
         // place.
         swaps.sort(Comparator.comparing(swap -> !name(swap).endsWith(LogFiles.RECORDS + LogFiles.SWAP)));
-        finishSwaps(dropUnfinished(swaps, firstCleaned));
+        if (!swaps.isEmpty()) {
+            finishSwaps(dropUnfinished(swaps, firstCleaned));
+        }
         for (Path file : cleaned) {
             remove(file); // Last, because they mark their swaps as unfinished.
         }
