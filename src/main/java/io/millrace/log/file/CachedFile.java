@@ -147,7 +147,7 @@ public final class CachedFile {
         FileChannel pinned = pin();
         synchronized (this) {
             if (holds++ == 0) {
-                files.setHeld(this, true);
+                files.onHeldChanged(true);
             }
         }
         return pinned;
@@ -157,7 +157,7 @@ public final class CachedFile {
         synchronized (this) {
             pins--;
             if (--holds == 0) {
-                files.setHeld(this, false);
+                files.onHeldChanged(false);
             }
         }
     }
@@ -183,13 +183,16 @@ public final class CachedFile {
         return fsyncFailures.get();
     }
 
-    /** Fsyncs any unsynced writes before the file's log asks for it. A failure is reported by the next {@link #fsync}. */
-    public void syncEarly() {
+    /**
+     * Fsyncs any unsynced writes before the file's log asks for it, and returns whether there were any. A failure is reported by the
+     * next {@link #fsync}.
+     */
+    public boolean syncEarly() {
         FileChannel pinned;
         synchronized (this) {
             pinned = channel;
             if (pinned == null || !unsynced) {
-                return;
+                return false;
             }
             pins++;
         }
@@ -205,6 +208,7 @@ public final class CachedFile {
                 unpin();
             }
         }
+        return true;
     }
 
     private void sync(FileChannel pinned, boolean withMetadata) throws IOException {
@@ -226,8 +230,10 @@ public final class CachedFile {
     }
 
     private void setUnsynced(boolean value) {
-        unsynced = value;
-        files.setUnsynced(this, value);
+        if (unsynced != value) {
+            unsynced = value;
+            files.onUnsyncedChanged(value);
+        }
     }
 
     void closeIfIdle() {

@@ -5,6 +5,7 @@ import java.lang.management.ManagementFactory;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Two kinds of files cannot be closed: those with writes that are not fsynced, and those that a socket is sending from. Each kind
  * has a share of the limit, so there is always a file that a reader can close without waiting for the disk.
  *
- * <p>Thread-safe. The lock of a file may be held while the lock of this object is taken, never the reverse.
+ * <p>Thread-safe. The lock of a file may be held while the lock of this object is taken, never the reverse. Within the limits,
+ * writing, fsyncing and sending an open file do not take this lock.
  */
 public final class OpenFiles {
     /** For index, snapshot and checkpoint files, which a thread opens for one operation. */
@@ -24,8 +26,8 @@ public final class OpenFiles {
     private final FileOpener opener;
     private final int maxOpen;
     private final Set<CachedFile> open = new LinkedHashSet<>();
-    private final Set<CachedFile> unsynced = new LinkedHashSet<>();
-    private final Set<CachedFile> held = new LinkedHashSet<>();
+    private final AtomicInteger unsyncedCount = new AtomicInteger();
+    private final AtomicInteger heldCount = new AtomicInteger();
 
     public OpenFiles(FileOpener opener, int maxOpen) {
         this.opener = opener;
@@ -53,29 +55,37 @@ public final class OpenFiles {
     }
 
     public int openCount() {
-        return sizeOf(open);
+        synchronized (this) {
+            return open.size();
+        }
     }
 
     /** Whether writers will soon have to fsync other files. A flush should then fsync its file, so that it can be closed. */
     public boolean isNearUnsyncedLimit() {
-        return sizeOf(unsynced) > maxOpen / 2;
+        return unsyncedCount.get() > maxOpen / 2;
     }
 
     /** Whether one more file may stay open for as long as a socket sends from it. */
     boolean mayHold() {
-        return sizeOf(held) < maxOpen / 4;
+        return heldCount.get() < maxOpen / 4;
     }
 
     void setOpen(CachedFile file, boolean value) {
-        update(open, file, value);
+        synchronized (this) {
+            if (value) {
+                open.add(file);
+            } else {
+                open.remove(file);
+            }
+        }
     }
 
-    void setUnsynced(CachedFile file, boolean value) {
-        update(unsynced, file, value);
+    void onUnsyncedChanged(boolean unsynced) {
+        unsyncedCount.addAndGet(unsynced ? 1 : -1);
     }
 
-    void setHeld(CachedFile file, boolean value) {
-        update(held, file, value);
+    void onHeldChanged(boolean held) {
+        heldCount.addAndGet(held ? 1 : -1);
     }
 
     /** Closes files until the limit holds. Never waits for an fsync, so an event loop may call it. */
@@ -91,7 +101,7 @@ public final class OpenFiles {
     private void closeDownTo(int count) {
         // Two passes: the first may only clear the marks of recent use.
         for (long steps = 2L * openCount(); steps > 0; steps--) {
-            CachedFile candidate = nextIfAbove(open, count);
+            CachedFile candidate = nextIfAbove(count);
             if (candidate == null) {
                 return;
             }
@@ -99,41 +109,30 @@ public final class OpenFiles {
         }
     }
 
-    /** Fsyncs the file that has waited longest if too many have unsynced writes. This is backpressure on the calling writer. */
+    /** Fsyncs one file if too many have unsynced writes. This is backpressure on the calling writer. */
     void syncExcess() {
-        CachedFile oldest = nextIfAbove(unsynced, (int) (maxOpen * 5L / 8));
-        if (oldest != null) {
-            oldest.syncEarly();
+        if (unsyncedCount.get() <= maxOpen * 5L / 8) {
+            return;
+        }
+        for (int steps = openCount(); steps > 0; steps--) { // Most open files are unsynced, so the search is short.
+            CachedFile candidate = nextIfAbove(0);
+            if (candidate == null || candidate.syncEarly()) {
+                return;
+            }
         }
     }
 
     /** Moves the first file to the end and returns it, if there are more than {@code count}. */
-    private @Nullable CachedFile nextIfAbove(Set<CachedFile> files, int count) {
+    private @Nullable CachedFile nextIfAbove(int count) {
         synchronized (this) {
-            if (files.size() <= Math.max(count, 0)) {
+            if (open.size() <= Math.max(count, 0)) {
                 return null;
             }
-            Iterator<CachedFile> order = files.iterator();
+            Iterator<CachedFile> order = open.iterator();
             CachedFile first = order.next();
             order.remove();
-            files.add(first);
+            open.add(first);
             return first;
-        }
-    }
-
-    private void update(Set<CachedFile> files, CachedFile file, boolean member) {
-        synchronized (this) {
-            if (member) {
-                files.add(file);
-            } else {
-                files.remove(file);
-            }
-        }
-    }
-
-    private int sizeOf(Set<CachedFile> files) {
-        synchronized (this) {
-            return files.size();
         }
     }
 }
