@@ -3,6 +3,7 @@ package io.millrace.feature;
 import io.millrace.common.Clock;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.memory.HeapBudget;
+import io.millrace.partition.waiting.BackgroundScheduler;
 import io.vertx.core.Vertx;
 import java.util.random.RandomGenerator;
 
@@ -19,7 +20,8 @@ public record BrokerContext(
         RandomGenerator random,
         StartupSteps steps,
         BrokerResources resources,
-        HeapBudget heap) {
+        HeapBudget heap,
+        BackgroundScheduler scheduler) {
     public Vertx vertx() {
         return resources.vertx();
     }

@@ -2,6 +2,7 @@ package io.millrace.log;
 
 import io.millrace.common.AbortedTransaction;
 import io.millrace.common.Invariants;
+import io.millrace.common.concurrent.Pacer;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.segment.LogSegment;
 import io.millrace.log.segment.SegmentFile;
@@ -22,6 +23,7 @@ public final class CleanedSegment {
     private final List<CleanableSegment> sources;
     private final LogSegment segment;
     private final RecordBatch view = new RecordBatch();
+    private int fsyncedBytes;
 
     CleanedSegment(List<CleanableSegment> sources, LogSegment segment) {
         this.sources = sources;
@@ -42,6 +44,14 @@ public final class CleanedSegment {
     /** Adds an aborted transaction that still has records in the source segments. */
     public void append(AbortedTransaction transaction) throws IOException {
         segment.indexes().transactions().append(transaction);
+    }
+
+    /** Fsyncs a step's worth of appended records, so that clients never wait behind the whole segment in {@link #finish}. */
+    public void writeBack(Pacer pacer) throws IOException {
+        if (sizeBytes() - fsyncedBytes >= pacer.stepBytes()) {
+            segment.records().fsync(false);
+            fsyncedBytes = sizeBytes();
+        }
     }
 
     /** Writes and fsyncs all files. */

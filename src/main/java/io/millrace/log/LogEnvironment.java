@@ -2,6 +2,7 @@ package io.millrace.log;
 
 import io.millrace.common.Clock;
 import io.millrace.common.TopicPartition;
+import io.millrace.common.concurrent.BackgroundBudget;
 import io.millrace.common.memory.HeapAccount;
 import io.millrace.common.memory.HeapBudget;
 import io.millrace.common.memory.HeapUse;
@@ -33,6 +34,7 @@ public record LogEnvironment(
         RecoveryBacklog backlog,
         Checkpoints checkpoints,
         WriteAheadLogs writeAheadLogs,
+        BackgroundBudget background,
         int producerIdExpirationMs) {
     /** Creates the environment of a starting broker, with no pending deletions or checkpoints. */
     public static LogEnvironment create(Clock clock, FileOpener opener, int producerIdExpirationMs, HeapBudget heap) {
@@ -46,6 +48,7 @@ public record LogEnvironment(
                 new RecoveryBacklog(),
                 new Checkpoints(),
                 new WriteAheadLogs(),
+                new BackgroundBudget(clock),
                 producerIdExpirationMs);
     }
 

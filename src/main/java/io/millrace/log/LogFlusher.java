@@ -1,5 +1,6 @@
 package io.millrace.log;
 
+import io.millrace.common.concurrent.Jitter;
 import io.millrace.log.segment.LogSegment;
 import java.io.IOException;
 import java.util.List;
@@ -25,6 +26,7 @@ final class LogFlusher {
     private final LogState state;
     private final FlushHealth health = new FlushHealth();
     private final PreallocationPolicy preallocation;
+    private final long indexWriteIntervalBytes;
     private LogPosition indexesWrittenAt;
     private long indexesWrittenAtNanos;
     /** Offset of the last snapshot taken by this flusher, which the next one replaces. */
@@ -34,6 +36,7 @@ final class LogFlusher {
 
     LogFlusher(LogState state) {
         this.state = state;
+        this.indexWriteIntervalBytes = Jitter.around(INDEX_WRITE_INTERVAL_BYTES, state.topicPartition());
         this.preallocation = new PreallocationPolicy(state);
         this.indexesWrittenAt = state.logEnd();
         this.indexesWrittenAtNanos = state.environment().clock().nowNanos() - INDEX_WRITE_INTERVAL_NANOS;
@@ -90,6 +93,7 @@ final class LogFlusher {
         state.advanceFlushedEnd(flush.end());
         LogPosition end = state.logEnd();
         long nowNanos = state.environment().clock().nowNanos();
+        state.diskBudget().onFlushed(nowNanos);
         if (end.segmentBaseOffset() != indexesWrittenAt.segmentBaseOffset()
                 || (end.position() - indexesWrittenAt.position() >= intervalBytes()
                         && nowNanos - indexesWrittenAtNanos >= INDEX_WRITE_INTERVAL_NANOS)) {
@@ -101,7 +105,7 @@ final class LogFlusher {
     /** Large snapshots are written less often, so that they stay a fraction of what the log writes. */
     private long intervalBytes() {
         return Math.max(
-                INDEX_WRITE_INTERVAL_BYTES, 4 * state.producers().snapshots().lastSizeBytes());
+                indexWriteIntervalBytes, 4 * state.producers().snapshots().lastSizeBytes());
     }
 
     private void writeIndexesAndSnapshot(LogPosition end) {

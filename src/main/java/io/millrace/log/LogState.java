@@ -3,7 +3,9 @@ package io.millrace.log;
 import io.millrace.common.Invariants;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
+import io.millrace.common.concurrent.BackgroundBudget;
 import io.millrace.common.config.TopicConfig;
+import io.millrace.common.file.FileReplacement;
 import io.millrace.log.file.OffsetGapMarker;
 import io.millrace.log.producer.ProducerStateManager;
 import io.millrace.log.segment.HotTail;
@@ -38,6 +40,7 @@ public final class LogState {
     private final LeaderEpochCache epochs;
     private final ProducerStateManager producers;
     private volatile Path directory;
+    private volatile BackgroundBudget.Disk diskBudget;
     private volatile OffsetGapMarker gaps;
     private volatile TopicConfig config;
     private volatile long logStartOffset;
@@ -74,6 +77,7 @@ public final class LogState {
         this.epochs = loaded.epochs();
         this.producers = loaded.producers();
         this.directory = loaded.directory();
+        this.diskBudget = environment.background().disk(FileReplacement.directoryOf(directory));
         this.gaps = new OffsetGapMarker(directory);
         this.config = config;
         this.logStartOffset = loaded.logStartOffset();
@@ -119,8 +123,13 @@ public final class LogState {
     public void directory(Path directory) {
         this.directory = directory;
         gaps = new OffsetGapMarker(directory);
+        diskBudget = environment.background().disk(FileReplacement.directoryOf(directory));
         producers.directory(directory);
         segments.list().forEach(segment -> segment.records().movedTo(directory));
+    }
+
+    public BackgroundBudget.Disk diskBudget() {
+        return diskBudget;
     }
 
     OffsetGapMarker gaps() {

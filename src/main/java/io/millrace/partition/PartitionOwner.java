@@ -73,7 +73,7 @@ final class PartitionOwner implements PendingAppends.Completer {
         this.ports = ports;
         this.lagMaxMs = lagMaxMs;
         this.expiry = new ExpiryTimer(vertx, clock, this::expirePending);
-        this.commit = new GroupCommit<>(vertx, clock, flusher, this::onCommitted);
+        this.commit = new GroupCommit<>(vertx, context, clock, flusher, this::onCommitted);
         this.logStartCheckpointer = new LogStartCheckpointer(flusher);
     }
 

@@ -8,6 +8,7 @@ import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.metrics.FlushMeter;
 import io.millrace.common.text.Amounts;
 import io.millrace.partition.flush.Flusher;
+import io.millrace.partition.waiting.BackgroundScheduler;
 import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Context;
 import io.vertx.core.DeploymentOptions;
@@ -59,6 +60,7 @@ public final class PartitionVerticles {
     private final HostedPartitions hostedPartitions;
     private final ReplicaPorts ports;
     private final BlockingPool flushPool;
+    private final BlockingPool writeback;
     private final DiskStallWatchdog stallWatchdog;
     private final FlushMeter flushes = new FlushMeter();
     private final QueueBudget budget = new QueueBudget(QUEUED_COMMANDS_MAX, QUEUED_BYTES_MAX);
@@ -90,11 +92,12 @@ public final class PartitionVerticles {
     /** Creates the owners of a standalone broker. */
     public PartitionVerticles(
             Vertx vertx,
+            BackgroundScheduler scheduler,
             BrokerConfig config,
             Clock clock,
             HostedPartitions hostedPartitions,
             Function<String, Context> threads) {
-        this(vertx, config, clock, hostedPartitions, ReplicaPorts.standalone(), threads);
+        this(vertx, scheduler, config, clock, hostedPartitions, ReplicaPorts.standalone(), threads);
     }
 
     /**
@@ -105,6 +108,7 @@ public final class PartitionVerticles {
      */
     public PartitionVerticles(
             Vertx vertx,
+            BackgroundScheduler scheduler,
             BrokerConfig config,
             Clock clock,
             HostedPartitions hostedPartitions,
@@ -118,6 +122,7 @@ public final class PartitionVerticles {
         this.hostedPartitions = hostedPartitions;
         this.ports = ports;
         this.flushPool = new BlockingPool(vertx, "millrace-flush", FLUSH_THREADS);
+        this.writeback = scheduler.lane("Segment writeback", FLUSH_THREADS);
         this.stallWatchdog = new DiskStallWatchdog(vertx, this, hostedPartitions, config.replicaLagTimeMaxMs());
     }
 
@@ -236,7 +241,8 @@ public final class PartitionVerticles {
             lastChange = lastChange
                     .transform(ended ->
                             Future.join(deployments.stream().map(this::undeploy).toList()))
-                    .transform(ended -> flushPool.drain());
+                    .transform(ended ->
+                            Future.join(flushPool.drain(), writeback.drain()).mapEmpty());
             return lastChange;
         });
     }
@@ -271,7 +277,8 @@ public final class PartitionVerticles {
         int number = owners.all().size();
         String poolName = "millrace-partitions-" + config.nodeId() + "-" + number;
         WorkerExecutor pool = vertx.createSharedWorkerExecutor(poolName, 1, BLOCKED_WARNING_DAYS, TimeUnit.DAYS);
-        PartitionVerticle verticle = new PartitionVerticle(clock, new Flusher(flushPool, flushes), config, ports);
+        PartitionVerticle verticle =
+                new PartitionVerticle(clock, new Flusher(flushPool, writeback, flushes), config, ports);
         DeploymentOptions options =
                 new DeploymentOptions().setThreadingModel(ThreadingModel.WORKER).setWorkerPoolName(poolName);
         return vertx.deployVerticle(verticle, options)

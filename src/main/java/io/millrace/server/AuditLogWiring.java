@@ -53,7 +53,7 @@ final class AuditLogWiring {
                         events,
                         new EventFile(config.file().orElseThrow(), config.maxFileBytes(), config.maxFiles()),
                         broker.clock()));
-        AuditDelivery notifier = new AuditDelivery(broker.vertx(), auditLog, toTopic, toFile);
+        AuditDelivery notifier = new AuditDelivery(broker.vertx(), broker.scheduler(), auditLog, toTopic, toFile);
         notifier.start();
         broker.steps().done("the audit log", () -> {
             recordEvent(auditLog, STOP, broker.nodeId());

@@ -16,7 +16,7 @@ import io.millrace.monitoring.NodeHistory;
 import io.millrace.monitoring.NodeSample;
 import io.millrace.monitoring.ReplicaSampler;
 import io.millrace.partition.HostedPartitions;
-import io.vertx.core.WorkerExecutor;
+import io.millrace.partition.waiting.BlockingPool;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -59,7 +59,7 @@ final class IsrMapWiring {
     void start(BrokerServices services, NodeHistory history, Supplier<List<HealthCheck>> health) {
         ReplicaSampler sampler =
                 new ReplicaSampler(partitions, broker.resources().logs().configuredDirectories(), writer);
-        WorkerExecutor threads = broker.vertx().createSharedWorkerExecutor("millrace-isr-map", 2);
+        BlockingPool threads = broker.scheduler().lane("The ISR map", 2);
         repeat(threads, "read", IsrMapReader.POLL_MS, reader::poll);
         repeat(threads, "update", IsrMap.INTERVAL_MS, () -> {
             sampler.sample(services.cluster().image(), broker.clock().nowNanos());
@@ -87,12 +87,12 @@ final class IsrMapWiring {
     }
 
     /** Runs a task now and at every interval, unless its previous run has not ended. Logs the first of its failures. */
-    private void repeat(WorkerExecutor threads, String action, long intervalMs, Runnable task) {
+    private void repeat(BlockingPool threads, String action, long intervalMs, Runnable task) {
         AtomicBoolean running = new AtomicBoolean();
         AtomicBoolean failing = new AtomicBoolean();
         long timer = broker.vertx().setPeriodic(1, intervalMs, tick -> {
             if (running.compareAndSet(false, true)) {
-                threads.executeBlocking(Executors.callable(task), false).onComplete(result -> {
+                threads.run(Executors.callable(task)).onComplete(result -> {
                     if (!failing.getAndSet(result.failed()) && result.failed() && !stopped) {
                         log.warn(
                                 "Failed to {} the ISR map. The broker retries every {} ms, and reports are older"

@@ -35,6 +35,7 @@ import io.millrace.monitoring.audit.ProtectionAudit;
 import io.millrace.monitoring.prometheus.Telemetry;
 import io.millrace.partition.housekeeping.Housekeeping;
 import io.millrace.partition.retention.PartitionHold;
+import io.millrace.partition.waiting.BackgroundScheduler;
 import io.millrace.security.audit.AuditLog;
 import io.millrace.server.address.ClusterAddress;
 import io.millrace.server.address.ClusterAddressSelector;
@@ -223,7 +224,9 @@ public final class MillraceBroker implements RunningNode {
      * metadata, so that they stop before it.
      */
     private void start(BrokerResources resources) throws IOException {
-        BrokerContext broker = new BrokerContext(config, clock, random, steps, resources, heap);
+        BackgroundScheduler scheduler =
+                new BackgroundScheduler(resources.vertx(), resources.logs().backgroundBudget());
+        BrokerContext broker = new BrokerContext(config, clock, random, steps, resources, heap, scheduler);
         MetadataWiring metadata = new MetadataWiring(broker, telemetry);
         OpenPartitions open = OpenPartitions.none(resources.vertx());
         Optional<ClusterWiring> member =

@@ -47,6 +47,7 @@ final class PartitionWiring {
     static PartitionWiring standalone(BrokerContext broker, MetadataWiring metadata, OpenPartitions openPartitions) {
         PartitionVerticles owners = new PartitionVerticles(
                 broker.vertx(),
+                broker.scheduler(),
                 broker.config(),
                 broker.clock(),
                 openPartitions.directory(),
@@ -90,6 +91,7 @@ final class PartitionWiring {
     ReplicaMoves moves() {
         ReplicaMoves moves = new ReplicaMoves(
                 broker.vertx(),
+                broker.scheduler(),
                 broker.resources().logs().moves(),
                 () -> metadata.config().replicaAlterLogDirsIoMaxBytesPerSecond());
         broker.steps().doneAsync("replica moves between log directories", moves::stop);
@@ -101,12 +103,14 @@ final class PartitionWiring {
     Housekeeping housekeeping() {
         Housekeeping housekeeping = new Housekeeping(
                 broker.vertx(),
+                broker.scheduler(),
                 broker.config(),
                 () -> metadata.config().housekeeping().cleanerBackoffMs(),
                 broker.clock(),
                 broker.resources().logs(),
                 openPartitions.directory());
         broker.steps().doneAsync("housekeeping", housekeeping::stop);
+        broker.steps().done("the pacing of background work", broker.scheduler().budget()::lift);
         return housekeeping;
     }
 

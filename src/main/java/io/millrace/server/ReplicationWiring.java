@@ -24,11 +24,16 @@ import io.millrace.partition.replication.ReplicationThrottle.Side;
 import io.millrace.server.member.LostMembers;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** Wires partition replication between this broker and the others. Started and stopped by the broker. */
 final class ReplicationWiring {
+    private static final int CORES_PER_FETCHER_THREAD = 4;
+    private static final int MAX_FETCHER_THREADS = 8;
+
     private final PartitionVerticles partitions;
     private final RoutingReplicaTransport transport;
     private final ReplicaFetchers fetchers;
@@ -56,13 +61,14 @@ final class ReplicationWiring {
                 config.nodeId(),
                 self::brokerEpoch,
                 vertx,
-                context,
+                fetcherContexts(workers, context),
                 clock,
                 transport,
                 this::wakeOwners,
                 new ReplicationThrottle(Side.FOLLOWER, config, cluster, clock));
         this.partitions = new PartitionVerticles(
                 vertx,
+                broker.scheduler(),
                 config,
                 clock,
                 open.directory(),
@@ -81,6 +87,17 @@ final class ReplicationWiring {
                 transport,
                 open.coldReads(),
                 new ReplicationThrottle(Side.LEADER, config, cluster, clock));
+    }
+
+    /** With few cores, the thread that serves followers also fetches, which saves context switches. */
+    private static List<Context> fetcherContexts(SocketWorkers workers, Context serving) {
+        int count =
+                Math.min(MAX_FETCHER_THREADS, Runtime.getRuntime().availableProcessors() / CORES_PER_FETCHER_THREAD);
+        return count == 0
+                ? List.of(serving)
+                : IntStream.rangeClosed(1, count)
+                        .mapToObj(number -> workers.contextOn("millrace-replication-" + number))
+                        .toList();
     }
 
     private void wakeOwners() {

@@ -8,6 +8,7 @@ import io.millrace.interleaving.Race.Scenario;
 import io.millrace.log.file.FileOpener;
 import io.millrace.log.wal.WalControl;
 import io.millrace.log.wal.WalEntry;
+import io.millrace.log.wal.WalQueueRaces;
 import io.millrace.log.wal.WriteAheadLog;
 import java.io.IOException;
 import java.util.List;
@@ -39,13 +40,15 @@ public final class FlushRaces {
                     log.append("e", REPLACEMENT);
                     log.flush();
                 }),
+                WalQueueRaces.threeOwners(),
                 new Scenario("fsync during retention", FlushRaces::fsyncDuringRetention));
     }
 
     private static Scenario walRace(String name, int earlierFrames, int survivor, Rival rival) {
         return new Scenario("WAL append during " + name, () -> {
             RacingLog log = new RacingLog(100);
-            WriteAheadLog wal = new WriteAheadLog(log.root, 0, FileOpener.SYSTEM, log.clock, inUse -> {});
+            WriteAheadLog wal = new WriteAheadLog(
+                    log.root, 0, FileOpener.SYSTEM, log.clock, log.environment().background(), inUse -> {});
             log.environment().writeAheadLogs().add(log.root, wal);
             WalControl.start(wal);
             for (int flush = 0; flush <= earlierFrames; flush++) { // The first one fsyncs the segment.

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.AbortedTransaction;
 import io.millrace.common.Outcome;
+import io.millrace.common.concurrent.BackgroundBudget;
+import io.millrace.common.concurrent.Pacer;
 import io.millrace.common.config.TopicConfig;
 import io.millrace.common.memory.HeapBudget;
 import io.millrace.common.memory.HeapUse;
@@ -97,6 +99,7 @@ final class RacingLog {
                 new RecoveryBacklog(),
                 new Checkpoints(),
                 new WriteAheadLogs(),
+                new BackgroundBudget(clock),
                 Integer.MAX_VALUE);
     }
 
@@ -186,7 +189,7 @@ final class RacingLog {
 
     void removeDeletedFiles() {
         clock.advanceMs(CONFIG.fileDeleteDelayMs() + 1);
-        environment.deletions().drain();
+        environment.deletions().drain(path -> Pacer.NONE);
     }
 
     /** Returns the offsets that one read_committed fetch shows to its consumer, or the error. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
+import io.millrace.common.concurrent.Pacer;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.TopicConfig;
 import io.millrace.log.directory.FutureReplica;
@@ -102,7 +103,7 @@ final class WalFixture implements AutoCloseable {
     void move(PartitionLog log) throws IOException {
         Path target = root.resolve(logDirectory(log).endsWith("a") ? "b" : "a");
         FutureReplica copy = manager.moves().begin(log, target);
-        copy.catchUp(Long.MAX_VALUE);
+        copy.catchUp(Long.MAX_VALUE, Pacer.NONE);
         assertThat(manager.moves().finish(copy)).isTrue();
     }
 

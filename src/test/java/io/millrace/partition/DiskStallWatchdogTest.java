@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.common.SystemClock;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.testkit.Await;
+import io.millrace.testkit.Schedulers;
 import io.vertx.core.Context;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -25,7 +26,12 @@ class DiskStallWatchdogTest {
         Context context = vertx.getOrCreateContext();
         HostedPartitions partitions = new HostedPartitions();
         PartitionVerticles verticles = new PartitionVerticles(
-                vertx, BrokerConfig.defaults(), SystemClock.INSTANCE, partitions, name -> context);
+                vertx,
+                Schedulers.on(vertx),
+                BrokerConfig.defaults(),
+                SystemClock.INSTANCE,
+                partitions,
+                name -> context);
         DiskStallWatchdog watchdog = new DiskStallWatchdog(vertx, verticles, partitions, STALL_TIMEOUT_MS);
         AtomicInteger stalls = new AtomicInteger();
         watchdog.onStall(stalls::incrementAndGet);

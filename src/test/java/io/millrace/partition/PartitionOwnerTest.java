@@ -45,7 +45,7 @@ class PartitionOwnerTest {
             vertx,
             context,
             SystemClock.INSTANCE,
-            new Flusher(pool, new FlushMeter()),
+            new Flusher(pool, pool, new FlushMeter()),
             ReplicaPorts.standalone(),
             30_000);
     private LogManager logs;

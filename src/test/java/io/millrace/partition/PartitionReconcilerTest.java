@@ -19,6 +19,7 @@ import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.placement.PartitionFootprint;
 import io.millrace.partition.housekeeping.PartitionAccounting;
+import io.millrace.testkit.Schedulers;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -53,7 +54,8 @@ class PartitionReconcilerTest {
         BrokerConfig config =
                 BrokerConfig.defaults().with("log.dirs", dir.toString()).with("partition.instances", "2");
         logs = LogManager.open(config, topic -> TopicConfig.defaults(), SystemClock.INSTANCE);
-        verticles = new PartitionVerticles(vertx, config, SystemClock.INSTANCE, hosted, name -> control);
+        verticles = new PartitionVerticles(
+                vertx, Schedulers.on(vertx), config, SystemClock.INSTANCE, hosted, name -> control);
         await(verticles.start());
         reconciler = new PartitionReconciler(
                 vertx,

@@ -19,6 +19,7 @@ import io.millrace.partition.waiting.PartitionSnapshot;
 import io.millrace.simulation.disk.MemoryFileSystem;
 import io.millrace.simulation.disk.SimulatedDisk;
 import io.millrace.testkit.ManualClock;
+import io.millrace.testkit.Schedulers;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -45,7 +46,8 @@ public final class RacingPartitions {
                 partition -> {},
                 (topicId, partition) -> Future.succeededFuture(),
                 Optional::empty);
-        Flusher flusher = new Flusher(new BlockingPool(vertx, "flush", 1), new FlushMeter());
+        Flusher flusher = new Flusher(
+                new BlockingPool(vertx, "flush", 1), Schedulers.on(vertx).lane("writeback", 1), new FlushMeter());
         PartitionOwner owner = new PartitionOwner(vertx, context, clock, flusher, ports, 30_000);
         for (int index = 0; index < 2; index++) {
             TopicPartition name = new TopicPartition("orders", index);

@@ -31,6 +31,7 @@ import io.millrace.partition.role.PartitionLeadership;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.HostedNode;
+import io.millrace.testkit.Schedulers;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -63,7 +64,10 @@ class SourceAppendsTest {
             vertx,
             context,
             SystemClock.INSTANCE,
-            new Flusher(new BlockingPool(vertx, "test-flush", 1), new FlushMeter()),
+            new Flusher(
+                    new BlockingPool(vertx, "test-flush", 1),
+                    Schedulers.on(vertx).lane("writeback", 1),
+                    new FlushMeter()),
             ReplicaPorts.standalone(),
             30_000);
     private final List<Truncation> truncations = new CopyOnWriteArrayList<>();

@@ -59,7 +59,7 @@ final class SteppedOwner implements AutoCloseable {
     private final BlockingPool pool = new BlockingPool(vertx, "test-flush", 1);
 
     final PartitionOwner owner =
-            new PartitionOwner(vertx, context, clock, new Flusher(pool, new FlushMeter()), ports(), LAG_MAX_MS);
+            new PartitionOwner(vertx, context, clock, new Flusher(pool, pool, new FlushMeter()), ports(), LAG_MAX_MS);
 
     private ReplicaPorts ports() {
         return new ReplicaPorts(

@@ -84,7 +84,12 @@ public final class HostedNode implements AutoCloseable {
                 .with("partition.instances", Integer.toString(instances));
         logs = LogManager.open(config, topic -> TopicConfig.defaults(), SystemClock.INSTANCE, opener);
         verticles = new PartitionVerticles(
-                vertx, config, SystemClock.INSTANCE, directory, new SocketWorkers(vertx)::contextOn);
+                vertx,
+                Schedulers.on(vertx),
+                config,
+                SystemClock.INSTANCE,
+                directory,
+                new SocketWorkers(vertx)::contextOn);
         await(verticles.start());
         hosting = new PartitionReconciler(
                 vertx,
@@ -121,7 +126,7 @@ public final class HostedNode implements AutoCloseable {
                 coldReads,
                 Optional.empty(),
                 (hosted, offset) -> Future.succeededFuture(Outcome.done(true)));
-        moves = new ReplicaMoves(vertx, logs.moves(), () -> Long.MAX_VALUE);
+        moves = new ReplicaMoves(vertx, Schedulers.on(vertx), logs.moves(), () -> Long.MAX_VALUE);
         logDirs = new HostedLogDirService(logs, directory, () -> image, moves, coldReads);
     }
 

@@ -97,13 +97,14 @@ public final class ReplicatedNode {
                 id,
                 () -> brokerEpoch,
                 vertx,
-                context,
+                List.of(context),
                 SteadyClock.INSTANCE,
                 transport,
                 this::wakeOwners,
                 new ReplicationThrottle(Side.FOLLOWER, config, view, SteadyClock.INSTANCE));
         verticles = new PartitionVerticles(
                 vertx,
+                Schedulers.on(vertx),
                 config,
                 SteadyClock.INSTANCE,
                 directory,

@@ -1,4 +1,4 @@
-/** Blocking waits with a timeout. */
+/** Blocking waits with a timeout, and limits on the time and the threads that background work uses. */
 @NullMarked
 package io.millrace.common.concurrent;
 

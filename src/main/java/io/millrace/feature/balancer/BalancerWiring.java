@@ -41,6 +41,7 @@ final class BalancerWiring implements BrokerFeature {
         BrokerContext broker = context.broker();
         Balancer balancer = new Balancer(
                 broker.vertx(),
+                broker.scheduler().pacedLane("The balancer", 1),
                 new Balancer.Dependencies(
                         broker.config(),
                         broker.clock(),

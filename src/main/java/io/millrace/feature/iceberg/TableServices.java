@@ -107,9 +107,13 @@ final class TableServices {
             DiskSpaceMonitor disks) {
         Path logDir = node.config().logDirs().get(0);
         Supplier<UUID> random = () -> random(node.random());
-        LocalDataFiles folder =
-                new LocalDataFiles(logDir, node.nodeId(), random, new DataFileReplicator(peers, node.nodeId()));
-        BlockingPool translators = new BlockingPool(node.vertx(), "millrace-tables", 1);
+        LocalDataFiles folder = new LocalDataFiles(
+                logDir,
+                node.nodeId(),
+                random,
+                new DataFileReplicator(peers, node.nodeId()),
+                () -> node.scheduler().budget().pacerFor(logDir.toAbsolutePath().normalize()));
+        BlockingPool translators = node.scheduler().pacedLane("The table writer", 1);
         DataFiles files = new DataFiles(folder, node.nodeId(), reads, peers, cluster);
         TableUpdater.Dependencies ports = new TableUpdater.Dependencies(
                 translators,
@@ -127,7 +131,7 @@ final class TableServices {
                 topic -> configs.effective(topic).table(),
                 shards,
                 ports);
-        BlockingPool mergers = new BlockingPool(node.vertx(), "millrace-table-merges", 1);
+        BlockingPool mergers = node.scheduler().pacedLane("Table maintenance", 1);
         TableMaintenance tidied =
                 new TableMaintenance(node.vertx(), node.clock(), cluster, configs::effective, shards, mergers, ports);
         TimedWait.await("the table file server to start", files.serve());

@@ -61,6 +61,7 @@ final class TieringWiring implements BrokerFeature {
         Tiering opened = new Tiering(
                 new Tiering.Dependencies(
                         broker.vertx(),
+                        broker.scheduler(),
                         new SocketWorkers(broker.vertx()).contextOn("millrace-store"),
                         broker.nodeId(),
                         broker.config().cluster().isStandalone(),

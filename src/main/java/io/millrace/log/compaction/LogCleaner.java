@@ -1,9 +1,11 @@
 package io.millrace.log.compaction;
 
 import io.millrace.common.AbortedTransaction;
+import io.millrace.common.concurrent.Pacer;
 import io.millrace.log.CleanableSegment;
 import io.millrace.log.CleanedSegment;
 import io.millrace.log.PartitionLog;
+import io.millrace.log.file.DiskSpaceReserve;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordReader;
@@ -48,6 +50,13 @@ public final class LogCleaner {
         }
     }
 
+    /** On a disk that is filling up, freeing space matters more than latency. */
+    private static Pacer pacerOf(PartitionLog log) {
+        return DiskSpaceReserve.isLowOnSpace(log.directory())
+                ? Pacer.NONE
+                : log.components().state().diskBudget().pacer();
+    }
+
     private void failIfStopping() throws AbortedException {
         if (stopping.getAsBoolean()) {
             throw new AbortedException();
@@ -82,12 +91,14 @@ public final class LogCleaner {
     private void buildOffsetMap(CleaningPlan plan, KeyOffsetMap map) throws IOException, CorruptRecordException {
         TransactionTracker transactions =
                 new TransactionTracker(plan.log().abortedTransactions(plan.firstDirtyOffset(), plan.endOffset()));
+        Pacer pacer = pacerOf(plan.log());
         for (CleanableSegment segment : plan.segments()) {
             if (segment.endOffset() <= plan.firstDirtyOffset()) {
                 continue;
             }
             boolean[] full = {false};
             segment.forEach(batch -> {
+                pacer.pause();
                 failIfStopping();
                 if (batch.lastOffset() < plan.firstDirtyOffset()) {
                     return true;
@@ -164,10 +175,15 @@ public final class LogCleaner {
         public Cleaned next() throws IOException, CorruptRecordException {
             List<CleanableSegment> group = groups.next();
             CleanedSegment output = log.swap().begin(group);
+            Pacer pacer = pacerOf(log);
             boolean finished = false;
             try {
                 for (CleanableSegment source : group) {
-                    source.forEach(batch -> copy(batch, filter, transactions, output));
+                    source.forEach(batch -> {
+                        output.writeBack(pacer);
+                        pacer.pause();
+                        return copy(batch, filter, transactions, output);
+                    });
                 }
                 output.finish();
                 finished = true;

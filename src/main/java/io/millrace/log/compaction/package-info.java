@@ -1,4 +1,4 @@
-/** Log compaction (cleanup.policy=compact). Pure. May use common, log, log.producer and log.record. */
+/** Log compaction (cleanup.policy=compact). Pure. May use common, log, log.file, log.producer and log.record. */
 @NullMarked
 package io.millrace.log.compaction;
 

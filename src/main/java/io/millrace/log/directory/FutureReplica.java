@@ -1,6 +1,7 @@
 package io.millrace.log.directory;
 
 import io.millrace.common.Invariants;
+import io.millrace.common.concurrent.Pacer;
 import io.millrace.common.file.FileReplacement;
 import io.millrace.log.LeaderEpochCache;
 import io.millrace.log.LogPosition;
@@ -46,8 +47,6 @@ public final class FutureReplica {
 
     /** The most that the owner may copy in the final step, during which appends wait. */
     private static final long LAST_STEP_BYTES = 4 << 20;
-
-    private static final long CHUNK_BYTES = 8 << 20;
 
     private final PartitionLog log;
     private final LogDirectory target;
@@ -127,9 +126,14 @@ public final class FutureReplica {
         return directory;
     }
 
+    /** Returns the bytes that remain to be copied. Any thread. */
+    public long remainingBytes() {
+        return log.sizeBytes() - copiedBytes.get();
+    }
+
     /** Returns whether the remainder is small enough for the owner to copy. */
     boolean isNearlyCaughtUp() {
-        return log.sizeBytes() - copiedBytes.get() <= LAST_STEP_BYTES;
+        return remainingBytes() <= LAST_STEP_BYTES;
     }
 
     /**
@@ -138,7 +142,7 @@ public final class FutureReplica {
      * @param maxBytes the most to copy
      * @throws IOException if either directory failed, or the move was canceled
      */
-    public void catchUp(long maxBytes) throws IOException {
+    public void catchUp(long maxBytes, Pacer pacer) throws IOException {
         failIfCancelled();
         long stopAtBytes = maxBytes > Long.MAX_VALUE / 2 ? Long.MAX_VALUE / 2 : copiedBytes.get() + maxBytes;
         LogState state = log.components().state();
@@ -152,7 +156,7 @@ public final class FutureReplica {
                 int present = copied.getOrDefault(segment.baseOffset(), new CopiedSegment(segment, 0, false))
                         .bytes();
                 int limit = (int) Math.min(whole, present + stopAtBytes - copiedBytes.get());
-                copy(state, segment, limit, !active && limit == whole);
+                copy(state, segment, limit, !active && limit == whole, pacer);
                 if (limit < whole) {
                     return;
                 }
@@ -175,7 +179,7 @@ public final class FutureReplica {
         state.segments().active().persistIndexes();
         state.fsyncTransactionIndex();
         state.snapshotEvictedProducers();
-        catchUp(Long.MAX_VALUE);
+        catchUp(Long.MAX_VALUE, Pacer.NONE);
         for (LogSegment segment : state.segments().list()) {
             CopiedSegment copy = Objects.requireNonNull(copied.get(segment.baseOffset()), "segment not copied");
             Invariants.check(
@@ -204,14 +208,14 @@ public final class FutureReplica {
         }
     }
 
-    private void copy(LogState state, LogSegment segment, int limit, boolean sealed) throws IOException {
+    private void copy(LogState state, LogSegment segment, int limit, boolean sealed, Pacer pacer) throws IOException {
         CopiedSegment known = copied.getOrDefault(segment.baseOffset(), new CopiedSegment(segment, 0, false));
         if (known.bytes() < limit || !copied.containsKey(segment.baseOffset())) {
             if (!segment.records().retain()) {
                 return; // Deleted concurrently; the next pass will not list it.
             }
             try {
-                append(segment, known.bytes(), limit);
+                append(segment, known.bytes(), limit, pacer);
             } catch (NoSuchFileException renamed) {
                 if (state.segments().contains(segment)) {
                     throw renamed;
@@ -228,7 +232,7 @@ public final class FutureReplica {
         }
     }
 
-    private void append(LogSegment segment, int from, int limit) throws IOException {
+    private void append(LogSegment segment, int from, int limit, Pacer pacer) throws IOException {
         Path file = targetPath(segment.records().path());
         endOffset = Math.max(endOffset, segment.baseOffset());
         try (FileChannel out = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
@@ -236,13 +240,17 @@ public final class FutureReplica {
             long position = from;
             while (position < limit) {
                 failIfCancelled();
-                long count = segment.records().transferTo(position, Math.min(CHUNK_BYTES, limit - position), out);
+                long count = segment.records().transferTo(position, Math.min(pacer.stepBytes(), limit - position), out);
                 if (count <= 0) {
                     throw new IOException(
                             segment.records().path() + " ends at byte " + position + ", expected " + limit);
                 }
                 position += count;
                 copiedBytes.addAndGet(count);
+                if (position < limit) {
+                    out.force(false);
+                    pacer.pause();
+                }
             }
             out.force(true);
         }

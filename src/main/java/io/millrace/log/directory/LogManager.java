@@ -4,6 +4,7 @@ import io.millrace.common.Clock;
 import io.millrace.common.FileErrorMessages;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
+import io.millrace.common.concurrent.BackgroundBudget;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.TopicConfig;
 import io.millrace.common.file.FileReplacement;
@@ -231,6 +232,10 @@ public final class LogManager implements AutoCloseable {
     /** The write-ahead logs of the online directories. */
     public Collection<WriteAheadLog> writeAheadLogs() {
         return environment.writeAheadLogs().all();
+    }
+
+    public BackgroundBudget backgroundBudget() {
+        return environment.background();
     }
 
     /** Moves between log directories. */
@@ -464,7 +469,7 @@ public final class LogManager implements AutoCloseable {
 
     /** Removes renamed segments and directories whose delay has passed; called by a timer. */
     public void deleteExpiredFiles() {
-        environment.deletions().drain();
+        environment.deletions().drain(environment.background()::pacerFor);
     }
 
     /** Flushes every log, writes checkpoints and the clean-shutdown markers, releases the locks. */

@@ -32,8 +32,13 @@ final class WalStartup {
         }
         marker.setWalInUse(false);
         if (config.logWalBytes() > 0) {
-            WriteAheadLog wal =
-                    new WriteAheadLog(path, config.logWalBytes(), environment.opener(), environment.clock(), marker);
+            WriteAheadLog wal = new WriteAheadLog(
+                    path,
+                    config.logWalBytes(),
+                    environment.opener(),
+                    environment.clock(),
+                    environment.background(),
+                    marker);
             environment.writeAheadLogs().add(path, wal);
         }
     }

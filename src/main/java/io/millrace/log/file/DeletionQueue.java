@@ -1,6 +1,7 @@
 package io.millrace.log.file;
 
 import io.millrace.common.Clock;
+import io.millrace.common.concurrent.Pacer;
 import io.millrace.common.file.FileReplacement;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.PriorityBlockingQueue;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,7 +48,7 @@ public final class DeletionQueue {
     }
 
     /** Deletes the entries that are due. A failure is logged, and the file is left for the next startup. */
-    public void drain() {
+    public void drain(Function<Path, Pacer> pacers) {
         long nowMs = clock.monotonicMs();
         for (Entry entry = entries.poll(); entry != null; entry = entries.poll()) {
             if (entry.dueMs() > nowMs) {
@@ -54,7 +56,8 @@ public final class DeletionQueue {
                 return;
             }
             try {
-                removeTree(entry.path());
+                boolean urgent = DiskSpaceReserve.isLowOnSpace(FileReplacement.directoryOf(entry.path()));
+                removeTree(entry.path(), urgent ? Pacer.NONE : pacers.apply(entry.path()));
             } catch (IOException failed) {
                 LOG.warn(
                         "Cannot delete {}: {}. The deletion is retried at the next startup. Check the file permissions.",
@@ -66,12 +69,17 @@ public final class DeletionQueue {
 
     /** Deletes a file or directory recursively, ignoring missing ones. */
     public static void removeTree(Path path) throws IOException {
+        removeTree(path, Pacer.NONE);
+    }
+
+    private static void removeTree(Path path, Pacer pacer) throws IOException {
         if (Files.isDirectory(path)) {
             for (Path child : children(path)) {
-                removeTree(child);
+                removeTree(child, pacer);
             }
         }
         Files.deleteIfExists(path);
+        pacer.pause();
     }
 
     /** Deletes what a failed operation has created, without hiding the cause if that fails too. */

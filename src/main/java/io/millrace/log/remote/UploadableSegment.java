@@ -1,6 +1,7 @@
 package io.millrace.log.remote;
 
 import io.millrace.common.AbortedTransaction;
+import io.millrace.common.concurrent.Pacer;
 import io.millrace.log.LogPosition;
 import io.millrace.log.PartitionLog;
 import io.millrace.log.segment.LogSegment;
@@ -86,7 +87,7 @@ public final class UploadableSegment implements AutoCloseable {
                     segment.largestTimestampMs(),
                     log.abortedTransactions(fromOffset, endOffset),
                     pieceBytes);
-            copy.scan();
+            copy.scan(log.components().state().diskBudget().pacer());
             opened = true;
             return copy;
         } finally {
@@ -96,7 +97,7 @@ public final class UploadableSegment implements AutoCloseable {
         }
     }
 
-    private void scan() throws IOException {
+    private void scan(Pacer pacer) throws IOException {
         long[] begun = {baseOffset, position, -1};
         CRC32C crc = new CRC32C();
         new BatchScan()
@@ -116,6 +117,7 @@ public final class UploadableSegment implements AutoCloseable {
                     begun[2] = Math.max(begun[2], batch.maxTimestampMs());
                     crc.update(bytes.duplicate());
                     checksums.add(bytes);
+                    pacer.pause();
                 });
         chunks.add(new Chunk(
                 begun[0], begun[1] - position, (int) (file.sizeBytes() - begun[1]), begun[2], (int) crc.getValue()));

@@ -26,7 +26,8 @@ final class SegmentSync {
 
     /** Returns once the entries that the targets had when it was called are durable in their segments. */
     void fsync(Collection<WalTarget> targets) throws IOException {
-        ParallelFsync.forEach(targets, target -> target.file().fsyncIfWritten());
+        ParallelFsync.forEach(targets, target -> target.writeBack(writer.generation()));
+
         List<WalTarget> failed =
                 targets.stream().filter(WalTarget::hasFsyncFailed).toList();
         if (!failed.isEmpty()) {

@@ -3,11 +3,13 @@ package io.millrace.log.wal;
 import static io.millrace.log.wal.WriteAheadLog.FILES;
 
 import io.millrace.common.Clock;
+import io.millrace.common.concurrent.Pacer;
 import io.millrace.log.file.FileOpener;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Creates, recycles and deletes the files of a WAL. Files with frames are always invalidated oldest first, because an append must not
@@ -21,6 +23,7 @@ final class WalCheckpointer {
     private final WalMarker marker;
     private final WalWriter writer;
     private final SegmentSync segments;
+    private final SegmentWriteback writeback;
     private final List<WalFile> files = new ArrayList<>();
     private volatile int fileCount;
     private long generation;
@@ -33,6 +36,11 @@ final class WalCheckpointer {
         this.marker = marker;
         this.writer = writer;
         this.segments = new SegmentSync(writer);
+        this.writeback = new SegmentWriteback(writer, this::isRunningOutOfSpace);
+    }
+
+    private boolean isRunningOutOfSpace() {
+        return writer.freeBytes() < (long) fileBytes * fileCount / 4;
     }
 
     int fileCount() {
@@ -44,32 +52,56 @@ final class WalCheckpointer {
         return fileCount < Math.min(FILES, 1 + 2 * writer.usedBytes() / fileBytes);
     }
 
-    void addFile() throws IOException {
+    void addFile(Pacer pacer) throws IOException {
         marker.setWalInUse(true);
-        WalFile file = WalFile.create(opener, directory.resolve(WalFile.PREFIX + files.size()), fileBytes);
+        WalFile file = WalFile.create(opener, directory.resolve(WalFile.PREFIX + files.size()), fileBytes, pacer);
         files.add(file);
         fileCount = files.size();
         file.recycle(++generation, clock.monotonicMs());
         writer.addSpare(file);
     }
 
-    /** Fsyncs the segments that the full files have entries for, and recycles those files. Appends continue meanwhile. */
-    void checkpoint() throws IOException {
+    void fsyncLargeSegments(Pacer pacer) throws IOException {
+        writeback.fsyncLarge(pacer);
+    }
+
+    /** Recycles the oldest file, after fsyncing the segments that still depend on it. The file must be full. */
+    void checkpointOldest(Pacer pacer) throws IOException {
+        WalFile oldest = writer.usedFiles().get(0);
+        Set<WalTarget> targets = writer.targetsIn(List.of(oldest));
+        writeback.fsyncAll(
+                targets.stream()
+                        .filter(target -> target.needsWriteback(oldest.generation()))
+                        .toList(),
+                pacer);
+        if (targets.stream().anyMatch(WalTarget::hasFsyncFailed)) {
+            checkpointAll(); // A repair reads the whole WAL, so it should not be repeated for each file.
+        } else {
+            recycle(oldest);
+        }
+    }
+
+    /** Fsyncs or repairs all segments that have entries, and recycles the full files. Appends continue meanwhile. */
+    void checkpointAll() throws IOException {
         List<WalFile> used = writer.usedFiles();
         segments.fsync(writer.targetsIn(used));
         for (WalFile file : used.subList(0, Math.max(0, used.size() - 1))) {
-            writer.runExclusively(
-                    () -> { // A repair may be reading the file.
-                        try {
-                            file.recycle(++generation, clock.monotonicMs());
-                        } catch (IOException failed) {
-                            writer.stop();
-                            throw failed;
-                        }
-                        writer.removeOldest();
-                        writer.addSpare(file);
-                    });
+            recycle(file);
         }
+    }
+
+    /** Holds the writer's lock, because a repair may be reading the file. */
+    private void recycle(WalFile oldest) throws IOException {
+        writer.runExclusively(() -> {
+            try {
+                oldest.recycle(++generation, clock.monotonicMs());
+            } catch (IOException failed) {
+                writer.stop();
+                throw failed;
+            }
+            writer.removeOldest();
+            writer.addSpare(oldest);
+        });
     }
 
     /** Stops writing, fsyncs all segments that have entries, and deletes the WAL. Needs no free disk space. Can be retried. */

@@ -4,6 +4,7 @@ import static io.millrace.log.wal.WalFormat.PAGE_BYTES;
 
 import com.sun.nio.file.ExtendedOpenOption;
 import io.millrace.common.TopicPartition;
+import io.millrace.common.concurrent.Pacer;
 import io.millrace.common.file.FileReplacement;
 import io.millrace.log.file.FileOpener;
 import java.io.IOException;
@@ -32,6 +33,7 @@ final class WalFile {
 
     private static final Logger LOG = LoggerFactory.getLogger(WalFile.class);
     private static final ByteBuffer ZEROS = WalFormat.allocate(256 << 10);
+    private static final int ZEROS_PER_FSYNC = 4 * Pacer.STEP_BYTES;
     private static final SecureRandom NONCES = new SecureRandom();
 
     private final Path path;
@@ -62,11 +64,15 @@ final class WalFile {
     }
 
     /** Creates a durable file of zeros. It is usable after {@link #recycle}. */
-    static WalFile create(FileOpener opener, Path path, int sizeBytes) throws IOException {
+    static WalFile create(FileOpener opener, Path path, int sizeBytes, Pacer pacer) throws IOException {
         WalFile file = new WalFile(path, open(opener, path), sizeBytes);
         try {
             for (int at = 0; at < sizeBytes; at += ZEROS.capacity()) {
                 writeFully(file.channel, ZEROS.slice(0, Math.min(ZEROS.capacity(), sizeBytes - at)), at);
+                if (at > 0 && at % ZEROS_PER_FSYNC == 0) {
+                    file.channel.force(false); // Otherwise the next flush of the disk's cache pays for the whole file.
+                    pacer.charge();
+                }
             }
             file.channel.force(true);
             FileReplacement.fsync(FileReplacement.directoryOf(path));
@@ -127,6 +133,10 @@ final class WalFile {
 
     Map<TopicPartition, List<WalTarget>> targets() {
         return targets;
+    }
+
+    long generation() {
+        return header.generation();
     }
 
     Path path() {

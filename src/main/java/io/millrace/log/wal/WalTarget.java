@@ -2,9 +2,13 @@ package io.millrace.log.wal;
 
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
+import io.millrace.common.concurrent.Jitter;
+import io.millrace.common.concurrent.Pacer;
 import io.millrace.log.segment.LogSegment;
 import io.millrace.log.segment.SegmentFile;
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,12 +30,20 @@ public final class WalTarget {
     /** The generation of the newest WAL file that lists this target. Guarded by the writer's lock. */
     private long generation = -1;
 
+    /** The dirty bytes at which the segment is fsynced. It varies, so that evenly loaded partitions are not all due at once. */
+    private final long writebackBytes;
+
+    private final AtomicLong dirtyBytes = new AtomicLong();
+    /** The entries in WAL files before this generation are fsynced in the segment, unless {@link #hasFsyncFailed}. */
+    private volatile long writtenBackBefore;
+
     /** Creates a target for the current state of the file. It may be used once an fsync that starts after this call has succeeded. */
     public WalTarget(WriteAheadLog wal, TopicPartition partition, TopicId topicId, LogSegment segment) {
         this.wal = wal;
         this.partition = partition;
         this.segment = segment;
         this.entryPrefix = WalFormat.appendPrefix(partition, topicId, segment.baseOffset());
+        this.writebackBytes = Jitter.around(Pacer.STEP_BYTES, partition);
         this.unflushed = wal.newUnflushedCopy();
         this.truncations = segment.records().truncations();
         this.fsyncFailures = segment.records().fsyncFailures();
@@ -81,6 +93,31 @@ public final class WalTarget {
         boolean first = generation != fileGeneration;
         generation = fileGeneration;
         return first;
+    }
+
+    /** Counts an entry. Returns true if it makes the segment due for a writeback. */
+    boolean onLogged(int sizeBytes) {
+        long before = dirtyBytes.getAndAdd(sizeBytes);
+        return before < writebackBytes && before + sizeBytes >= writebackBytes;
+    }
+
+    boolean isOverdue() {
+        return dirtyBytes.get() > writebackBytes * 3 / 2;
+    }
+
+    /**
+     * Fsyncs the segment. Bytes reach the segment before they reach the WAL, so this covers all entries of earlier generations.
+     *
+     * @param currentGeneration the writer's generation, read before this call
+     */
+    void writeBack(long currentGeneration) throws IOException {
+        dirtyBytes.set(0);
+        file().fsyncIfWritten();
+        writtenBackBefore = currentGeneration;
+    }
+
+    boolean needsWriteback(long fileGeneration) {
+        return writtenBackBefore <= fileGeneration;
     }
 
     WriteAheadLog wal() {

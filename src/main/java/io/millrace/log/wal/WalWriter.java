@@ -23,16 +23,15 @@ import org.slf4j.LoggerFactory;
 /**
  * Writes frames to the files of a WAL. Each frame is durable before the next is written, so only the last one can be torn.
  *
- * <p>Thread-safe because of its lock. The thread that holds the lock also writes the entries of the threads that wait for it, so all
- * owners share one fsync.
+ * <p>Thread-safe because of its lock. The lock is fair, because a busy {@link WalQueue} would otherwise starve checkpoints.
  */
 final class WalWriter {
     private static final Logger LOG = LoggerFactory.getLogger(WalWriter.class);
 
     private final int fileBytes;
-    private final ReentrantLock lock = new ReentrantLock();
-    /** At most one element for each thread in {@link #append}. */
-    private final Queue<List<WalEntry>> waiting = new ConcurrentLinkedQueue<>();
+    private final ReentrantLock lock = new ReentrantLock(true);
+    /** The targets that are due for a writeback. Bounded by the size of the WAL. */
+    private final Queue<WalTarget> large = new ConcurrentLinkedQueue<>();
     /** The files that have frames, oldest first. Frames are added to the last one. */
     private final ArrayDeque<WalFile> used = new ArrayDeque<>();
     /** The recycled files, in the order of their generations. */
@@ -47,6 +46,7 @@ final class WalWriter {
 
     private volatile long freeBytes;
     private volatile long usedBytes;
+    private volatile long generation;
 
     WalWriter(int fileBytes) {
         this.fileBytes = fileBytes;
@@ -65,18 +65,32 @@ final class WalWriter {
         return usedBytes;
     }
 
+    /** Returns the generation of the file that frames are added to. Earlier generations get no more entries. */
+    long generation() {
+        return generation;
+    }
+
+    boolean hasLargeTargets() {
+        return !large.isEmpty();
+    }
+
+    List<WalTarget> takeLargeTargets() {
+        List<WalTarget> taken = new ArrayList<>();
+        for (WalTarget target = large.poll(); target != null; target = large.poll()) {
+            taken.add(target);
+        }
+        return taken;
+    }
+
     boolean isStopped() {
         return stopped;
     }
 
     /** Writes as many of the entries as possible and marks them durable. */
     void append(List<WalEntry> entries) {
-        waiting.add(entries);
         lock.lock();
         try {
-            for (List<WalEntry> group = waiting.poll(); group != null; group = waiting.poll()) {
-                group.forEach(this::add);
-            }
+            entries.forEach(this::add);
             writeEntries();
         } finally {
             framed.clear();
@@ -91,6 +105,9 @@ final class WalWriter {
         if ((!framed.isEmpty() || beginFrame(entry.sizeBytes())) && entry.encode(frame())) {
             used.getLast().addTarget(entry.target()); // Before the write, which may reach the disk even if it fails.
             framed.add(entry);
+            if (entry.target().onLogged(entry.sizeBytes())) {
+                large.add(entry.target());
+            }
         }
     }
 
@@ -111,6 +128,7 @@ final class WalWriter {
                 return false;
             }
             used.addLast(spare.removeFirst());
+            generation = used.getLast().generation();
         }
         frame().clear()
                 .limit(Math.min(MAX_FRAME_BYTES, used.getLast().remainingBytes()))

@@ -2,6 +2,8 @@ package io.millrace.log.wal;
 
 import io.millrace.common.Clock;
 import io.millrace.common.TopicPartition;
+import io.millrace.common.concurrent.BackgroundBudget;
+import io.millrace.common.concurrent.Pacer;
 import io.millrace.log.file.DiskSpaceReserve;
 import io.millrace.log.file.FileOpener;
 import java.io.IOException;
@@ -45,7 +47,9 @@ public final class WriteAheadLog {
     private final Path directory;
     private final int fileBytes;
     private final Clock clock;
+    private final BackgroundBudget.Disk budget;
     private final WalWriter writer;
+    private final WalQueue queue;
     private final WalCheckpointer checkpointer;
     private final ReentrantLock maintenanceLock = new ReentrantLock();
     private final AtomicBoolean maintenanceScheduled = new AtomicBoolean();
@@ -58,13 +62,16 @@ public final class WriteAheadLog {
     private boolean failing;
 
     /** Creates a WAL without files, in a directory that {@link WalRecovery} has left without any. */
-    public WriteAheadLog(Path directory, long maxBytes, FileOpener opener, Clock clock, WalMarker marker) {
+    public WriteAheadLog(
+            Path directory, long maxBytes, FileOpener opener, Clock clock, BackgroundBudget budget, WalMarker marker) {
         long sizeBytes =
                 Math.max(MIN_BYTES, Math.min(maxBytes, directory.toFile().getTotalSpace() / DISK_FRACTION));
         this.directory = directory;
         this.fileBytes = Math.toIntExact(sizeBytes / FILES) & -WalFormat.PAGE_BYTES;
         this.clock = clock;
         this.writer = new WalWriter(fileBytes);
+        this.queue = new WalQueue(this::append, clock);
+        this.budget = budget.disk(directory);
         this.checkpointer = new WalCheckpointer(directory, fileBytes, opener, clock, marker, writer);
         this.pausedUntilMs = clock.monotonicMs();
     }
@@ -79,6 +86,11 @@ public final class WriteAheadLog {
         if (missedFlushes.get() < FLUSHES_BEFORE_START) {
             missedFlushes.incrementAndGet();
         }
+    }
+
+    /** Returns the queue through which partition owners append. */
+    public WalQueue queue() {
+        return queue;
     }
 
     /** Writes and fsyncs the entries. The caller must fsync the segment of each one that is not durable afterward. Blocks on disk I/O. */
@@ -115,9 +127,13 @@ public final class WriteAheadLog {
         checkpointRequested.set(true);
     }
 
-    /** Returns the task that adds files or runs a checkpoint, if one is due. The caller must run it on a thread that may block. */
+    /** Returns the task that adds files, fsyncs segments or recycles files, if one is due. The caller must run it on a thread that may block. */
     public Optional<Runnable> dueTask() {
-        boolean due = writer.isStopped() || needsFiles() || needsCheckpoint();
+        boolean due = writer.isStopped()
+                || needsFiles()
+                || needsCheckpoint()
+                || checkpointRequested.get()
+                || writer.hasLargeTargets();
         if (!due || isPaused() || !maintenanceScheduled.compareAndSet(false, true)) {
             return Optional.empty();
         }
@@ -135,7 +151,7 @@ public final class WriteAheadLog {
     }
 
     private boolean needsCheckpoint() {
-        return checkpointRequested.get() || writer.usedBytes() >= (long) fileBytes * FILES * 3 / 4;
+        return writer.usedBytes() >= (long) fileBytes * FILES / 2;
     }
 
     private boolean isPaused() {
@@ -176,12 +192,20 @@ public final class WriteAheadLog {
             checkpointer.deleteAll();
             missedFlushes.set(0);
         }
-        while (!isPaused() && needsFiles()) {
-            checkpointer.addFile();
+        if (checkpointRequested.getAndSet(false)) {
+            checkpointer.checkpointAll();
         }
-        if (needsCheckpoint()) {
-            checkpointRequested.set(false);
-            checkpointer.checkpoint();
+        Pacer pacer = budget.pacer();
+        // Bounded, so that a revocation that waits for the lock gets its turn under constant load.
+        for (int step = 0; step < FILES && !isPaused(); step++) {
+            checkpointer.fsyncLargeSegments(pacer);
+            if (needsFiles()) {
+                checkpointer.addFile(pacer);
+            } else if (needsCheckpoint()) {
+                checkpointer.checkpointOldest(pacer);
+            } else {
+                return;
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 package io.millrace.monitoring.audit;
 
+import io.millrace.partition.waiting.BackgroundScheduler;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.security.audit.AuditLog;
 import io.vertx.core.Context;
@@ -34,13 +35,18 @@ public final class AuditDelivery {
     private Future<?> toFile = Future.succeededFuture();
     private boolean isLate;
 
-    public AuditDelivery(Vertx vertx, AuditLog auditLog, Optional<TopicDelivery> topic, Optional<FileDelivery> file) {
+    public AuditDelivery(
+            Vertx vertx,
+            BackgroundScheduler scheduler,
+            AuditLog auditLog,
+            Optional<TopicDelivery> topic,
+            Optional<FileDelivery> file) {
         this.vertx = vertx;
         this.context = vertx.getOrCreateContext();
         this.auditLog = auditLog;
         this.topic = topic;
         this.file = file;
-        this.pool = new BlockingPool(vertx, "millrace-audit", 1);
+        this.pool = scheduler.lane("The audit log", 1);
     }
 
     /** Starts polling. */

@@ -1,7 +1,6 @@
 package io.millrace.partition.flush;
 
 import io.millrace.log.FlushTicket;
-import io.millrace.log.wal.ParallelFsync;
 import io.millrace.log.wal.WalEntry;
 import io.millrace.log.wal.WriteAheadLog;
 import java.io.IOException;
@@ -13,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The logs that one group commit makes durable, up to their ends at the time the group was formed.
  *
- * <p>Formed and finished on the owner's context. In between, {@link #fsyncRemaining} may run on several threads. Each
- * task is claimed by one of them, and the owner reads the failures only after all have returned.
+ * <p>Formed and finished on the owner's context. In between, the WALs write their batches, and {@link #segmentFsyncs} may run on several
+ * threads. Each ticket is claimed by one of them, and the owner reads the failures only after all have returned.
  */
 final class FlushGroup<M extends FlushMember> {
     private final long startNanos;
@@ -30,8 +29,6 @@ final class FlushGroup<M extends FlushMember> {
     private final List<WalBatch> nonEmptyBatches;
     /** The indexes of the tickets that fsync their own segments. */
     private final List<Integer> direct = new ArrayList<>();
-
-    private final AtomicInteger next = new AtomicInteger();
 
     /** Takes a ticket from each member, skipping those that cannot provide one. */
     FlushGroup(List<M> due, long nowNanos) {
@@ -137,20 +134,18 @@ final class FlushGroup<M extends FlushMember> {
         return members;
     }
 
-    /** Runs tasks until all are claimed. Blocks on disk I/O. A failure of one does not stop the others. */
-    void fsyncRemaining() {
-        for (int task = next.getAndIncrement(); task < taskCount(); task = next.getAndIncrement()) {
-            if (task < nonEmptyBatches.size()) {
-                write(nonEmptyBatches.get(task));
-            } else {
-                fsync(direct.get(task - nonEmptyBatches.size()));
-            }
-        }
+    List<WalBatch> nonEmptyBatches() {
+        return nonEmptyBatches;
     }
 
-    private void write(WalBatch batch) {
+    /** Returns the indexes of the tickets that no write-ahead log has taken. */
+    List<Integer> directTickets() {
+        return direct;
+    }
+
+    /** Records the result of a WAL write, and returns the indexes of the tickets that must fsync their segments after all. */
+    List<Integer> onWritten(WalBatch batch) {
         List<WalEntry> entries = batch.entries();
-        batch.wal().append(entries);
         List<Integer> rejected = new ArrayList<>();
         for (int i = 0; i < entries.size(); i++) {
             if (entries.get(i).isDurable()) {
@@ -159,11 +154,17 @@ final class FlushGroup<M extends FlushMember> {
                 rejected.add(batch.ticketIndex(i));
             }
         }
-        try {
-            ParallelFsync.forEach(rejected, this::fsync); // The group's other threads may have returned already.
-        } catch (IOException interrupted) {
-            rejected.forEach(index -> failures[index] = interrupted);
-        }
+        return rejected;
+    }
+
+    /** Returns a task that fsyncs these tickets, which any number of threads can share. A failure of one does not stop the others. */
+    Runnable segmentFsyncs(List<Integer> indexes) {
+        AtomicInteger next = new AtomicInteger();
+        return () -> {
+            for (int i = next.getAndIncrement(); i < indexes.size(); i = next.getAndIncrement()) {
+                fsync(indexes.get(i));
+            }
+        };
     }
 
     private void fsync(int index) {

@@ -4,10 +4,12 @@ import io.millrace.common.metrics.FlushMeter;
 import io.millrace.log.wal.WriteAheadLog;
 import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.internal.ContextInternal;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,10 +34,13 @@ public final class Flusher {
     private static final int MAX_PREALLOCATIONS = 2;
 
     private final BlockingPool pool;
+    private final BlockingPool background;
     private final FlushMeter meter;
     private int preallocations;
 
-    public Flusher(BlockingPool pool, FlushMeter meter) {
+    /** @param background runs checkpoints and preallocation */
+    public Flusher(BlockingPool pool, BlockingPool background, FlushMeter meter) {
+        this.background = background;
         this.pool = pool;
         this.meter = meter;
     }
@@ -46,18 +51,63 @@ public final class Flusher {
         meter.flushedThroughWal(group.walCount());
     }
 
-    /** Completes on the calling context when every ticket has been fsynced or has failed. */
-    Future<Void> fsync(FlushGroup<?> group) {
-        int threads = Math.min(group.taskCount(), group.awaited() ? AWAITED_THREADS : BACKGROUND_THREADS);
-        Callable<Void> work = () -> {
-            group.fsyncRemaining();
-            return null;
-        };
-        List<Future<Void>> parts = new ArrayList<>(threads);
-        for (int i = 0; i < threads; i++) {
-            parts.add(pool.run(work));
+    /**
+     * Makes a group durable. Completes on the owner's context when every ticket has been fsynced or has failed.
+     *
+     * @param inline whether to do the work on the calling thread. The future is then already complete, unless a WAL was busy or failed.
+     */
+    Future<?> fsync(FlushGroup<?> group, ContextInternal owner, boolean inline) {
+        List<Future<?>> parts = new ArrayList<>(2);
+        for (WalBatch batch : group.nonEmptyBatches()) {
+            if (inline && batch.wal().queue().tryWrite(batch.entries(), this::startWalWriter)) {
+                parts.add(fsyncOnPool(group, group.onWritten(batch)));
+            } else {
+                parts.add(submit(group, batch, owner));
+            }
         }
-        return threads == 1 ? parts.get(0) : Future.join(parts).mapEmpty();
+        if (inline) {
+            group.segmentFsyncs(group.directTickets()).run();
+        } else if (!group.directTickets().isEmpty()) {
+            parts.add(fsyncOnPool(group, group.directTickets()));
+        }
+        return join(parts);
+    }
+
+    private Future<?> submit(FlushGroup<?> group, WalBatch batch, ContextInternal owner) {
+        Promise<Runnable> written = owner.promise();
+        batch.wal().queue().submit(batch.entries(), written::complete, this::startWalWriter);
+        return written.future().compose(ready -> {
+            batch.setOwnerReady(ready);
+            return fsyncOnPool(group, group.onWritten(batch));
+        });
+    }
+
+    /** Any thread. Other owners wait for this writer, so it must run even if the pool is shutting down. */
+    private void startWalWriter(Runnable writer) {
+        run(writer::run).onFailure(failure -> {
+            if (failure instanceof RejectedExecutionException) {
+                writer.run();
+            } else {
+                LOG.error("Writing to the write-ahead log failed", failure);
+            }
+        });
+    }
+
+    private Future<?> fsyncOnPool(FlushGroup<?> group, List<Integer> tickets) {
+        if (tickets.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        Runnable work = group.segmentFsyncs(tickets);
+        int threads = Math.min(tickets.size(), group.awaited() ? AWAITED_THREADS : BACKGROUND_THREADS);
+        List<Future<?>> parts = new ArrayList<>(threads);
+        for (int i = 0; i < threads; i++) {
+            parts.add(run(work::run));
+        }
+        return join(parts);
+    }
+
+    private static Future<?> join(List<Future<?>> parts) {
+        return parts.size() == 1 ? parts.get(0) : Future.join(parts);
     }
 
     /** Runs other blocking disk I/O that a request is waiting for. Completes on the calling context. */
@@ -89,8 +139,8 @@ public final class Flusher {
         wal.dueTask().ifPresent(work -> runInBackground("Write-ahead log maintenance", work));
     }
 
-    private Future<Void> runInBackground(String name, Runnable work) {
-        return run(work::run).onFailure(failure -> {
+    private Future<?> runInBackground(String name, Runnable work) {
+        return background.run(Executors.callable(work)).onFailure(failure -> {
             if (!(failure instanceof RejectedExecutionException)) {
                 LOG.error("{} failed", name, failure);
             }

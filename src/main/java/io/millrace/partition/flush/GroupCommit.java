@@ -2,9 +2,11 @@ package io.millrace.partition.flush;
 
 import io.millrace.common.Clock;
 import io.millrace.common.text.Amounts;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.internal.ContextInternal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -30,6 +32,7 @@ public final class GroupCommit<M extends FlushMember> {
     private static final long MAX_REPLICATED_INLINE_NANOS = 10_000_000;
 
     private final Vertx vertx;
+    private final ContextInternal context;
     private final Clock clock;
     private final Flusher flusher;
     private final Consumer<List<M>> finished;
@@ -56,8 +59,9 @@ public final class GroupCommit<M extends FlushMember> {
     /**
      * @param finished receives the members of each group on the owner's context, after they have received their results
      */
-    public GroupCommit(Vertx vertx, Clock clock, Flusher flusher, Consumer<List<M>> finished) {
+    public GroupCommit(Vertx vertx, Context context, Clock clock, Flusher flusher, Consumer<List<M>> finished) {
         this.vertx = vertx;
+        this.context = (ContextInternal) context;
         this.clock = clock;
         this.flusher = flusher;
         this.finished = finished;
@@ -89,14 +93,16 @@ public final class GroupCommit<M extends FlushMember> {
         if (group.count() == 0) {
             return;
         }
-        if (group.awaited() && shouldFlushInline(group)) {
-            group.fsyncRemaining();
+        boolean inline = group.awaited() && shouldFlushInline(group);
+        Future<?> flushed = flusher.fsync(group, context, inline);
+        if (inline && flushed.succeeded()) {
+            group.nonEmptyBatches().forEach(WalBatch::signalOwnerReady);
             finish(group);
             return;
         }
         throttle.onGroupStart(group.startNanos(), group.directBytes());
         inFlight = true;
-        flusher.fsync(group).onComplete(done -> {
+        flushed.onComplete(done -> {
             if (done.failed()) {
                 log.error("Failed to flush {}", Amounts.count(group.count(), "partition"), done.cause());
             }
@@ -105,6 +111,7 @@ public final class GroupCommit<M extends FlushMember> {
                 finish(group);
                 start();
             } finally {
+                group.nonEmptyBatches().forEach(WalBatch::signalOwnerReady);
                 endIfStopped(); // Even after a bug, because the owner's shutdown waits for it.
             }
         });

@@ -11,6 +11,7 @@ final class WalBatch {
     private final List<WalEntry> entries = new ArrayList<>();
     private final List<Integer> ticketIndexes = new ArrayList<>();
     private long availableBytes;
+    private Runnable ownerReady = () -> {};
 
     WalBatch(WriteAheadLog wal) {
         this.wal = wal;
@@ -28,6 +29,15 @@ final class WalBatch {
     /** Returns the group's index of the ticket that an entry belongs to. */
     int ticketIndex(int entryIndex) {
         return ticketIndexes.get(entryIndex);
+    }
+
+    /** Keeps the signal that the WAL's writer waits for; see {@link io.millrace.log.wal.WalQueue.Listener}. */
+    void setOwnerReady(Runnable signal) {
+        ownerReady = signal;
+    }
+
+    void signalOwnerReady() {
+        ownerReady.run();
     }
 
     /** Returns false if the WAL has no space, in which case the segment must be fsynced. */

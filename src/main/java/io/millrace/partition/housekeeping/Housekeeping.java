@@ -8,6 +8,7 @@ import io.millrace.common.metrics.MetricsSource;
 import io.millrace.log.directory.LogManager;
 import io.millrace.log.wal.WriteAheadLog;
 import io.millrace.partition.HostedPartitions;
+import io.millrace.partition.waiting.BackgroundScheduler;
 import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
@@ -36,6 +37,8 @@ public final class Housekeeping implements MetricsSource {
     private static final long WAL_CHECK_MS = 1_000;
 
     private static final long REMOVAL_MS = 1_000;
+    /** Deletion and WAL maintenance pause, and must not hold up the checkpoints or each other. */
+    private static final int FILE_JOBS = 3;
 
     private final Vertx vertx;
     private final Context control;
@@ -61,6 +64,7 @@ public final class Housekeeping implements MetricsSource {
      */
     public Housekeeping(
             Vertx vertx,
+            BackgroundScheduler scheduler,
             BrokerConfig config,
             LongSupplier cleanerBackoffMs,
             Clock clock,
@@ -71,10 +75,10 @@ public final class Housekeeping implements MetricsSource {
         this.config = config.housekeeping();
         this.cleanerBackoffMs = cleanerBackoffMs;
         this.logs = logs;
-        this.files = new BlockingPool(vertx, "millrace-housekeeping", 1);
+        this.files = scheduler.lane("Housekeeping", FILE_JOBS);
         this.logScrubber = new LogScrubber(this.config, clock, logs, files);
         int cleanerThreads = this.config.cleanerThreads();
-        this.cleaners = new BlockingPool(vertx, "millrace-cleaner", cleanerThreads);
+        this.cleaners = scheduler.lane("The log cleaner", cleanerThreads);
         this.compaction = new Compaction(
                 control,
                 clock,

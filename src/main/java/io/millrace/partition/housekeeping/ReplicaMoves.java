@@ -1,11 +1,14 @@
 package io.millrace.partition.housekeeping;
 
 import io.millrace.common.Outcome;
+import io.millrace.common.concurrent.BackgroundBudget;
+import io.millrace.common.concurrent.Pacer;
 import io.millrace.log.directory.FutureReplica;
 import io.millrace.log.directory.LogMoves;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.replica.ReplicationTokenBucket;
+import io.millrace.partition.waiting.BackgroundScheduler;
 import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -34,6 +37,7 @@ public final class ReplicaMoves {
     private final Context context;
     private final LogMoves moves;
     private final BlockingPool copier;
+    private final BackgroundBudget budget;
     private final LongSupplier bytesPerSecond;
     private volatile boolean stopping;
 
@@ -45,12 +49,13 @@ public final class ReplicaMoves {
      *
      * @param bytesPerSecond supplies the current rate limit ({@code replica.alter.log.dirs.io.max.bytes.per.second})
      */
-    public ReplicaMoves(Vertx vertx, LogMoves moves, LongSupplier bytesPerSecond) {
+    public ReplicaMoves(Vertx vertx, BackgroundScheduler scheduler, LogMoves moves, LongSupplier bytesPerSecond) {
         this.vertx = vertx;
         this.bytesPerSecond = bytesPerSecond;
         this.context = vertx.getOrCreateContext();
         this.moves = moves;
-        this.copier = new BlockingPool(vertx, "millrace-moves", 1);
+        this.copier = scheduler.lane("The replica mover", 1);
+        this.budget = scheduler.budget();
     }
 
     /**
@@ -131,7 +136,11 @@ public final class ReplicaMoves {
 
     private Future<Void> step(HostedPartition hosted, FutureReplica copy, long maxBytes) {
         return copier.run(() -> {
-                    copy.catchUp(maxBytes);
+                    long beforeBytes = copy.remainingBytes();
+                    copy.catchUp(maxBytes, budget.pacerFor(copy.target()));
+                    if (maxBytes == Long.MAX_VALUE && copy.remainingBytes() > beforeBytes / 2) {
+                        copy.catchUp(maxBytes, Pacer.NONE); // The log grows too fast for a paced copy to finish.
+                    }
                     return copy;
                 })
                 .compose(ignored -> hosted.maintenance().promoteFutureReplica(context, moves, copy))

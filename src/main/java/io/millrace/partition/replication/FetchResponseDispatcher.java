@@ -32,6 +32,7 @@ final class FetchResponseDispatcher {
     private final Context context;
     private final FollowedPartitions partitions;
     private final ReplicationThrottle throttle;
+    private final FetchWindow window;
     private final Runnable onUpdate;
     private int unappliedBytes;
 
@@ -47,7 +48,9 @@ final class FetchResponseDispatcher {
             Context context,
             FollowedPartitions partitions,
             ReplicationThrottle throttle,
+            FetchWindow window,
             Runnable onUpdate) {
+        this.window = window;
         this.leaderId = leaderId;
         this.nodeId = nodeId;
         this.vertx = vertx;
@@ -135,7 +138,7 @@ final class FetchResponseDispatcher {
             partitions.enqueueIfChanged(partition);
         } else if (throttle.isThrottled(partition.hosted(), nodeId)) {
             delayForThrottle(partition);
-        } else if (flushing && sizeBytes < ReplicaFetcher.CHUNK_BYTES / 2) {
+        } else if (flushing && sizeBytes < FetchWindow.MIN_RESPONSE_BYTES / 2) {
             backOff(partition, State.FLUSHING, FLUSH_WAIT_MS);
         } else {
             partitions.enqueue(partition);
@@ -143,6 +146,7 @@ final class FetchResponseDispatcher {
     }
 
     private void delayForThrottle(FollowedPartition partition) {
+        window.reset(); // A large response would overdraw the throttle for a long time.
         partition.transitionTo(State.HELD);
         vertx.setTimer(ReplicationThrottle.RECHECK_INTERVAL_MS, ignored -> {
             if (partition.state() != State.HELD) {

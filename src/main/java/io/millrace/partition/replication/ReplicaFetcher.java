@@ -1,5 +1,6 @@
 package io.millrace.partition.replication;
 
+import io.millrace.common.Clock;
 import io.millrace.common.PartitionId;
 import io.millrace.partition.HostedPartition;
 import io.vertx.core.AsyncResult;
@@ -16,17 +17,14 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Owned by the fetching context. Changed positions are sent immediately in one batch, and one request stays parked
  * at the leader waiting for records. Bounded: at most {@link #REQUESTS_MAX} requests are in flight, and the bytes that
- * they may return plus those not yet applied stay below {@link #BYTES_MAX} (a batch larger than a chunk is fetched
+ * they may return plus those not yet applied stay within the {@link FetchWindow} (a larger batch is fetched
  * alone). If a request fails or the leader does not know the session, the fetcher starts a new session and resends all
  * positions.
  */
 final class ReplicaFetcher {
     private static final Logger log = LoggerFactory.getLogger(ReplicaFetcher.class);
 
-    static final int CHUNK_BYTES = 256 << 10;
-
-    private static final int REQUESTS_MAX = 4;
-    private static final int BYTES_MAX = 4 * CHUNK_BYTES;
+    private static final int REQUESTS_MAX = FetchWindow.RESPONSES;
     private static final int FETCHES_PER_REQUEST_MAX = 2_000;
     private static final int MAX_WAIT_MS = 250;
 
@@ -39,6 +37,8 @@ final class ReplicaFetcher {
     private final int nodeId;
     private final LongSupplier brokerEpoch;
     private final Vertx vertx;
+    private final Clock clock;
+    private final FetchWindow window;
     private final ReplicaTransport transport;
     private final Runnable wakeOwners;
     private final FollowedPartitions partitions = new FollowedPartitions();
@@ -47,29 +47,25 @@ final class ReplicaFetcher {
     private long sessionId;
     private int sequence;
     private int inFlight;
+    /** The most that the requests in flight may return. */
+    private int requestedBytes;
+
     private boolean restarting;
     private boolean failing;
     private boolean closed;
 
-    ReplicaFetcher(
-            int leaderId,
-            int nodeId,
-            LongSupplier brokerEpoch,
-            Vertx vertx,
-            Context context,
-            ReplicaTransport transport,
-            Runnable wakeOwners,
-            ReplicationThrottle throttle,
-            long firstSessionId) {
+    ReplicaFetcher(int leaderId, ReplicaFetchers.Shared shared, Context context) {
         this.leaderId = leaderId;
-        this.nodeId = nodeId;
-        this.brokerEpoch = brokerEpoch;
-        this.vertx = vertx;
-        this.transport = transport;
-        this.wakeOwners = wakeOwners;
-        this.sessionId = firstSessionId;
+        this.nodeId = shared.nodeId();
+        this.brokerEpoch = shared.brokerEpoch();
+        this.vertx = shared.vertx();
+        this.clock = shared.clock();
+        this.transport = shared.transport();
+        this.wakeOwners = shared.wakeOwners();
+        this.sessionId = clock.nowNanos();
+        this.window = new FetchWindow(shared.windowMemory(), clock.nowNanos());
         this.dispatcher = new FetchResponseDispatcher(
-                leaderId, nodeId, vertx, context, partitions, throttle, this::maybeSendRequests);
+                leaderId, nodeId, vertx, context, partitions, shared.throttle(), window, this::maybeSendRequests);
     }
 
     /** Adds a partition, or rechecks the position of one already in the session. Call {@link #maybeSendRequests} afterwards. */
@@ -80,6 +76,7 @@ final class ReplicaFetcher {
     /** Removes a partition. Call {@link #maybeSendRequests} afterwards. */
     void remove(PartitionId key) {
         partitions.remove(key);
+        window.reset(); // Without partitions, no response would return its memory.
     }
 
     // ---- requests
@@ -96,7 +93,7 @@ final class ReplicaFetcher {
     }
 
     private boolean hasCapacity() {
-        return dispatcher.unappliedBytes() + (inFlight + 1) * CHUNK_BYTES <= BYTES_MAX;
+        return dispatcher.unappliedBytes() + requestedBytes + window.responseBytes() <= window.totalBytes();
     }
 
     private void send() {
@@ -105,25 +102,28 @@ final class ReplicaFetcher {
                 brokerEpoch.getAsLong(),
                 sessionId,
                 sequence++,
-                hasCapacity() ? CHUNK_BYTES : 0,
+                hasCapacity() ? window.responseBytes() : 0,
                 MAX_WAIT_MS,
                 partitions.drainUpdates(FETCHES_PER_REQUEST_MAX));
-        long ofSession = sessionId;
+        long sentNanos = clock.nowNanos();
+        requestedBytes += request.maxBytes();
         inFlight++;
         transport
                 .request(leaderId, ReplicaMessages.encode(request), MAX_WAIT_MS + RESPONSE_GRACE_MS)
-                .onComplete(reply -> onResponse(ofSession, reply));
+                .onComplete(reply -> onResponse(request, sentNanos, reply));
     }
 
     // ---- responses
 
-    private void onResponse(long ofSession, AsyncResult<ReceivedMessage> reply) {
-        boolean givenUp = closed || ofSession != sessionId;
+    private void onResponse(ReplicaFetchRequest request, long sentNanos, AsyncResult<ReceivedMessage> reply) {
+        boolean givenUp = closed || request.sessionId() != sessionId;
         if (!givenUp) {
             inFlight--;
+            requestedBytes -= request.maxBytes();
         }
         if (reply.succeeded()) {
             if (!givenUp) {
+                window.onResponse(reply.result().bytes().remaining(), sentNanos, clock.nowNanos());
                 handleResponse(reply.result());
             }
             reply.result().release();
@@ -134,13 +134,13 @@ final class ReplicaFetcher {
 
     private void handleResponse(ReceivedMessage message) {
         try {
-            Optional<List<PartitionFetchResponse>> said = ReplicaMessages.decodeResponse(message.bytes());
-            if (said.isEmpty()) {
+            Optional<List<PartitionFetchResponse>> responses = ReplicaMessages.decodeResponse(message.bytes());
+            if (responses.isEmpty()) {
                 restart("the leader does not recognize the session");
                 return;
             }
             onSuccess();
-            said.get().forEach(answer -> dispatcher.apply(answer, message));
+            responses.get().forEach(response -> dispatcher.apply(response, message));
             wakeOwners.run();
             maybeSendRequests();
         } catch (ReplicaMessages.MalformedMessageException unreadable) {
@@ -166,6 +166,8 @@ final class ReplicaFetcher {
         sessionId++;
         sequence = 0;
         inFlight = 0;
+        requestedBytes = 0;
+        window.reset();
         partitions.resendAll();
         if (!restarting) {
             restarting = true;

@@ -1,149 +1,91 @@
 package io.millrace.partition.replication;
 
 import io.millrace.common.Clock;
-import io.millrace.common.PartitionId;
 import io.millrace.partition.FollowerListener;
 import io.millrace.partition.HostedPartition;
-import io.millrace.partition.role.FollowerPosition;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
-import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.Semaphore;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.IntStream;
 
-/**
- * Assigns each partition that this broker follows to the fetcher for its leader.
- *
- * <p>Thread-safe because partition owners only mark partitions as dirty in a concurrent set; everything else runs on
- * its own context. A mark is cleared before the position is read, so no change is missed when several are coalesced.
- * Bounded by the broker's partition count.
- */
+/** Fetches the partitions that this broker follows. Each leader is always fetched from by the same thread. Thread-safe. */
 public final class ReplicaFetchers implements FollowerListener {
-    private final int nodeId;
-    private final LongSupplier brokerEpoch;
-    private final Vertx vertx;
-    private final Clock clock;
-    private final ReplicaTransport transport;
-    private final Runnable wakeOwners;
-    private final ReplicationThrottle throttle;
-    private final Context context;
+    /** The fraction of the maximum heap size by which all fetch windows together may grow. */
+    private static final int WINDOW_MEMORY_DIVISOR = 8;
 
-    private final Set<HostedPartition> dirty = ConcurrentHashMap.newKeySet();
+    private final List<FetcherThread> threads;
+    /** The thread that was last told to fetch a partition, if there are several. An entry is changed only by the partition's owner. */
+    private final Map<HostedPartition, FetcherThread> assigned = new ConcurrentHashMap<>();
 
-    /** The same partitions. Iterating over the set would take as long as it was ever large. */
-    private final Queue<HostedPartition> dirtyQueue = new ConcurrentLinkedQueue<>();
-
-    private final AtomicBoolean scheduled = new AtomicBoolean();
-    private final Map<Integer, ReplicaFetcher> fetchers = new HashMap<>();
-    private final Map<PartitionId, Assignment> assignments = new HashMap<>();
-    private boolean stopped;
-
-    /** The fetcher that a partition is assigned to. */
-    private record Assignment(HostedPartition hosted, ReplicaFetcher fetcher) {}
+    /** What the fetchers of a broker share. */
+    record Shared(
+            int nodeId,
+            LongSupplier brokerEpoch,
+            Vertx vertx,
+            Clock clock,
+            ReplicaTransport transport,
+            Runnable wakeOwners,
+            ReplicationThrottle throttle,
+            Semaphore windowMemory) {}
 
     /**
-     * Creates the fetcher manager of one broker. It fetches the partitions that it is notified of from then on.
+     * Creates the fetchers of one broker, which fetch the partitions that this object is notified of from then on.
      *
      * @param brokerEpoch supplies this broker's current epoch
+     * @param contexts one for each thread
      * @param wakeOwners wakes the partition owners to process their queues
      */
     public ReplicaFetchers(
             int nodeId,
             LongSupplier brokerEpoch,
             Vertx vertx,
-            Context context,
+            List<? extends Context> contexts,
             Clock clock,
             ReplicaTransport transport,
             Runnable wakeOwners,
             ReplicationThrottle throttle) {
-        this.nodeId = nodeId;
-        this.brokerEpoch = brokerEpoch;
-        this.vertx = vertx;
-        this.clock = clock;
-        this.transport = transport;
-        this.wakeOwners = wakeOwners;
-        this.throttle = throttle;
-        this.context = context;
+        int windowBytes = (int) Math.min(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / WINDOW_MEMORY_DIVISOR);
+        Shared shared = new Shared(
+                nodeId, brokerEpoch, vertx, clock, transport, wakeOwners, throttle, new Semaphore(windowBytes));
+        this.threads = IntStream.range(0, contexts.size())
+                .mapToObj(
+                        index -> new FetcherThread(shared, contexts.get(index), leaderId -> indexOf(leaderId) == index))
+                .toList();
+    }
+
+    private int indexOf(int leaderId) {
+        return Math.floorMod(leaderId, threads.size());
     }
 
     @Override
     public void onPositionChanged(HostedPartition partition) {
-        if (dirty.add(partition)) {
-            dirtyQueue.add(partition);
-        }
-        if (scheduled.compareAndSet(false, true)) {
-            context.runOnContext(ignored -> processChanges());
-        }
-    }
-
-    private void processChanges() {
-        scheduled.set(false);
-        if (stopped) {
+        if (threads.size() == 1) {
+            threads.get(0).onPositionChanged(partition);
             return;
         }
-        Set<ReplicaFetcher> touched = new LinkedHashSet<>();
-        for (HostedPartition partition = dirtyQueue.poll(); partition != null; partition = dirtyQueue.poll()) {
-            dirty.remove(partition);
-            assign(partition, touched);
+        var position = partition.followerPosition();
+        FetcherThread next = position.following() ? threads.get(indexOf(position.leader())) : null;
+        FetcherThread previous = next == null ? assigned.remove(partition) : assigned.put(partition, next);
+        if (previous != null && previous != next) {
+            previous.onPositionChanged(partition);
         }
-        touched.forEach(ReplicaFetcher::maybeSendRequests);
-    }
-
-    private void assign(HostedPartition partition, Set<ReplicaFetcher> touched) {
-        PartitionId key =
-                new PartitionId(partition.topicId(), partition.topicPartition().partition());
-        FollowerPosition position = partition.followerPosition();
-        Assignment before = assignments.get(key);
-        if (!position.following()) {
-            if (before != null && before.hosted() == partition) {
-                unassign(key, before, touched);
-            }
-            return;
+        if (next != null) {
+            next.onPositionChanged(partition);
         }
-        ReplicaFetcher fetcher = fetchers.computeIfAbsent(position.leader(), this::fetcherFor);
-        if (before != null && before.fetcher() != fetcher) {
-            unassign(key, before, touched);
-        }
-        assignments.put(key, new Assignment(partition, fetcher));
-        fetcher.update(key, partition);
-        touched.add(fetcher);
-    }
-
-    private void unassign(PartitionId key, Assignment before, Set<ReplicaFetcher> touched) {
-        assignments.remove(key);
-        before.fetcher().remove(key);
-        touched.add(before.fetcher());
-    }
-
-    private ReplicaFetcher fetcherFor(int leaderId) {
-        return new ReplicaFetcher(
-                leaderId, nodeId, brokerEpoch, vertx, context, transport, wakeOwners, throttle, clock.nowNanos());
     }
 
     /** Abandons the in-flight requests to a broker that left the cluster. */
-    public void onBrokerLost(int lostNodeId) {
-        context.runOnContext(ignored -> {
-            @Nullable ReplicaFetcher fetcher = fetchers.get(lostNodeId);
-            if (fetcher != null) {
-                fetcher.onLeaderLost();
-            }
-        });
+    public void onBrokerLost(int nodeId) {
+        threads.get(indexOf(nodeId)).onBrokerLost(nodeId);
     }
 
     /** Stops fetching. Responses already received are still applied. */
     public Future<Void> stop() {
-        return Future.future(promise -> context.runOnContext(ignored -> {
-            stopped = true;
-            fetchers.values().forEach(ReplicaFetcher::close);
-            promise.complete();
-        }));
+        return Future.join(threads.stream().map(FetcherThread::stop).toList()).mapEmpty();
     }
 }

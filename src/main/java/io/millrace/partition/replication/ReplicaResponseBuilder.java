@@ -26,6 +26,8 @@ final class ReplicaResponseBuilder {
 
     /** Slices up to this size are copied into the response buffer, which is cheaper than a separate write. */
     private static final int COPIED_BYTES_MAX = 16 << 10;
+    /** Cold records are copied to the heap, and are fsynced by the follower in one piece. */
+    private static final int COLD_BYTES_MAX = 1 << 20;
 
     private final int maxBytes;
     private final List<Part> parts = new ArrayList<>();
@@ -70,7 +72,7 @@ final class ReplicaResponseBuilder {
     }
 
     boolean hasCapacity() {
-        return bytes < maxBytes;
+        return !cold && bytes < maxBytes;
     }
 
     /** Returns whether encoding may block on disk. */
@@ -102,9 +104,9 @@ final class ReplicaResponseBuilder {
     boolean addRecords(HostedPartition hosted, PartitionFetch fetch, PartitionSnapshot snapshot) {
         int room = maxBytes - bytes;
         if (!hosted.log().isHot(fetch.fetchOffset())) {
-            parts.add(new ColdRecords(hosted, fetch, snapshot, room));
-            cold = true;
-            bytes = maxBytes; // The size is unknown until the lookup, so treat the response as full.
+            parts.add(new ColdRecords(hosted, fetch, snapshot, Math.min(room, COLD_BYTES_MAX)));
+            cold = true; // The size is unknown until the lookup, so treat the response as full.
+            bytes += Math.min(room, COLD_BYTES_MAX);
             return true;
         }
         Optional<RecordSlice> slice = open(hosted, fetch, snapshot, room, bytes == 0);

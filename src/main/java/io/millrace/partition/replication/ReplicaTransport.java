@@ -12,7 +12,7 @@ import java.util.function.Function;
  * <li>A request or its response may be lost or delayed, in which case the future fails. The timeout starts when a
  *     transport has been chosen, and may start again whenever a part of the response arrives.
  * <li>Requests from one broker to another usually arrive in order; receivers must verify it.
- * <li>Futures complete and handlers run on the calling context. All requests are sent from one context.
+ * <li>Futures complete and handlers run on the calling context. All requests to one broker are sent from one context.
  * <li>The receiver of a message must release it. Sending a message transfers its ownership.
  * </ol>
  */

@@ -18,8 +18,8 @@ import java.util.Map;
  * so that a reassignment leaves bandwidth for other partitions. In-sync replicas are neither throttled nor counted.
  * The replicas that the balancer is adding have a separate budget, {@code balance.bytes.per.second}, and need no marks.
  *
- * <p>A broker has one instance for the leader side and one for the follower side, each owned by the context that does
- * that work.
+ * <p>A broker has one instance for the leader side and one for the follower side. Thread-safe: the lock is taken only for
+ * replicas that are marked or being moved.
  */
 public final class ReplicationThrottle {
     /** This broker's side of the replication. */
@@ -53,19 +53,29 @@ public final class ReplicationThrottle {
         if (!marked && !moved) {
             return false;
         }
-        ClusterImage image = refreshRate();
-        long nowNanos = clock.nowNanos();
-        return ((marked && tokenBucket.isExhausted(nowNanos)) || (moved && balancerBucket.isExhausted(nowNanos)))
-                && !isInSync(image, hosted, followerId);
+        synchronized (this) {
+            ClusterImage image = refreshRate();
+            long nowNanos = clock.nowNanos();
+            return ((marked && tokenBucket.isExhausted(nowNanos)) || (moved && balancerBucket.isExhausted(nowNanos)))
+                    && !isInSync(image, hosted, followerId);
+        }
     }
 
     /** Records bytes replicated to the replica on {@code followerId}. */
     void recordBytes(HostedPartition hosted, int followerId, int byteCount) {
-        if (byteCount > 0 && isMarked(hosted) && !isInSync(refreshRate(), hosted, followerId)) {
-            tokenBucket.consume(byteCount, clock.nowNanos());
+        if (byteCount > 0 && isMarked(hosted)) {
+            consume(tokenBucket, hosted, followerId, byteCount);
         }
-        if (byteCount > 0 && isMovedByBalancer(hosted, followerId) && !isInSync(refreshRate(), hosted, followerId)) {
-            balancerBucket.consume(byteCount, clock.nowNanos());
+        if (byteCount > 0 && isMovedByBalancer(hosted, followerId)) {
+            consume(balancerBucket, hosted, followerId, byteCount);
+        }
+    }
+
+    private void consume(ReplicationTokenBucket bucket, HostedPartition hosted, int followerId, int byteCount) {
+        synchronized (this) {
+            if (!isInSync(refreshRate(), hosted, followerId)) {
+                bucket.consume(byteCount, clock.nowNanos());
+            }
         }
     }
 

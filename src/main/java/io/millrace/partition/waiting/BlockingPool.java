@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public final class BlockingPool {
     private final String name;
-    private final WorkerExecutor workers;
+    private final Threads threads;
     private final Promise<Void> drained = Promise.promise();
 
     /** The number of accepted, unfinished tasks, plus one until the pool is drained. */
@@ -25,10 +25,31 @@ public final class BlockingPool {
 
     private volatile boolean draining;
 
-    /** Creates a pool. Callers must bound the number of tasks that they queue. */
+    /** Runs a task, and completes its future on the caller's context. */
+    interface Threads {
+        <T> Future<T> run(Callable<T> work);
+    }
+
+    /**
+     * Creates a pool with its own threads, for work that requests wait for. Other work uses a {@link BackgroundScheduler#lane}. Callers
+     * must bound the number of tasks that they queue.
+     */
     public BlockingPool(Vertx vertx, String name, int threads) {
+        this(name, unordered(vertx.createSharedWorkerExecutor(name, threads)));
+    }
+
+    BlockingPool(String name, Threads threads) {
         this.name = name;
-        this.workers = vertx.createSharedWorkerExecutor(name, threads);
+        this.threads = threads;
+    }
+
+    private static Threads unordered(WorkerExecutor workers) {
+        return new Threads() {
+            @Override
+            public <T> Future<T> run(Callable<T> work) {
+                return workers.executeBlocking(work, false);
+            }
+        };
     }
 
     /**
@@ -39,7 +60,7 @@ public final class BlockingPool {
             return rejected();
         }
         try {
-            return workers.executeBlocking(() -> runAndLeave(work), false);
+            return threads.run(() -> runAndLeave(work));
         } catch (RejectedExecutionException closed) {
             leave();
             return rejected();

@@ -9,6 +9,7 @@ import io.millrace.feature.balancer.runtime.BalancerMetrics;
 import io.millrace.feature.balancer.runtime.BrokerTracker;
 import io.millrace.feature.balancer.runtime.MoveDecisions;
 import io.millrace.monitoring.ReplicaSampler;
+import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.simulation.cluster.SimulatedBroker;
 import io.millrace.simulation.cluster.SimulationExtension;
 import java.util.ArrayList;
@@ -44,6 +45,7 @@ public final class BalancerSimulationExtension implements SimulationExtension {
         broker.metadata.subscribe(brokers);
         new Balancer(
                         broker.process.vertx(),
+                        new BlockingPool(broker.process.vertx(), "millrace-balancer", 1),
                         new Balancer.Dependencies(
                                 broker.config,
                                 broker.clock,

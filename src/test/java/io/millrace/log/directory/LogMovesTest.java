@@ -6,6 +6,7 @@ import io.millrace.common.EpochEnd;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
+import io.millrace.common.concurrent.Pacer;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.TopicConfig;
 import io.millrace.common.memory.HeapBudget;
@@ -86,13 +87,13 @@ class LogMovesTest {
         long rounds = 0;
         while (copy.sizeBytes() < whole) {
             long before = copy.sizeBytes();
-            copy.catchUp(700);
+            copy.catchUp(700, Pacer.NONE);
             assertThat(copy.sizeBytes() - before).isBetween(1L, 700L);
             rounds++;
         }
 
         assertThat(rounds).isEqualTo((whole + 699) / 700);
-        copy.catchUp(1);
+        copy.catchUp(1, Pacer.NONE);
         assertThat(copy.endOffset()).isEqualTo(log.logEnd().offset());
     }
 
@@ -117,12 +118,12 @@ class LogMovesTest {
     @Test
     void recordsAppendedWhileTheCopyFollowsAreMovedToo() throws IOException {
         FutureReplica copy = manager.moves().begin(log, target());
-        copy.catchUp(Long.MAX_VALUE);
+        copy.catchUp(Long.MAX_VALUE, Pacer.NONE);
         append(BATCHES);
         assertThat(copy.endOffset()).isEqualTo(BATCHES * 2L);
 
         boolean tooEarly = manager.moves().finish(copy);
-        copy.catchUp(Long.MAX_VALUE);
+        copy.catchUp(Long.MAX_VALUE, Pacer.NONE);
         append(3);
         boolean finished = manager.moves().finish(copy);
 
@@ -146,7 +147,7 @@ class LogMovesTest {
     @Test
     void segmentsDeletedMeanwhileAreNotInTheCopy() throws IOException {
         FutureReplica copy = manager.moves().begin(log, target());
-        copy.catchUp(Long.MAX_VALUE);
+        copy.catchUp(Long.MAX_VALUE, Pacer.NONE);
         long start = log.advanceLogStart(BATCHES);
 
         manager.moves().finish(copy);
@@ -234,12 +235,12 @@ class LogMovesTest {
     @Test
     void theCopyOfAnEarlierMoveDoesNotDecideWhereALaterOneGoes() throws IOException {
         Path first = target();
-        manager.moves().begin(log, first).catchUp(Long.MAX_VALUE);
+        manager.moves().begin(log, first).catchUp(Long.MAX_VALUE, Pacer.NONE);
         restart();
         clock.advanceMs(1);
         move(first);
         Path second = target();
-        manager.moves().begin(log, second).catchUp(Long.MAX_VALUE);
+        manager.moves().begin(log, second).catchUp(Long.MAX_VALUE, Pacer.NONE);
 
         restart();
 
@@ -249,7 +250,7 @@ class LogMovesTest {
     @Test
     void aMoveThatIsGivenUpIsForgotten() throws IOException {
         FutureReplica copy = manager.moves().begin(log, target());
-        copy.catchUp(Long.MAX_VALUE);
+        copy.catchUp(Long.MAX_VALUE, Pacer.NONE);
         manager.moves().abort(copy);
 
         restart();
@@ -260,7 +261,7 @@ class LogMovesTest {
     @Test
     void aCancelledMoveLeavesTheLogAndNoCopy() throws IOException {
         FutureReplica copy = manager.moves().begin(log, target());
-        copy.catchUp(Long.MAX_VALUE);
+        copy.catchUp(Long.MAX_VALUE, Pacer.NONE);
 
         copy.cancel();
         manager.moves().abort(copy);
@@ -274,7 +275,7 @@ class LogMovesTest {
     void aCrashWhileTheCopyFollowsLeavesTheLogWhereItIsAndTellsOfTheMove() throws IOException {
         Path from = log.directory();
         Path target = target();
-        manager.moves().begin(log, target).catchUp(Long.MAX_VALUE);
+        manager.moves().begin(log, target).catchUp(Long.MAX_VALUE, Pacer.NONE);
 
         crash((current, copy) -> {});
 
@@ -288,7 +289,7 @@ class LogMovesTest {
     @Test
     void aMoveThatIsOffDoesNotBeginAgainAfterACrashBeforeItsCopyIsRemoved() throws IOException {
         FutureReplica move = manager.moves().begin(log, target());
-        move.catchUp(Long.MAX_VALUE);
+        move.catchUp(Long.MAX_VALUE, Pacer.NONE);
         move.cancel();
         manager.moves().unmark(move);
 
@@ -345,7 +346,7 @@ class LogMovesTest {
 
     private void move(Path target) throws IOException {
         FutureReplica copy = manager.moves().begin(log, target);
-        copy.catchUp(Long.MAX_VALUE);
+        copy.catchUp(Long.MAX_VALUE, Pacer.NONE);
         assertThat(manager.moves().finish(copy)).isTrue();
     }
 

@@ -6,6 +6,7 @@ import io.millrace.common.config.BrokerConfig;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.GatedDisk;
 import io.millrace.testkit.HostedNode;
+import io.millrace.testkit.Schedulers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -19,6 +20,7 @@ class HousekeepingTest {
         try (HostedNode node = new HostedNode(dir, 1, new GatedDisk())) {
             Housekeeping housekeeping = new Housekeeping(
                     node.vertx,
+                    Schedulers.on(node.vertx),
                     BrokerConfig.defaults(),
                     pauses::getAndIncrement,
                     SystemClock.INSTANCE,
@@ -53,7 +55,13 @@ class HousekeepingTest {
         };
         try (HostedNode node = new HostedNode(dir, 1, new GatedDisk())) {
             Housekeeping housekeeping = new Housekeeping(
-                    node.vertx, BrokerConfig.defaults(), () -> 60_000, failingForScrubs, node.logs, node.directory);
+                    node.vertx,
+                    Schedulers.on(node.vertx),
+                    BrokerConfig.defaults(),
+                    () -> 60_000,
+                    failingForScrubs,
+                    node.logs,
+                    node.directory);
 
             housekeeping.start();
 

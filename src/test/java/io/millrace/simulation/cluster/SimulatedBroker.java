@@ -36,6 +36,7 @@ import io.millrace.partition.service.ProduceService;
 import io.millrace.partition.service.ProduceValidator;
 import io.millrace.partition.service.ReplicaSelector;
 import io.millrace.partition.service.ScheduleValidator;
+import io.millrace.partition.waiting.BackgroundScheduler;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.server.address.ClusterAddress;
 import io.millrace.server.bootstrap.ClusterBootstrap;
@@ -50,12 +51,14 @@ import io.millrace.testkit.FakeVerification;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
 import io.vertx.core.internal.ContextInternal;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,12 +112,15 @@ public final class SimulatedBroker {
         ContextInternal replication = process.contextOn("millrace-replication");
         ReplicaTransport transport = cluster.network.transport(id, process, replication);
         BrokerRegistration self = resources.cluster().orElseThrow().registration();
+        WorkerExecutor threads = vertx.createSharedWorkerExecutor("millrace-background", 4);
+        BackgroundScheduler background = new BackgroundScheduler(
+                vertx, logs.backgroundBudget(), task -> threads.executeBlocking(Executors.callable(task), false));
         coldReads = new BlockingPool(vertx, "millrace-reads", 2);
         fetchers = new ReplicaFetchers(
                 id,
                 self::brokerEpoch,
                 vertx,
-                replication,
+                id % 2 == 0 ? List.of(replication) : List.of(replication, process.contextOn("millrace-replication-1")),
                 clock,
                 transport,
                 this::wakeOwners,
@@ -124,7 +130,7 @@ public final class SimulatedBroker {
                 fetchers,
                 new CommittedIsrWithdrawals(metadata, config),
                 quorum::isolationError);
-        owners = new PartitionVerticles(vertx, config, clock, partitions, ports, process::contextOn);
+        owners = new PartitionVerticles(vertx, background, config, clock, partitions, ports, process::contextOn);
         server = new ReplicaFetchServer(
                 vertx,
                 replication,
@@ -142,9 +148,9 @@ public final class SimulatedBroker {
                 owners,
                 (image, topic) -> EffectiveConfigs.ofTopic(EffectiveConfigs.ofBroker(config, image), topic),
                 List.of());
-        housekeeping =
-                new Housekeeping(vertx, config, config.housekeeping()::cleanerBackoffMs, clock, logs, partitions);
-        moves = new ReplicaMoves(vertx, logs.moves(), config::replicaAlterLogDirsIoMaxBytesPerSecond);
+        housekeeping = new Housekeeping(
+                vertx, background, config, config.housekeeping()::cleanerBackoffMs, clock, logs, partitions);
+        moves = new ReplicaMoves(vertx, background, logs.moves(), config::replicaAlterLogDirsIoMaxBytesPerSecond);
         produce = new HostedProduceService(
                 vertx,
                 clock,

@@ -85,7 +85,8 @@ public final class SimulatedNetwork {
         return new ReplicaTransport() {
             @Override
             public Future<ReceivedMessage> request(int leader, ByteBuffer request, long timeoutMs) {
-                Promise<ReceivedMessage> response = context.promise();
+                Promise<ReceivedMessage> response =
+                        ((ContextInternal) process.vertx().getOrCreateContext()).promise();
                 scheduler.after(timeoutMs, () -> {
                     if (!response.future().isComplete()) {
                         response.fail("timed out");

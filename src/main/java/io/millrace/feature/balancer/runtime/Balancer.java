@@ -15,10 +15,10 @@ import io.millrace.metadata.EffectiveConfigs;
 import io.millrace.metadata.balance.BalanceSettings.Mode;
 import io.millrace.metadata.move.MoveRegistration;
 import io.millrace.metadata.runtime.MetadataCommands;
+import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.WorkerExecutor;
 import io.vertx.core.internal.ContextInternal;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +40,7 @@ public final class Balancer {
 
     private final Dependencies uses;
     private final ContextInternal context;
-    private final WorkerExecutor worker;
+    private final BlockingPool worker;
     private final UnderloadedBrokers underloaded;
 
     private boolean stepping;
@@ -70,10 +70,10 @@ public final class Balancer {
             BrokerTracker brokers,
             BalancerMetrics metrics) {}
 
-    public Balancer(Vertx vertx, Dependencies uses) {
+    public Balancer(Vertx vertx, BlockingPool worker, Dependencies uses) {
         this.uses = uses;
         this.context = (ContextInternal) vertx.getOrCreateContext();
-        this.worker = vertx.createSharedWorkerExecutor("millrace-balancer", 1);
+        this.worker = worker;
         this.underloaded = new UnderloadedBrokers(uses.brokers(), uses.isrMap());
     }
 
@@ -126,7 +126,7 @@ public final class Balancer {
         }
         roundBeganMs = nowMs;
         roundConfig = config;
-        return worker.executeBlocking(() -> current.next(image, config)).compose(this::run);
+        return worker.run(() -> current.next(image, config)).compose(this::run);
     }
 
     private RoundPlanner plannerOfThisEpoch() {
@@ -251,7 +251,7 @@ public final class Balancer {
     private Future<Round> preview(ClusterImage image, BalanceConfig config) {
         Future<Round> known = preview;
         if (known == null) {
-            known = worker.executeBlocking(() -> newPlanner().preview(image, config));
+            known = worker.run(() -> newPlanner().preview(image, config));
             preview = known;
             known.onComplete(done -> context.setTimer(IsrMap.INTERVAL_MS, expired -> preview = null));
         }

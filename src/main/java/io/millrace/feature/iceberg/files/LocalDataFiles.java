@@ -1,5 +1,6 @@
 package io.millrace.feature.iceberg.files;
 
+import io.millrace.common.concurrent.Pacer;
 import io.millrace.common.file.FileReplacement;
 import io.millrace.feature.iceberg.table.DataFileFactory;
 import io.millrace.feature.iceberg.table.DataFileFactory.NewFile;
@@ -42,12 +43,15 @@ public final class LocalDataFiles {
     private final int nodeId;
     private final Supplier<UUID> random;
     private final DataFileReplicator replicator;
+    private final Supplier<Pacer> pacers;
 
     /** Files that other brokers must not count as copies: they are not durable yet, or about to be deleted. */
     private final Set<Path> unlisted = ConcurrentHashMap.newKeySet();
 
     /** @param logDir the log directory that contains the tables directory */
-    public LocalDataFiles(Path logDir, int nodeId, Supplier<UUID> random, DataFileReplicator replicator) {
+    public LocalDataFiles(
+            Path logDir, int nodeId, Supplier<UUID> random, DataFileReplicator replicator, Supplier<Pacer> pacers) {
+        this.pacers = pacers;
         this.root = logDir.resolve(DIRECTORY);
         this.nodeId = nodeId;
         this.random = random;
@@ -81,7 +85,7 @@ public final class LocalDataFiles {
         return () -> {
             createDirectory(folder);
             String name = holders + "-" + random.get() + ".parquet";
-            return replicator.wrap(table, new NewFile(name, new DurableFile(folder.resolve(name))));
+            return replicator.wrap(table, new NewFile(name, new DurableFile(folder.resolve(name), pacers)));
         };
     }
 
@@ -100,7 +104,7 @@ public final class LocalDataFiles {
     /** Opens a temporary file for a replica fetched from another broker. {@link #commitReplica} makes it visible. */
     public OutputStream openReplica(String table, String name) throws IOException {
         createDirectory(root.resolve(table));
-        return new DurableFile(tempPath(table, name));
+        return new DurableFile(tempPath(table, name), pacers);
     }
 
     public void commitReplica(String table, String name) throws IOException {
@@ -168,8 +172,8 @@ public final class LocalDataFiles {
         private final Path path;
         private boolean closed;
 
-        DurableFile(Path path) throws IOException {
-            this(path, new NamedFile(path));
+        DurableFile(Path path, Supplier<Pacer> pacers) throws IOException {
+            this(path, new NamedFile(path, pacers));
         }
 
         private DurableFile(Path path, FileOutputStream file) {
@@ -196,12 +200,16 @@ public final class LocalDataFiles {
 
     /**
      * Deletes the file when a write fails, to free disk space, and adds the directory to the error, which the OS omits.
+     * Fsyncs in small steps, so that acknowledgments do not wait behind a whole file.
      */
     private static final class NamedFile extends FileOutputStream {
+        private final Supplier<Pacer> pacers;
         private final Path path;
+        private long unsyncedBytes;
 
-        NamedFile(Path path) throws IOException {
+        NamedFile(Path path, Supplier<Pacer> pacers) throws IOException {
             super(path.toFile());
+            this.pacers = pacers;
             this.path = path;
         }
 
@@ -209,6 +217,13 @@ public final class LocalDataFiles {
         public void write(byte[] bytes, int offset, int length) throws IOException {
             try {
                 super.write(bytes, offset, length);
+                unsyncedBytes += length;
+                Pacer pacer = pacers.get();
+                if (unsyncedBytes >= pacer.stepBytes()) {
+                    unsyncedBytes = 0;
+                    getFD().sync();
+                    pacer.pause();
+                }
             } catch (IOException refused) {
                 Files.deleteIfExists(path);
                 throw new IOException("Cannot write to " + path.getParent() + ": " + refused.getMessage(), refused);

@@ -75,9 +75,9 @@ public final class DataFileReconciler {
         this.cluster = cluster;
         this.peers = peers;
         this.files = files;
-        this.rounds = new BlockingPool(vertx, "millrace-table-files-" + nodeId, 1);
-        this.handovers = new BlockingPool(vertx, "millrace-table-handovers", 2);
-        this.listings = new BlockingPool(vertx, "millrace-table-listings", 1);
+        this.rounds = broker.scheduler().lane("Table file replication", 1);
+        this.handovers = broker.scheduler().lane("Table file handover", 2);
+        this.listings = broker.scheduler().lane("Table file listing", 1);
         this.referenced = new ReferencedDataFiles(cluster, shards, peers);
         this.stored = new StoredDataFiles(cluster, peers, files, listings);
         this.fetcher = new DataFileFetcher(files, clusterFiles, stored, isLowOnSpace);

@@ -16,6 +16,7 @@ import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.runtime.MetadataCommands;
 import io.millrace.partition.HostedPartitions;
+import io.millrace.partition.waiting.BackgroundScheduler;
 import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -93,6 +94,7 @@ public final class Tiering {
      */
     public record Dependencies(
             Vertx vertx,
+            BackgroundScheduler scheduler,
             Context control,
             int nodeId,
             boolean standalone,
@@ -119,7 +121,7 @@ public final class Tiering {
                 dependencies.vertx(), config, dependencies.environment(), dependencies.clock(), dependencies.random());
         this.credentials = ways.credentials();
         this.health = new RemoteStorageHealth(dependencies.clock());
-        this.files = new BlockingPool(dependencies.vertx(), "millrace-tier", 4);
+        this.files = dependencies.scheduler().lane("Tiered storage", 4);
         this.uploads = new ObjectStore(
                 dependencies.vertx(),
                 ways.settings(

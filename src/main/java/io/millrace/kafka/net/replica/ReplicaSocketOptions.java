@@ -29,7 +29,8 @@ public record ReplicaSocketOptions(
                 config.replicationPort(),
                 token,
                 maxReplyBytes,
-                config.connections().sendBufferBytes(),
+                // Unless it is set, the OS adapts the buffer to the bandwidth and the round trip.
+                config.explicit("socket.send.buffer.bytes").orElse(-1),
                 sockets);
     }
 }

@@ -14,17 +14,23 @@ import io.vertx.core.Vertx;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The replica transport of a broker. It fetches from each leader as {@code replication.transport} says. It always
  * serves its own followers over both transports, so brokers with different settings work together.
  *
- * <p>Requests are confined to one context, and serving to another. Any thread may read the metrics.
+ * <p>Requests to one leader are confined to one context, and serving to another. Any thread may read the metrics.
  */
 public final class RoutingReplicaTransport implements ReplicaTransport, MetricsSource {
-    private final ReplicaRoute.Transports transports;
+    private final Supplier<ReplicaRoute.Transports> newTransports;
+    private final ReplicaRoute.Transports serving;
+    /** By leader, because the transports are not thread-safe. */
+    private final Map<Integer, ReplicaRoute.Transports> fetching = new ConcurrentHashMap<>();
+
     private final Map<Integer, ReplicaRoute> routes = new ConcurrentSkipListMap<>();
 
     /** Creates a broker's transport. No socket is opened until first use. */
@@ -40,19 +46,20 @@ public final class RoutingReplicaTransport implements ReplicaTransport, MetricsS
             int nodeId,
             ReplicationTransport configured,
             ReplicaSocketOptions options) {
-        this.transports = new ReplicaRoute.Transports(
+        this.newTransports = () -> new ReplicaRoute.Transports(
                 vertx,
                 clock,
                 configured,
                 new SocketReplicaTransport(vertx, clock, allocator, nodeId, options),
                 new EventBusReplicaTransport(vertx, clock, allocator, nodeId, options.maxReplyBytes()));
+        this.serving = newTransports.get();
     }
 
     @Override
     public Future<ReceivedMessage> request(int leaderId, ByteBuffer request, long timeoutMs) {
         ReplicaRoute route = routes.get(leaderId);
         if (route == null) {
-            route = new ReplicaRoute(transports, leaderId);
+            route = new ReplicaRoute(fetching.computeIfAbsent(leaderId, unused -> newTransports.get()), leaderId);
             routes.put(leaderId, route);
         }
         return route.request(request, timeoutMs);
@@ -69,16 +76,14 @@ public final class RoutingReplicaTransport implements ReplicaTransport, MetricsS
     /** The event bus is served first, so that a follower that finds the port can also fall back. */
     @Override
     public Future<Void> serve(Function<ByteBuffer, Future<OutgoingMessage>> handler) {
-        return transports
-                .eventBus()
+        return serving.eventBus()
                 .serve(handler)
-                .compose(serving -> transports.socket().serve(handler));
+                .compose(started -> serving.socket().serve(handler));
     }
 
     @Override
     public Future<Void> stop() {
-        return Future.join(transports.socket().stop(), transports.eventBus().stop())
-                .mapEmpty();
+        return Future.join(serving.socket().stop(), serving.eventBus().stop()).mapEmpty();
     }
 
     @Override

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.cluster.rpc.PeerRequest;
 import io.millrace.common.Outcome;
+import io.millrace.common.concurrent.Pacer;
 import io.millrace.feature.iceberg.table.DataFileFactory.NewFile;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -35,7 +36,8 @@ class LocalDataFilesTest {
 
     LocalDataFilesTest(@TempDir Path home) {
         this.home = home;
-        this.folder = new LocalDataFiles(home, 1, () -> new UUID(0, files), new DataFileReplicator(new Alone(), 1));
+        this.folder = new LocalDataFiles(
+                home, 1, () -> new UUID(0, files), new DataFileReplicator(new Alone(), 1), () -> Pacer.NONE);
     }
 
     private static final class Alone implements PeerCalls {
@@ -80,8 +82,8 @@ class LocalDataFilesTest {
     @Test
     void twoBrokersThatRelyOnEachOtherDoNotDeleteBothCopies(@TempDir Path otherHome) throws IOException {
         String name = write(OLD);
-        LocalDataFiles other =
-                new LocalDataFiles(otherHome, 2, UUID::randomUUID, new DataFileReplicator(new Alone(), 2));
+        LocalDataFiles other = new LocalDataFiles(
+                otherHome, 2, UUID::randomUUID, new DataFileReplicator(new Alone(), 2), () -> Pacer.NONE);
         try (OutputStream copy = other.openReplica(TABLE, name)) {
             copy.write(new byte[10]);
         }

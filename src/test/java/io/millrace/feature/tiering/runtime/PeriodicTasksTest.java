@@ -10,6 +10,7 @@ import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.runtime.MetadataCommands;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.testkit.Await;
+import io.millrace.testkit.Schedulers;
 import io.millrace.testkit.StoreServer;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -39,6 +40,7 @@ class PeriodicTasksTest {
             Tiering tiering = new Tiering(
                     new Tiering.Dependencies(
                             vertx,
+                            Schedulers.on(vertx),
                             vertx.getOrCreateContext(),
                             1,
                             true,

@@ -28,6 +28,7 @@ import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.ReplicatedNode;
 import io.millrace.testkit.ReplicatedNodes;
+import io.millrace.testkit.Schedulers;
 import io.millrace.testkit.SeededTest;
 import io.millrace.testkit.Seeds;
 import io.millrace.testkit.SteadyClock;
@@ -108,6 +109,7 @@ class TieringClusterTest {
         Tiering tiering = new Tiering(
                 new Tiering.Dependencies(
                         node.vertx,
+                        Schedulers.on(node.vertx),
                         node.vertx.getOrCreateContext(),
                         id,
                         false,

@@ -29,6 +29,7 @@ import io.millrace.testkit.Await;
 import io.millrace.testkit.ManualClock;
 import io.millrace.testkit.ReplicatedNode;
 import io.millrace.testkit.ReplicatedNodes;
+import io.millrace.testkit.Schedulers;
 import io.millrace.testkit.SteadyClock;
 import io.millrace.testkit.StoreServer;
 import io.vertx.core.buffer.Buffer;
@@ -88,6 +89,7 @@ class UnreadableRecordsExceptionTest {
         tiering = new Tiering(
                 new Tiering.Dependencies(
                         node.vertx,
+                        Schedulers.on(node.vertx),
                         node.vertx.getOrCreateContext(),
                         1,
                         false,

@@ -1,0 +1,127 @@
+package io.millrace.common.concurrent;
+
+import io.millrace.common.Clock;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Makes a broker's background work yield to acknowledgments. While clients write, all tasks together get half of each log directory's
+ * time and a quarter of the CPUs. These shares are also guaranteed, so no task starves. Thread-safe.
+ */
+public final class BackgroundBudget {
+    private static final double DISK_SHARE = 0.5;
+    private static final double CPU_SHARE = 0.25;
+    /** Shorter steps are charged together, because reading a thread's CPU time is a system call. */
+    private static final long MIN_STEP_NANOS = 500_000;
+
+    private final Clock clock;
+    private final TimeBudget cpu;
+    private final Map<Path, Disk> disks = new ConcurrentHashMap<>();
+    private final CountDownLatch lifted = new CountDownLatch(1);
+
+    public BackgroundBudget(Clock clock) {
+        this.clock = clock;
+        this.cpu = new TimeBudget(CPU_SHARE * Runtime.getRuntime().availableProcessors(), clock.nowNanos());
+    }
+
+    /** Returns the budget of a directory of {@code log.dirs}. */
+    public Disk disk(Path logDirectory) {
+        return disks.computeIfAbsent(logDirectory, unused -> new Disk());
+    }
+
+    /** Returns a pacer for a task that uses a file at any depth of a log directory. For other files, only CPU time is limited. */
+    public Pacer pacerFor(Path file) {
+        for (Path parent = file; parent != null; parent = parent.getParent()) {
+            Disk disk = disks.get(parent);
+            if (disk != null) {
+                return disk.pacer();
+            }
+        }
+        return cpuPacer();
+    }
+
+    /** Returns a pacer that limits only CPU time. */
+    public Pacer cpuPacer() {
+        return new Disk().pacer();
+    }
+
+    /** Ends all pauses for good, so that they do not delay a shutdown. */
+    public void lift() {
+        lifted.countDown();
+    }
+
+    /** The budget of one log directory. */
+    public final class Disk {
+        private final TimeBudget time = new TimeBudget(DISK_SHARE, clock.nowNanos());
+
+        private Disk() {}
+
+        /** Records that a log in this directory was flushed. */
+        public void onFlushed(long nowNanos) {
+            time.onForeground(nowNanos);
+            cpu.onForeground(nowNanos);
+        }
+
+        /** Starts to measure a task on the calling thread. */
+        public Pacer pacer() {
+            return new MeasuredPacer(time);
+        }
+    }
+
+    /** The time that a step did not spend on a CPU counts as disk time. */
+    private final class MeasuredPacer implements Pacer {
+        private final TimeBudget disk;
+        private long startNanos = clock.nowNanos();
+        private long startCpuNanos = threadCpuNanos();
+
+        MeasuredPacer(TimeBudget disk) {
+            this.disk = disk;
+        }
+
+        @Override
+        public void pause() {
+            long pauseNanos = endStep();
+            try {
+                if (pauseNanos > 0 && !lifted.await(pauseNanos, TimeUnit.NANOSECONDS)) {
+                    startNanos = clock.nowNanos();
+                }
+            } catch (InterruptedException interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+
+        @Override
+        public void charge() {
+            endStep();
+        }
+
+        @Override
+        public int stepBytes() {
+            return disk.isShared(clock.nowNanos()) ? STEP_BYTES : IDLE_STEP_BYTES;
+        }
+
+        private long endStep() {
+            long nowNanos = clock.nowNanos();
+            long stepNanos = nowNanos - startNanos;
+            if (stepNanos < MIN_STEP_NANOS) {
+                return 0;
+            }
+            long nowCpuNanos = threadCpuNanos();
+            long cpuNanos = Math.min(stepNanos, nowCpuNanos - startCpuNanos);
+            long pauseNanos = Math.max(
+                    cpu.charge(cpuNanos, startNanos, nowNanos),
+                    disk.charge(stepNanos - cpuNanos, startNanos, nowNanos));
+            startNanos = nowNanos;
+            startCpuNanos = nowCpuNanos;
+            return pauseNanos;
+        }
+
+        private static long threadCpuNanos() {
+            return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+        }
+    }
+}
