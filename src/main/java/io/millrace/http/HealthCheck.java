@@ -1,5 +1,7 @@
 package io.millrace.http;
 
+import io.millrace.http.json.LegacyName;
+
 /**
  * The result of one readiness check, with a human-readable explanation. Immutable.
  *
@@ -13,6 +15,9 @@ public record HealthCheck(String name, boolean healthy, String detail, String pu
     public static final String HEAP_LIMIT = "heap limit";
     /** Present while the JVM is stuck in garbage collection: the only check that also fails liveness. */
     public static final String GARBAGE_COLLECTION = "garbage collection";
+
+    /** A check in a response. */
+    public record Result(String name, @LegacyName("good") boolean healthy, String detail) {}
 
     public HealthCheck(String name, boolean healthy, String detail) {
         this(name, healthy, detail, detail);

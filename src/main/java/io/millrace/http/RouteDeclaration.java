@@ -42,6 +42,7 @@ public final class RouteDeclaration {
     private boolean destructive;
     private boolean readOnly;
     private boolean lenient;
+    private boolean negotiates;
     private Optional<ErrorFormat> errorFormat = Optional.empty();
     private Optional<ApiHandler> undelivered = Optional.empty();
     private Function<ApiHandler, ApiHandler> wrapper = Function.identity();
@@ -151,6 +152,12 @@ public final class RouteDeclaration {
         return this;
     }
 
+    /** Responds in the media type of the REST proxies, unless the client asks for plain JSON. */
+    public RouteDeclaration negotiatesKafkaV2() {
+        negotiates = true;
+        return produces(MediaTypes.KAFKA_V2);
+    }
+
     /** Declares a request body that the handler reads itself. */
     public RouteDeclaration accepts(Class<?> type) {
         for (String mediaType : requestTypes) {
@@ -165,7 +172,11 @@ public final class RouteDeclaration {
     }
 
     public RouteDeclaration returns(JsonShape shape) {
-        responses.computeIfAbsent(status, code -> new ArrayList<>()).add(new Content(responseType, shape));
+        List<Content> bodies = responses.computeIfAbsent(status, code -> new ArrayList<>());
+        bodies.add(new Content(responseType, shape));
+        if (negotiates) {
+            bodies.add(new Content(ApiReply.JSON, shape));
+        }
         return this;
     }
 
@@ -177,7 +188,7 @@ public final class RouteDeclaration {
     public <R> void handle(Class<R> response, Function<ApiRequest, Future<R>> handler) {
         returns(response)
                 .handleRaw(request -> handler.apply(request)
-                        .map(result -> response == Void.class ? ApiReply.noContent() : reply(result)));
+                        .map(result -> response == Void.class ? ApiReply.noContent() : reply(request, result)));
     }
 
     public <B, R> void handle(Class<B> body, Class<R> response, BiFunction<ApiRequest, B, Future<R>> handler) {
@@ -194,7 +205,7 @@ public final class RouteDeclaration {
     /** Sets a handler whose response is a JSON array. */
     public <E> void handleList(Class<E> element, Function<ApiRequest, Future<List<E>>> handler) {
         returns(JsonShape.listOf(element))
-                .handleRaw(request -> handler.apply(request).map(this::reply));
+                .handleRaw(request -> handler.apply(request).map(list -> reply(request, list)));
     }
 
     /** Sets a handler that builds one of the declared responses itself, such as records that are copied from the log. */
@@ -223,8 +234,9 @@ public final class RouteDeclaration {
         }
     }
 
-    private ApiReply reply(Object result) {
-        return ApiReply.of(status, responseType, ApiJson.write(result));
+    private ApiReply reply(ApiRequest request, Object result) {
+        boolean plain = negotiates && MediaTypes.isListed(request.header("accept"), ApiReply.JSON);
+        return ApiReply.of(status, plain ? ApiReply.JSON : responseType, ApiJson.write(result));
     }
 
     private boolean isLenient() {

@@ -1,7 +1,7 @@
 package io.millrace.http;
 
+import io.millrace.http.json.ApiJson;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.JsonObject;
 
 /**
  * One Server-Sent Event. Immutable by convention: the data is never modified.
@@ -13,8 +13,8 @@ import io.vertx.core.json.JsonObject;
 public record ServerSentEvent(String id, String name, Buffer data) {
 
     /** An event without an id. */
-    public static ServerSentEvent named(String name, JsonObject fields) {
-        return new ServerSentEvent("", name, fields.toBuffer());
+    public static ServerSentEvent named(String name, Object fields) {
+        return new ServerSentEvent("", name, ApiJson.write(fields));
     }
 
     public Buffer toBuffer() {

@@ -18,6 +18,7 @@ import io.millrace.http.admin.AdminTopicResource;
 import io.millrace.http.admin.AdminTransactionResource;
 import io.millrace.http.admin.BrokerRetirementResource;
 import io.millrace.http.admin.ClusterHealthResource;
+import io.millrace.http.admin.ClusterStream;
 import io.millrace.http.admin.ConsoleAddresses;
 import io.millrace.http.admin.GroupDescriptions;
 import io.millrace.http.admin.GroupOffsetReset;
@@ -56,8 +57,6 @@ import io.millrace.partition.service.ReadSource;
 import io.millrace.security.access.AclAuthorizer;
 import io.millrace.server.port.UnauthenticatedPorts;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -98,7 +97,7 @@ final class AdminRouteWiring {
     }
 
     /** Adds the routes and returns a supplier of the current cluster and broker state. */
-    Supplier<JsonObject> addTo(
+    Supplier<ClusterStream.ClusterState> addTo(
             Vertx vertx,
             RouteTable.Builder routes,
             RoutedOffsets offsets,
@@ -298,41 +297,34 @@ final class AdminRouteWiring {
                 .addTo(routes);
     }
 
-    private JsonArray otherClusters() {
-        JsonArray clusters = new JsonArray();
-        services.configs().effective().otherConsoleUrls().forEach(named -> {
-            int equals = named.indexOf('=');
-            clusters.add(
-                    new JsonObject().put("name", named.substring(0, equals)).put("url", named.substring(equals + 1)));
-        });
-        return clusters;
+    private List<ClusterStream.OtherCluster> otherClusters() {
+        return services.configs().effective().otherConsoleUrls().stream()
+                .map(named -> named.split("=", 2))
+                .map(parts -> new ClusterStream.OtherCluster(parts[0], parts[1]))
+                .toList();
     }
 
     /**
      * The cluster state and this broker's traffic. The values are counters, so the console can derive rates from two
      * samples.
      */
-    private Supplier<JsonObject> state(AdminBrokerResource brokers, NodeTotals totals) {
+    private Supplier<ClusterStream.ClusterState> state(AdminBrokerResource brokers, NodeTotals totals) {
         return () -> {
             Counts traffic = totals.traffic();
-            return brokers.overview()
-                    .put("read_only", config.http().readOnly())
-                    .put("time_ms", clock.nowMs())
-                    .put("clusters", otherClusters())
-                    .put(
-                            "node",
-                            new JsonObject()
-                                    .put("id", config.nodeId())
-                                    .put("records_in", traffic.recordsIn())
-                                    .put("bytes_in", traffic.bytesIn())
-                                    .put("bytes_out", traffic.bytesOut())
-                                    .put("appends", traffic.appends())
-                                    .put("failed_appends", traffic.failedAppends())
-                                    .put("fetches", traffic.fetches())
-                                    .put("log_bytes", totals.logBytes())
-                                    .put("produce_p99_ms", totals.p99Ms("Produce"))
-                                    .put("fetch_p99_ms", totals.p99Ms("Fetch"))
-                                    .put("flush_p99_ms", totals.flushP99Ms()));
+            var counters = new ClusterStream.BrokerCounters(
+                    config.nodeId(),
+                    traffic.recordsIn(),
+                    traffic.bytesIn(),
+                    traffic.bytesOut(),
+                    traffic.appends(),
+                    traffic.failedAppends(),
+                    traffic.fetches(),
+                    totals.logBytes(),
+                    totals.p99Ms("Produce"),
+                    totals.p99Ms("Fetch"),
+                    totals.flushP99Ms());
+            return new ClusterStream.ClusterState(
+                    brokers.overview(), config.http().readOnly(), clock.nowMs(), otherClusters(), counters);
         };
     }
 }

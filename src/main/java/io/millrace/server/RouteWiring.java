@@ -44,7 +44,6 @@ import io.millrace.partition.service.ThrottledProduceService;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -133,7 +132,7 @@ final class RouteWiring {
         InternalConsumerClient calls = consumers(vertx, routes, reads, offsets, forwarded, allBrokers, codec);
 
         new TopicStreamResource(vertx, services.cluster(), reads, offsets, calls, codec, memory).addTo(routes);
-        Supplier<JsonObject> state = new AdminRouteWiring(
+        Supplier<ClusterStream.ClusterState> state = new AdminRouteWiring(
                         http, clock, features, extensions.find(ReadSource.class), certificates)
                 .addTo(vertx, routes, offsets, forwarded, allBrokers, health, isServing);
         metrics.addTo(routes);

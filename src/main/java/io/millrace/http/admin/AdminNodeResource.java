@@ -1,20 +1,22 @@
 package io.millrace.http.admin;
 
 import static io.millrace.http.BodySchema.number;
-import static io.millrace.http.BodySchema.object;
 import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.ALTER;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
 import io.millrace.common.text.Amounts;
-import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
-import io.millrace.http.JsonFields;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
+import io.millrace.http.json.Doc;
+import io.millrace.http.json.LegacyName;
+import io.millrace.http.json.Range;
+import io.millrace.http.proxy.NamedPartition;
+import io.millrace.http.spec.Param;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.controller.AlterConfig;
@@ -26,10 +28,10 @@ import io.millrace.metadata.service.ConfigService;
 import io.millrace.metadata.service.PartitionAdminService;
 import io.millrace.monitoring.PartitionInstances;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Serves broker-wide operations: scaling the verticle instances that own its partitions, draining it and removing it. Thread-safe
@@ -40,6 +42,41 @@ public final class AdminNodeResource {
     private static final String INSTANCES = "partition.instances";
     private static final String DRAINING = "node.draining";
     private static final int MAX_SHOWN_MOVES = 1_000;
+
+    record PartitionThread(int instance, int partitions) {}
+
+    record PartitionThreads(
+            int broker, int count, long queuedCommands, long queuedBytes, List<PartitionThread> instances) {}
+
+    record ThreadCount(@Range(min = 1, max = 1_000) int count) {}
+
+    record ThreadCountPlan(boolean dryRun, int broker, int before, int count, int movingPartitions) {}
+
+    public record ReplicaMove(String topic, int partition, List<Integer> from, List<Integer> to) {}
+
+    public record DrainPlan(
+            boolean dryRun,
+            int broker,
+            int movingPartitions,
+            int stuckPartitions,
+            List<ReplicaMove> moves,
+
+            @Doc("Partitions that cannot be moved to another broker") @LegacyName("stuck")
+            List<NamedPartition> unmovable) {}
+
+    public record DrainStatus(
+            int broker,
+            boolean running,
+            boolean draining,
+            long replicas,
+            int stuckPartitions,
+            boolean finished,
+            List<String> remaining,
+            List<String> remainingFiles) {}
+
+    record CanceledDrain(boolean dryRun, int broker, boolean draining) {}
+
+    public record RemovedBroker(boolean dryRun, int broker) {}
 
     private final ClusterView cluster;
     private final ConfigService configs;
@@ -75,17 +112,42 @@ public final class AdminNodeResource {
         routes.get(
                         "/admin/brokers/{broker}/instances",
                         onCluster(DESCRIBE),
-                        forwarded.byOwner("instances", this::owner, TIMEOUT_MS, this::instances))
-                .put(
+                        "Returns the number of partition threads of a broker")
+                .via(local -> forwarded.byOwner("instances", this::owner, TIMEOUT_MS, local))
+                .handleSync(PartitionThreads.class, this::instances);
+        routes.put(
                         "/admin/brokers/{broker}/instances",
                         onCluster(ALTER),
-                        forwarded.byOwner("instances-set", this::owner, TIMEOUT_MS, this::setInstances),
-                        "dry_run")
-                .body(object().withRequired("count", number()))
-                .delete("/admin/brokers/{broker}", onCluster(ALTER), this::remove, "accept_data_loss", "dry_run")
-                .get("/admin/brokers/{broker}/drain", onCluster(ALTER), this::drainProgress)
-                .post("/admin/brokers/{broker}/drain", onCluster(ALTER), this::drain, "dry_run")
-                .delete("/admin/brokers/{broker}/drain", onCluster(ALTER), this::cancelDrain, "dry_run");
+                        "Changes the number of partition threads of a broker without a restart")
+                .dryRun()
+                .via(local -> forwarded.byOwner("instances-set", this::owner, TIMEOUT_MS, local))
+                .handle(ThreadCount.class, ThreadCountPlan.class, this::setInstances);
+        routes.delete(
+                        "/admin/brokers/{broker}",
+                        onCluster(ALTER),
+                        "Removes a drained and stopped broker, if the remaining brokers have all of its data")
+                .destructive()
+                .query(Param.flag(
+                        "accept_data_loss",
+                        "Whether to remove the broker even if it may hold the only copy of table files"))
+                .handle(RemovedBroker.class, this::remove);
+        routes.get(
+                        "/admin/brokers/{broker}/drain",
+                        onCluster(ALTER),
+                        "Reports the replicas and files that have yet to move off a broker")
+                .handle(DrainStatus.class, this::drainProgress);
+        routes.post(
+                        "/admin/brokers/{broker}/drain",
+                        onCluster(ALTER),
+                        "Drains a broker by reassigning all of its replicas, so that it can be removed")
+                .dryRun()
+                .handle(DrainPlan.class, this::drain);
+        routes.delete(
+                        "/admin/brokers/{broker}/drain",
+                        onCluster(ALTER),
+                        "Cancels a drain. The broker keeps its remaining replicas and can be assigned new ones")
+                .destructive()
+                .handle(CanceledDrain.class, this::cancelDrain);
     }
 
     private Future<Integer> owner(ApiRequest request) {
@@ -99,35 +161,22 @@ public final class AdminNodeResource {
                         ProblemCode.BROKER_NOT_FOUND, "Broker " + id + " is not registered in the cluster."));
     }
 
-    private Future<ApiReply> instances(ApiRequest request) {
-        JsonArray each = new JsonArray();
+    private PartitionThreads instances(ApiRequest request) {
         List<Integer> partitions = instances.partitions();
-        for (int number = 0; number < partitions.size(); number++) {
-            each.add(new JsonObject().put("instance", number).put("partitions", partitions.get(number)));
-        }
-        return Future.succeededFuture(ApiReply.json(new JsonObject()
-                .put("broker", nodeId)
-                .put("count", partitions.size())
-                .put("queued_commands", instances.queuedCommands())
-                .put("queued_bytes", instances.queuedBytes())
-                .put("instances", each)));
+        List<PartitionThread> threads = IntStream.range(0, partitions.size())
+                .mapToObj(number -> new PartitionThread(number, partitions.get(number)))
+                .toList();
+        return new PartitionThreads(
+                nodeId, threads.size(), instances.queuedCommands(), instances.queuedBytes(), threads);
     }
 
-    /** Expects a body such as {@code {"count": 4}}. */
-    private Future<ApiReply> setInstances(ApiRequest request) {
-        boolean dryRun = request.queryFlag("dry_run");
-        JsonFields body = request.json();
-        int count = (int) body.requiredNumber("count", 1, 1_000);
-        body.rejectUnknownFields();
+    private Future<ThreadCountPlan> setInstances(ApiRequest request, ThreadCount body) {
+        boolean dryRun = request.dryRun();
+        int count = body.count();
         int before = instances.partitions().size();
         int moving = instances.partitionsMovedAt(count);
         return alter(nodeId, ConfigOperation.set(INSTANCES, Integer.toString(count)), dryRun)
-                .map(done -> ApiReply.json(new JsonObject()
-                        .put("dry_run", dryRun)
-                        .put("broker", nodeId)
-                        .put("before", before)
-                        .put("count", count)
-                        .put("moving_partitions", moving)));
+                .map(new ThreadCountPlan(dryRun, nodeId, before, count, moving));
     }
 
     private Future<Void> alter(int broker, ConfigOperation operation, boolean dryRun) {
@@ -142,8 +191,8 @@ public final class AdminNodeResource {
      * Asks the controller to drain a broker. Its partitions are reassigned a few at a time, and it receives no new
      * ones.
      */
-    private Future<ApiReply> drain(ApiRequest request) {
-        boolean dryRun = request.queryFlag("dry_run");
+    private Future<DrainPlan> drain(ApiRequest request) {
+        boolean dryRun = request.dryRun();
         BrokerRegistration broker = broker(request);
         if (cluster.image().brokers().size() == 1) {
             throw new RequestRejectedException(
@@ -151,39 +200,26 @@ public final class AdminNodeResource {
                     "No other broker is available to host the partitions of broker " + broker.nodeId() + ".");
         }
         DrainPreview preview = DrainPreview.of(cluster.image(), broker);
+        List<ReplicaMove> moves = preview.moves().stream()
+                .limit(MAX_SHOWN_MOVES)
+                .map(move -> new ReplicaMove(move.topic(), move.partition(), move.from(), move.to()))
+                .toList();
+        List<NamedPartition> unmovable = preview.stuck().stream()
+                .limit(MAX_SHOWN_MOVES)
+                .map(stuck -> new NamedPartition(stuck.topic(), stuck.partition()))
+                .toList();
         return alter(broker.nodeId(), ConfigOperation.set(DRAINING, "true"), dryRun)
-                .map(done -> ApiReply.json(new JsonObject()
-                        .put("dry_run", dryRun)
-                        .put("broker", broker.nodeId())
-                        .put("moving_partitions", preview.moves().size())
-                        .put("stuck_partitions", preview.stuck().size())
-                        .put("moves", moves(preview))
-                        .put("stuck", stuck(preview))));
-    }
-
-    private static JsonArray moves(DrainPreview preview) {
-        JsonArray moves = new JsonArray();
-        preview.moves().stream()
-                .limit(MAX_SHOWN_MOVES)
-                .forEach(move -> moves.add(new JsonObject()
-                        .put("topic", move.topic())
-                        .put("partition", move.partition())
-                        .put("from", new JsonArray(move.from()))
-                        .put("to", new JsonArray(move.to()))));
-        return moves;
-    }
-
-    private static JsonArray stuck(DrainPreview preview) {
-        JsonArray stuck = new JsonArray();
-        preview.stuck().stream()
-                .limit(MAX_SHOWN_MOVES)
-                .forEach(place ->
-                        stuck.add(new JsonObject().put("topic", place.topic()).put("partition", place.partition())));
-        return stuck;
+                .map(new DrainPlan(
+                        dryRun,
+                        broker.nodeId(),
+                        preview.moves().size(),
+                        preview.stuck().size(),
+                        moves,
+                        unmovable));
     }
 
     /** Reports what the broker still holds. Like the plan of a drain, the response names topics. */
-    private Future<ApiReply> drainProgress(ApiRequest request) {
+    private Future<DrainStatus> drainProgress(ApiRequest request) {
         BrokerRegistration broker = broker(request);
         // Count first: a broker that still has replicas can write new files after the data check.
         long replicas = BrokerDecisions.replicasOn(cluster.image(), broker.nodeId());
@@ -191,42 +227,37 @@ public final class AdminNodeResource {
                 ? 0
                 : DrainPreview.of(cluster.image(), broker).stuck().size();
         return admin.dataCheck().obstacles(broker.nodeId(), Departure.REMOVE).map(obstacles -> {
-            JsonArray remaining = new JsonArray();
+            List<String> remaining = new ArrayList<>();
             if (replicas > 0) {
                 remaining.add("Broker " + broker.nodeId() + " hosts " + Amounts.count(replicas, "replica") + ".");
             }
-            obstacles.forEach(remaining::add);
-            return ApiReply.json(new JsonObject()
-                    .put("broker", broker.nodeId())
-                    .put("running", broker.reachable())
-                    .put("draining", broker.draining())
-                    .put("replicas", replicas)
-                    .put("stuck_partitions", stuck)
-                    .put("finished", remaining.isEmpty())
-                    .put("remaining", remaining)
-                    .put("remaining_files", new JsonArray(obstacles)));
+            remaining.addAll(obstacles);
+            return new DrainStatus(
+                    broker.nodeId(),
+                    broker.reachable(),
+                    broker.draining(),
+                    replicas,
+                    stuck,
+                    remaining.isEmpty(),
+                    remaining,
+                    obstacles);
         });
     }
 
-    private Future<ApiReply> remove(ApiRequest request) {
+    private Future<RemovedBroker> remove(ApiRequest request) {
         int broker = broker(request).nodeId();
-        boolean dryRun = request.queryFlag("dry_run");
+        boolean dryRun = request.dryRun();
         return (dryRun ? dryRunAdmin : admin)
                 .unregister(broker, request.queryFlag("accept_data_loss"))
                 .map(Problems::valueOf)
-                .map(removed ->
-                        ApiReply.json(new JsonObject().put("dry_run", dryRun).put("broker", broker)));
+                .map(new RemovedBroker(dryRun, broker));
     }
 
     /** Cancels a drain. Partitions that have already moved are not moved back. */
-    private Future<ApiReply> cancelDrain(ApiRequest request) {
-        boolean dryRun = request.queryFlag("dry_run");
+    private Future<CanceledDrain> cancelDrain(ApiRequest request) {
+        boolean dryRun = request.dryRun();
         int broker = broker(request).nodeId();
         ConfigOperation back = new ConfigOperation(ConfigOperation.Kind.DELETE, DRAINING, Optional.empty());
-        return alter(broker, back, dryRun)
-                .map(done -> ApiReply.json(new JsonObject()
-                        .put("dry_run", dryRun)
-                        .put("broker", broker)
-                        .put("draining", false)));
+        return alter(broker, back, dryRun).map(new CanceledDrain(dryRun, broker, false));
     }
 }

@@ -1,38 +1,57 @@
 package io.millrace.http.admin;
 
-import static io.millrace.http.BodySchema.listOf;
-import static io.millrace.http.BodySchema.number;
-import static io.millrace.http.BodySchema.object;
-import static io.millrace.http.BodySchema.oneOf;
-import static io.millrace.http.BodySchema.text;
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.ALTER;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.millrace.common.Outcome;
-import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
-import io.millrace.http.BodySchema;
-import io.millrace.http.JsonFields;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
+import io.millrace.http.json.Doc;
+import io.millrace.http.json.OneOf;
+import io.millrace.http.json.Range;
+import io.millrace.http.json.Required;
+import io.millrace.http.proxy.NamedPartition;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.MetadataChange.PartitionChanged;
 import io.millrace.metadata.controller.AlterReassignment;
 import io.millrace.metadata.controller.ElectLeader;
 import io.millrace.metadata.service.PartitionAdminService;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Serves partition reassignments and leader elections. Thread-safe because it has no mutable state. */
 public final class AdminReassignmentResource {
-    private static final int MAX_NODE_ID = Integer.MAX_VALUE;
+    record Reassignment(
+            String topic,
+            @Range(min = 0) int partition,
+            @Doc("Omit to cancel a reassignment") List<Integer> replicas) {}
+
+    record Reassignments(@Required List<Reassignment> partitions) {}
+
+    record Elections(
+            @OneOf({"preferred", "unclean"}) @Nullable String kind,
+            @Required List<NamedPartition> partitions) {}
+
+    sealed interface Result {}
+
+    record ChangedPartition(
+            @JsonUnwrapped PartitionState state,
+            @JsonInclude(NON_NULL) @Nullable String warning) implements Result {}
+
+    record FailedPartition(String topic, int partition, int errorCode, String message) implements Result {}
+
+    record PartitionChanges(boolean dryRun, List<Result> partitions) {}
 
     private final ClusterView cluster;
     private final PartitionAdminService partitions;
@@ -51,84 +70,71 @@ public final class AdminReassignmentResource {
     }
 
     public void addTo(RouteTable.Builder routes) {
-        BodySchema place = object().withRequired("topic", text()).withRequired("partition", number());
-        routes.post("/admin/reassignments", onCluster(ALTER), this::reassign, "dry_run")
-                .body(object().withRequired("partitions", listOf(place.with("replicas", listOf(number())))))
-                .post("/admin/elections", onCluster(ALTER), this::elect, "dry_run")
-                .body(object().with("kind", oneOf("preferred", "unclean")).withRequired("partitions", listOf(place)));
+        routes.post("/admin/reassignments", onCluster(ALTER), "Reassigns partitions to other brokers")
+                .destructive()
+                .handle(Reassignments.class, PartitionChanges.class, this::reassign);
+        routes.post(
+                        "/admin/elections",
+                        onCluster(ALTER),
+                        "Runs a preferred or an unclean leader election. An unclean election can lose records, and its dry run has a warning with the end offset of each replica")
+                .destructive()
+                .handle(Elections.class, PartitionChanges.class, this::elect);
     }
 
-    /**
-     * Expects a body such as {@code {"partitions": [{"topic": "t", "partition": 0, "replicas": [1, 2]}]}}. Omitting the
-     * replicas cancels a reassignment.
-     */
-    private Future<ApiReply> reassign(ApiRequest request) {
-        JsonFields body = request.json();
-        List<AlterReassignment> commands = new ArrayList<>();
-        for (JsonFields partition : body.objects("partitions")) {
-            List<Integer> replicas = partition.numbers("replicas");
-            commands.add(new AlterReassignment(
-                    partition.requiredText("topic"),
-                    (int) partition.requiredNumber("partition", 0, MAX_NODE_ID),
-                    replicas.isEmpty() ? Optional.empty() : Optional.of(replicas),
-                    true));
-            partition.rejectUnknownFields();
-        }
-        body.rejectUnknownFields();
+    private Future<PartitionChanges> reassign(ApiRequest request, Reassignments body) {
+        List<AlterReassignment> commands = body.partitions().stream()
+                .map(each -> new AlterReassignment(
+                        each.topic(),
+                        each.partition(),
+                        each.replicas().isEmpty() ? Optional.empty() : Optional.of(each.replicas()),
+                        true))
+                .toList();
         requireNonEmpty(commands);
-        boolean dryRun = request.queryFlag("dry_run");
+        boolean dryRun = request.dryRun();
         return (dryRun ? dryRunPartitions : partitions).reassign(commands).map(outcomes -> {
-            JsonArray plan = new JsonArray();
+            List<Result> plan = new ArrayList<>();
             for (int index = 0; index < commands.size(); index++) {
                 plan.add(result(commands.get(index).topic(), commands.get(index).partition(), outcomes.get(index)));
             }
-            return ApiReply.json(new JsonObject().put("dry_run", dryRun).put("partitions", plan));
+            return new PartitionChanges(dryRun, plan);
         });
     }
 
-    /** Expects a body such as {@code {"kind": "preferred", "partitions": [{"topic": "t", "partition": 0}]}}. */
-    private Future<ApiReply> elect(ApiRequest request) {
-        JsonFields body = request.json();
-        ElectLeader.Kind kind = kind(body.text("kind").orElse("preferred"));
-        List<ElectLeader> commands = new ArrayList<>();
-        for (JsonFields partition : body.objects("partitions")) {
-            commands.add(new ElectLeader(
-                    partition.requiredText("topic"),
-                    (int) partition.requiredNumber("partition", 0, MAX_NODE_ID),
-                    kind));
-            partition.rejectUnknownFields();
-        }
-        body.rejectUnknownFields();
+    private Future<PartitionChanges> elect(ApiRequest request, Elections body) {
+        ElectLeader.Kind kind = kind(Objects.requireNonNullElse(body.kind(), "preferred"));
+        List<ElectLeader> commands = body.partitions().stream()
+                .map(each -> new ElectLeader(each.topic(), each.partition(), kind))
+                .toList();
         requireNonEmpty(commands);
-        boolean dryRun = request.queryFlag("dry_run");
+        boolean dryRun = request.dryRun();
         return (dryRun ? dryRunPartitions : partitions)
                 .elect(commands)
                 .compose(elections -> {
-                    JsonArray plan = new JsonArray();
+                    List<Result> plan = new ArrayList<>();
                     elections.forEach(election -> plan.add(result(
                             election.command().topic(), election.command().partition(), election.outcome())));
                     return dryRun && kind == ElectLeader.Kind.UNCLEAN
                             ? withLossWarnings(plan, commands)
                             : Future.succeededFuture(plan);
                 })
-                .map(plan ->
-                        ApiReply.json(new JsonObject().put("dry_run", dryRun).put("partitions", plan)));
+                .map(plan -> new PartitionChanges(dryRun, plan));
     }
 
     /** Warns of each election that would succeed. The rejection of a clean election has the replicas' end offsets. */
-    private Future<JsonArray> withLossWarnings(JsonArray plan, List<ElectLeader> unclean) {
+    private Future<List<Result>> withLossWarnings(List<Result> plan, List<ElectLeader> unclean) {
         List<ElectLeader> clean = unclean.stream()
                 .map(command -> new ElectLeader(command.topic(), command.partition(), ElectLeader.Kind.PREFERRED))
                 .toList();
         return dryRunPartitions.elect(clean).map(elections -> {
             for (int index = 0; index < elections.size(); index++) {
-                JsonObject entry = plan.getJsonObject(index);
-                if (!entry.containsKey("error_code")
+                if (plan.get(index) instanceof ChangedPartition changed
                         && elections.get(index).outcome() instanceof Outcome.Refused<PartitionChanged> refused) {
-                    entry.put(
-                            "warning",
-                            "Acknowledged records that the new leader lacks are lost. "
-                                    + refused.error().message());
+                    plan.set(
+                            index,
+                            new ChangedPartition(
+                                    changed.state(),
+                                    "Acknowledged records that the new leader lacks are lost. "
+                                            + refused.error().message()));
                 }
             }
             return plan;
@@ -151,15 +157,13 @@ public final class AdminReassignmentResource {
         }
     }
 
-    private JsonObject result(String topic, int partition, Outcome<PartitionChanged> outcome) {
-        if (outcome instanceof Outcome.Done<PartitionChanged> done) {
-            return Partitions.toJson(cluster.image(), topic, done.value().partition());
-        }
-        Problem problem = Problems.of(outcome.error());
-        return new JsonObject()
-                .put("topic", topic)
-                .put("partition", partition)
-                .put("error_code", problem.code().code())
-                .put("message", problem.detail());
+    private Result result(String topic, int partition, Outcome<PartitionChanged> outcome) {
+        return outcome.fold(
+                changed -> new ChangedPartition(
+                        PartitionState.of(cluster.image(), topic, changed.partition(), false), null),
+                error -> {
+                    Problem problem = Problems.of(error);
+                    return new FailedPartition(topic, partition, problem.code().code(), problem.detail());
+                });
     }
 }

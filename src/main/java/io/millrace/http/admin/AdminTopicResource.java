@@ -1,7 +1,7 @@
 package io.millrace.http.admin;
 
-import static io.millrace.http.BodySchema.number;
-import static io.millrace.http.BodySchema.object;
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 import static io.millrace.http.RequiredPermissions.CHECKED_BY_RESOURCE;
 import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.http.RequiredPermissions.onTopic;
@@ -11,18 +11,22 @@ import static io.millrace.security.access.Operation.DELETE;
 import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.Operation.DESCRIBE_CONFIGS;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.millrace.common.config.ConfigValue;
 import io.millrace.common.config.TopicConfig;
-import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
-import io.millrace.http.JsonFields;
 import io.millrace.http.Page;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
+import io.millrace.http.admin.TopicStats.TopicMetrics;
+import io.millrace.http.admin.TopicUsage.TopicUse;
 import io.millrace.http.cluster.ReportedState;
+import io.millrace.http.json.Range;
 import io.millrace.http.proxy.TopicViews;
+import io.millrace.http.spec.Param;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
@@ -38,14 +42,13 @@ import io.millrace.metadata.service.ConfigService;
 import io.millrace.metadata.service.TopicService;
 import io.millrace.monitoring.QuorumStatus;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serves topic administration: listing, configs, adding partitions and deletion. Thread-safe because it has no mutable
@@ -58,6 +61,48 @@ public final class AdminTopicResource {
     private static final Comparator<TopicRegistration> ORDINARY_FIRST = Comparator.comparing(
                     (TopicRegistration topic) -> InternalTopics.contains(topic.name()))
             .thenComparing(TopicRegistration::name);
+
+    record TopicSummary(
+            String name,
+            String id,
+            boolean internal,
+            int replicationFactor,
+            @Nullable Long underReplicated,
+            @Nullable Long leaderless,
+            String description,
+            String owner,
+            List<Integer> nodes,
+            @Nullable String viewOf) {}
+
+    record TopicRow(
+            @JsonUnwrapped TopicSummary summary,
+            int partitions,
+            int overrides,
+            @JsonUnwrapped @Nullable TopicMetrics metrics) {}
+
+    record TopicList(@JsonUnwrapped Page.Position position, List<TopicRow> topics) {}
+
+    record TopicDetails(
+            @JsonUnwrapped TopicSummary summary, List<PartitionState> partitions, Map<String, String> overrides) {}
+
+    record PartitionList(@JsonUnwrapped Page.Position position, List<PartitionState> partitions) {}
+
+    record TopicConfigPlan(
+            String topic,
+            @JsonUnwrapped ConfigPlan plan,
+            @JsonInclude(NON_NULL) @Nullable TopicUse use) {}
+
+    record PartitionCount(@Range(min = 1, max = 100_000) int count) {}
+
+    record AddedPartitions(boolean dryRun, String topic, int count, List<PartitionState> added) {}
+
+    record TopicDeletion(
+            boolean dryRun,
+            String topic,
+            int partitions,
+            @JsonInclude(NON_EMPTY) List<String> views,
+            @JsonInclude(NON_EMPTY) List<String> scheduleTopics,
+            @JsonInclude(NON_NULL) @Nullable TopicUse use) {}
 
     private final ClusterView cluster;
     private final Supplier<QuorumStatus> quorum;
@@ -95,37 +140,41 @@ public final class AdminTopicResource {
     }
 
     public void addTo(RouteTable.Builder routes) {
+        routes.get("/admin/topics", CHECKED_BY_RESOURCE, "Lists topics with their size and throughput")
+                .query(Page.QUERY)
+                .query(TopicOrder.QUERY)
+                .query(Param.flag("internal", "Whether to include internal topics"), ReportedState.MAX_AGE)
+                .handle(TopicList.class, this::list);
+        routes.get("/admin/topic-defaults", onCluster(DESCRIBE_CONFIGS), "Lists the default configs for new topics")
+                .handleSync(ConfigList.class, this::defaults);
+        routes.get("/admin/topics/{topic}", onTopic(DESCRIBE), "Describes a topic and the state of its partitions")
+                .handleSync(TopicDetails.class, this::describe);
+        routes.delete("/admin/topics/{topic}", onTopic(DELETE), "Deletes a topic and its records")
+                .destructive()
+                .handle(TopicDeletion.class, this::delete);
         routes.get(
-                        "/admin/topics",
-                        CHECKED_BY_RESOURCE,
-                        this::list,
-                        "page",
-                        "page_size",
-                        "search",
-                        "internal",
-                        "sort",
-                        "order",
-                        ReportedState.MAX_AGE)
-                .get("/admin/topic-defaults", onCluster(DESCRIBE_CONFIGS), this::defaults)
-                .get("/admin/topics/{topic}", onTopic(DESCRIBE), this::describe)
-                .delete("/admin/topics/{topic}", onTopic(DELETE), this::delete, "dry_run")
-                .get("/admin/topics/{topic}/configs", onTopic(DESCRIBE_CONFIGS), this::configs)
-                .patch("/admin/topics/{topic}/configs", onTopic(ALTER_CONFIGS), this::alter, "dry_run")
-                .body(ConfigRequests.BODY)
-                .post("/admin/topics/{topic}/partitions", onTopic(ALTER), this::addPartitions, "dry_run")
-                .body(object().withRequired("count", number()))
-                .get(
-                        "/admin/partitions",
-                        CHECKED_BY_RESOURCE,
-                        this::partitions,
-                        "page",
-                        "page_size",
-                        "search",
-                        "state",
-                        "broker");
+                        "/admin/topics/{topic}/configs",
+                        onTopic(DESCRIBE_CONFIGS),
+                        "Lists topic configs with their value, default, source and documentation")
+                .handleSync(ConfigList.class, request -> ConfigList.of(configs.describe(views.topic(request))));
+        routes.patch(
+                        "/admin/topics/{topic}/configs",
+                        onTopic(ALTER_CONFIGS),
+                        "Alters topic configs. A null value resets a config to its default")
+                .destructive()
+                .handle(ConfigPlan.Request.class, TopicConfigPlan.class, this::alter);
+        routes.post("/admin/topics/{topic}/partitions", onTopic(ALTER), "Increases the partition count of a topic")
+                .dryRun()
+                .handle(PartitionCount.class, AddedPartitions.class, this::addPartitions);
+        routes.get("/admin/partitions", CHECKED_BY_RESOURCE, "Lists partitions, optionally filtered by state")
+                .query(Page.QUERY)
+                .query(
+                        Param.text("state", "State to filter by. Defaults to all states"),
+                        Param.text("broker", "Lists only the partitions with a replica on this broker"))
+                .handleSync(PartitionList.class, this::partitions);
     }
 
-    private Future<ApiReply> list(ApiRequest request) {
+    private Future<TopicList> list(ApiRequest request) {
         Page page = Page.of(request);
         TopicOrder order = TopicOrder.of(request);
         boolean internal = request.queryFlag("internal");
@@ -147,39 +196,37 @@ public final class AdminTopicResource {
         return topicStats.of(shown, ReportedState.maxAgeMs(request)).map(known -> reply(page, sorted, known));
     }
 
-    private ApiReply reply(Page page, List<TopicRegistration> topics, Map<String, JsonObject> known) {
+    private TopicList reply(Page page, List<TopicRegistration> topics, Map<String, TopicMetrics> known) {
         boolean stale = quorum.get().isLost();
-        return page.reply(
-                "topics",
-                topics,
-                topic -> known.getOrDefault(topic.name(), new JsonObject())
-                        .copy()
-                        .mergeIn(summary(topic, stale)));
+        List<TopicRow> rows = page.of(topics).stream()
+                .map(topic -> new TopicRow(
+                        summary(topic, stale),
+                        topic.partitions().size(),
+                        topic.overrides().size(),
+                        known.get(topic.name())))
+                .toList();
+        return new TopicList(page.in(topics), rows);
     }
 
     /** Without a quorum the metadata is stale, and the health of the partitions is unknown. */
-    private static JsonObject summary(TopicRegistration topic, boolean stale) {
+    private static TopicSummary summary(TopicRegistration topic, boolean stale) {
         long underReplicated = topic.partitions().stream()
-                .filter(Partitions::isUnderReplicated)
+                .filter(PartitionState::isUnderReplicated)
                 .count();
         long leaderless = topic.partitions().stream()
                 .filter(partition -> !partition.hasLeader())
                 .count();
-        return new JsonObject()
-                .put("name", topic.name())
-                .put("id", topic.id().toString())
-                .put("internal", InternalTopics.contains(topic.name()))
-                .put("partitions", topic.partitions().size())
-                .put(
-                        "replication_factor",
-                        topic.partitions().get(0).targetReplicas().size())
-                .put("under_replicated", stale ? null : underReplicated)
-                .put("leaderless", stale ? null : leaderless)
-                .put("overrides", topic.overrides().size())
-                .put("description", annotation(topic, "description"))
-                .put("owner", annotation(topic, "owner"))
-                .put("nodes", new JsonArray(topic.replicaBrokers()))
-                .put("view_of", topic.isView() ? annotation(topic, ViewRegistration.OF) : null);
+        return new TopicSummary(
+                topic.name(),
+                topic.id().toString(),
+                InternalTopics.contains(topic.name()),
+                topic.partitions().get(0).targetReplicas().size(),
+                stale ? null : underReplicated,
+                stale ? null : leaderless,
+                annotation(topic, "description"),
+                annotation(topic, "owner"),
+                topic.replicaBrokers(),
+                topic.isView() ? annotation(topic, ViewRegistration.OF) : null);
     }
 
     /** Returns a user-supplied annotation of a topic, or an empty string if there is none. */
@@ -187,74 +234,52 @@ public final class AdminTopicResource {
         return topic.overrides().getOrDefault(key, "");
     }
 
-    private Future<ApiReply> describe(ApiRequest request) {
-        ClusterImage image = cluster.image();
+    private TopicDetails describe(ApiRequest request) {
         TopicRegistration topic = views.topic(request);
-        JsonArray partitions = new JsonArray();
         boolean stale = quorum.get().isLost();
-        topic.partitions()
-                .forEach(partition -> partitions.add(Partitions.toJson(image, topic.name(), partition, stale)));
-        JsonObject overrides = new JsonObject();
-        topic.overrides().forEach(overrides::put);
-        return Future.succeededFuture(
-                ApiReply.json(summary(topic, stale).put("overrides", overrides).put("partitions", partitions)));
+        return new TopicDetails(
+                summary(topic, stale), states(topic.name(), topic.partitions(), stale), topic.overrides());
     }
 
-    private Future<ApiReply> configs(ApiRequest request) {
-        return Future.succeededFuture(ApiReply.json(Configs.toJson(configs.describe(views.topic(request)))));
+    private List<PartitionState> states(String topic, List<PartitionRegistration> partitions, boolean stale) {
+        ClusterImage image = cluster.image();
+        return partitions.stream()
+                .map(partition -> PartitionState.of(image, topic, partition, stale))
+                .toList();
     }
 
-    /** Returns the configs of a topic without overrides. */
-    private Future<ApiReply> defaults(ApiRequest request) {
-        return Future.succeededFuture(ApiReply.json(
-                Configs.toJson(TopicConfig.of(configs.effective(), Map.of()).describe())));
+    private ConfigList defaults(ApiRequest request) {
+        return ConfigList.of(TopicConfig.of(configs.effective(), Map.of()).describe());
     }
 
-    private Future<ApiReply> alter(ApiRequest request) {
+    private Future<TopicConfigPlan> alter(ApiRequest request, ConfigPlan.Request body) {
         TopicRegistration topic = views.topic(request);
-        boolean dryRun = request.queryFlag("dry_run");
-        AlterConfig command = ConfigRequests.read(request, new AlterConfig.TopicTarget(topic.name()))
-                .byReaderOf(request.permissions()::mayRead);
+        boolean dryRun = request.dryRun();
+        AlterConfig command =
+                body.toCommand(new AlterConfig.TopicTarget(topic.name())).byReaderOf(request.permissions()::mayRead);
         List<ConfigValue> before = configs.effective(topic).describe();
         return configs.alter(List.of(command), dryRun).compose(outcomes -> {
             MetadataChange change = Problems.valueOf(outcomes.get(0));
-            JsonObject plan = ConfigRequests.plan(command, dryRun, before).put("topic", topic.name());
+            ConfigPlan plan = ConfigPlan.of(command, before);
             return dryRun
-                    ? withUsage(request, topic, plan)
-                            .compose(used -> effects.of(change).map(lost -> ApiReply.json(used.mergeIn(lost))))
-                    : Future.succeededFuture(ApiReply.json(plan));
+                    ? topicUsage
+                            .of(topic, request.permissions())
+                            .compose(use -> effects.of(change)
+                                    .map(losses -> new TopicConfigPlan(topic.name(), plan.asDryRun(losses), use)))
+                    : Future.succeededFuture(new TopicConfigPlan(topic.name(), plan, null));
         });
     }
 
-    /** Adds the topic's current contents and usage to a plan. */
-    private Future<JsonObject> withUsage(ApiRequest request, TopicRegistration topic, JsonObject plan) {
-        return topicUsage.of(topic, request.permissions()).map(used -> plan.put("use", used));
+    private Future<AddedPartitions> addPartitions(ApiRequest request, PartitionCount body) {
+        String topic = views.topic(request).name();
+        return topics.addPartitions(List.of(new AddPartitions(topic, body.count(), Optional.empty())), request.dryRun())
+                .map(outcomes -> states(topic, Problems.valueOf(outcomes.get(0)).partitions(), false))
+                .map(added -> new AddedPartitions(request.dryRun(), topic, body.count(), added));
     }
 
-    private Future<ApiReply> addPartitions(ApiRequest request) {
+    private Future<TopicDeletion> delete(ApiRequest request) {
         TopicRegistration topic = views.topic(request);
-        JsonFields body = request.json();
-        int count = (int) body.requiredNumber("count", 1, 100_000);
-        body.rejectUnknownFields();
-        boolean dryRun = request.queryFlag("dry_run");
-        return topics.addPartitions(List.of(new AddPartitions(topic.name(), count, Optional.empty())), dryRun)
-                .map(outcomes -> {
-                    JsonArray added = new JsonArray();
-                    Problems.valueOf(outcomes.get(0))
-                            .partitions()
-                            .forEach(partition ->
-                                    added.add(Partitions.toJson(cluster.image(), topic.name(), partition)));
-                    return ApiReply.json(new JsonObject()
-                            .put("dry_run", dryRun)
-                            .put("topic", topic.name())
-                            .put("count", count)
-                            .put("added", added));
-                });
-    }
-
-    private Future<ApiReply> delete(ApiRequest request) {
-        TopicRegistration topic = views.topic(request);
-        boolean dryRun = request.queryFlag("dry_run");
+        boolean dryRun = request.dryRun();
         List<String> itsViews = cluster.image().views().of(topic.id()).stream()
                 .map(ViewRegistration::name)
                 .filter(request.permissions()::canSeeTopic)
@@ -267,24 +292,16 @@ public final class AdminTopicResource {
                 .delete(List.of(new TopicSelector.ById(topic.id())))
                 .compose(outcomes -> {
                     TopicRegistration deleted = Problems.valueOf(outcomes.get(0));
-                    JsonObject plan = new JsonObject()
-                            .put("dry_run", dryRun)
-                            .put("topic", deleted.name())
-                            .put("partitions", deleted.partitions().size());
-                    if (!itsViews.isEmpty()) {
-                        plan.put("views", new JsonArray(itsViews));
-                    }
-                    if (!itsSchedules.isEmpty()) {
-                        plan.put("schedule_topics", new JsonArray(itsSchedules));
-                    }
-                    return (dryRun ? withUsage(request, topic, plan) : Future.succeededFuture(plan))
-                            .map(ApiReply::json);
+                    Future<TopicUse> usage =
+                            dryRun ? topicUsage.of(topic, request.permissions()) : Future.succeededFuture();
+                    return usage.map(use -> new TopicDeletion(
+                            dryRun, deleted.name(), deleted.partitions().size(), itsViews, itsSchedules, use));
                 });
     }
 
     private record PartitionEntry(String topic, PartitionRegistration partition) {}
 
-    private Future<ApiReply> partitions(ApiRequest request) {
+    private PartitionList partitions(ApiRequest request) {
         ClusterImage image = views.image(request);
         Page page = Page.of(request);
         PartitionFilter filter = PartitionFilter.of(request);
@@ -305,9 +322,10 @@ public final class AdminTopicResource {
                         .filter(partition ->
                                 broker == ANY_BROKER || partition.replicas().contains((int) broker))
                         .forEach(partition -> found.add(new PartitionEntry(topic.name(), partition))));
-        return Future.succeededFuture(page.reply(
-                "partitions",
-                found,
-                place -> Partitions.toJson(image, place.topic(), place.partition(), status.isLost())));
+        return new PartitionList(
+                page.in(found),
+                page.of(found).stream()
+                        .map(entry -> PartitionState.of(image, entry.topic(), entry.partition(), status.isLost()))
+                        .toList());
     }
 }

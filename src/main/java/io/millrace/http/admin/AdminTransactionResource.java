@@ -1,12 +1,14 @@
 package io.millrace.http.admin;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_DEFAULT;
 import static io.millrace.http.RequiredPermissions.CHECKED_BY_RESOURCE;
 import static io.millrace.http.RequiredPermissions.onTransaction;
 import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.Operation.WRITE;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.millrace.common.Clock;
-import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.runtime.CoordinatorLookup;
 import io.millrace.coordinator.transaction.ListTransactions;
 import io.millrace.coordinator.transaction.ListTransactions.Listed;
@@ -16,7 +18,6 @@ import io.millrace.coordinator.transaction.service.TransactionOwners;
 import io.millrace.coordinator.transaction.service.TransactionOwners.Owner;
 import io.millrace.coordinator.transaction.service.TransactionService;
 import io.millrace.http.ApiHandler;
-import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.Page;
@@ -26,17 +27,21 @@ import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.ScatterGather;
+import io.millrace.http.json.Doc;
+import io.millrace.http.json.LegacyName;
+import io.millrace.http.proxy.NamedPartition;
+import io.millrace.http.spec.Param;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.security.access.ResourceKind;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lists transactions with their state and, if known, their owner, and aborts them. Requests are forwarded to the
@@ -49,19 +54,48 @@ public final class AdminTransactionResource {
             Set.of(TransactionState.ONGOING, TransactionState.PREPARE_COMMIT, TransactionState.PREPARE_ABORT);
 
     /** A transaction that is not open has no age. */
-    static final Comparator<JsonObject> OLDEST_FIRST = Comparator.comparing(
-                    (JsonObject transaction) ->
-                            Optional.ofNullable(transaction.getLong("age_ms")).orElse(-1L),
-                    Comparator.reverseOrder())
-            .thenComparing(transaction -> transaction.getString("transactional_id"));
+    static final Comparator<TransactionRow> OLDEST_FIRST = Comparator.comparing(
+                    TransactionRow::ageMs, Comparator.nullsLast(Comparator.<Long>reverseOrder()))
+            .thenComparing(TransactionRow::transactionalId);
 
     /**
      * With this query parameter a node returns only the rows up to the end of the requested page, and counts the others in a last
-     * object under {@link #OMITTED}. An older node neither sends nor reads it.
+     * entry. An older node neither sends nor reads it.
      */
     private static final String PAGED = "paged";
 
-    private static final String OMITTED = "omitted";
+    public record TransactionRow(
+            String transactionalId,
+            String state,
+            boolean open,
+            long producerId,
+            int producerEpoch,
+            @Nullable String clientId,
+            @Nullable String clientHost,
+            int coordinator,
+            int timeoutMs,
+            @Nullable Long startedMs,
+            long updatedMs,
+            @Nullable Long ageMs,
+            int partitionCount) {}
+
+    /** A broker's row, or its count of omitted rows. */
+    private record Entry(
+            @JsonUnwrapped @Nullable TransactionRow row,
+            @JsonInclude(NON_DEFAULT) long omitted) {}
+
+    record TransactionList(
+            long total,
+            int page,
+            int pageSize,
+            List<TransactionRow> transactions,
+
+            @Doc(ScatterGather.UNRESPONSIVE) @LegacyName("unanswered")
+            List<Integer> unresponsiveBrokers) {}
+
+    public record TransactionDetails(@JsonUnwrapped TransactionRow row, List<NamedPartition> partitions) {}
+
+    record AbortPlan(boolean dryRun, String effect, TransactionDetails transaction) {}
 
     private final TransactionService transactions;
     private final TransactionOwners owners;
@@ -94,14 +128,27 @@ public final class AdminTransactionResource {
     }
 
     public void addTo(RouteTable.Builder routes) {
-        nodes.register(LIST_HERE, this::listHere);
-        routes.get("/admin/transactions", CHECKED_BY_RESOURCE, this::list, "page", "page_size", "search", "state")
-                .get("/admin/transactions/{id}", onTransaction(DESCRIBE), byCoordinator("transaction", this::describe))
-                .post(
+        nodes.serve(LIST_HERE, this::listHere);
+        routes.get(
+                        "/admin/transactions",
+                        CHECKED_BY_RESOURCE,
+                        "Lists transactional IDs with their state, age and owner")
+                .query(Page.QUERY)
+                .query(Param.text("state", "State to filter by. Defaults to all states"))
+                .handle(TransactionList.class, this::list);
+        routes.get(
+                        "/admin/transactions/{id}",
+                        onTransaction(DESCRIBE),
+                        "Describes the transaction of a transactional ID")
+                .via(local -> byCoordinator("transaction", local))
+                .handle(TransactionDetails.class, this::describe);
+        routes.post(
                         "/admin/transactions/{id}/abort",
                         onTransaction(WRITE),
-                        byCoordinator("transaction-abort", this::abort),
-                        "dry_run");
+                        "Aborts an open transaction and fences its producer")
+                .destructive()
+                .via(local -> byCoordinator("transaction-abort", local))
+                .handle(AbortPlan.class, this::abort);
     }
 
     private ApiHandler byCoordinator(String name, ApiHandler handler) {
@@ -115,24 +162,22 @@ public final class AdminTransactionResource {
     }
 
     /** Lists transactions, oldest first. {@code state} is all, open, or the name of a state. */
-    private Future<ApiReply> list(ApiRequest request) {
+    private Future<TransactionList> list(ApiRequest request) {
         Page page = Page.of(request);
         states(request);
         return nodes.queryLeaders(LIST_HERE, request.withQuery(PAGED, "true"), InternalTopics.TRANSACTION_STATE)
-                .map(answers -> {
-                    List<JsonObject> found = new ArrayList<>();
-                    long omitted = 0;
-                    for (JsonObject row : answers.results()) {
-                        if (row.containsKey(OMITTED)) {
-                            omitted += row.getLong(OMITTED);
-                        } else if (isWanted(row.getString("transactional_id"), page, request.permissions())) {
-                            found.add(row);
-                        }
-                    }
-                    found.sort(OLDEST_FIRST);
-                    return ApiReply.json(page.json("transactions", found, transaction -> transaction)
-                            .put("total", found.size() + omitted)
-                            .put("unanswered", answers.unresponsive()));
+                .map(responses -> {
+                    List<Entry> entries = responses.as(Entry.class);
+                    List<TransactionRow> found = entries.stream()
+                            .filter(entry -> entry.omitted() == 0)
+                            .map(entry -> Objects.requireNonNull(entry.row()))
+                            .filter(row -> isWanted(row.transactionalId(), page, request.permissions()))
+                            .sorted(OLDEST_FIRST)
+                            .toList();
+                    long total = found.size()
+                            + entries.stream().mapToLong(Entry::omitted).sum();
+                    return new TransactionList(
+                            total, page.number(), page.size(), page.of(found), responses.unresponsive());
                 });
     }
 
@@ -155,7 +200,7 @@ public final class AdminTransactionResource {
                                 + ". Valid values: all, open, or a transaction state such as Ongoing.")));
     }
 
-    private Future<ApiReply> listHere(ApiRequest request) {
+    private Future<List<Entry>> listHere(ApiRequest request) {
         Page page = Page.of(request);
         CallerPermissions permissions = request.permissions();
         return transactions
@@ -171,103 +216,83 @@ public final class AdminTransactionResource {
                     List<Listed> listed = reply.transactions();
                     return owners.of(
                                     listed.stream().map(Listed::transactionalId).toList())
-                            .map(known -> {
-                                JsonArray rows = toJson(listed, known, request.permissions());
-                                long omitted = reply.omitted();
-                                return ApiReply.json(
-                                        omitted == 0 ? rows : rows.add(new JsonObject().put(OMITTED, omitted)));
-                            });
+                            .map(known -> entries(reply, known, permissions));
                 });
     }
 
-    private JsonArray toJson(List<Listed> listed, Map<String, Owner> known, CallerPermissions callerPermissions) {
-        JsonArray transactions = new JsonArray();
+    private List<Entry> entries(ListTransactions.Reply reply, Map<String, Owner> known, CallerPermissions permissions) {
+        List<Entry> entries = new ArrayList<>();
         long nowMs = clock.nowMs(); // All rows use the same current time, so that ages sort like start times.
-        for (Listed transaction : listed) {
-            String id = transaction.transactionalId();
-            transactions.add(toJson(
-                    id, transaction.transaction(), Optional.ofNullable(known.get(id)), callerPermissions, nowMs));
+        for (Listed listed : reply.transactions()) {
+            entries.add(new Entry(row(listed.transactionalId(), listed.transaction(), known, permissions, nowMs), 0));
         }
-        return transactions;
+        if (reply.omitted() > 0) {
+            entries.add(new Entry(null, reply.omitted()));
+        }
+        return entries;
     }
 
-    private JsonObject toJson(
+    private TransactionRow row(
             String id,
             Transaction transaction,
-            Optional<Owner> owner,
+            Map<String, Owner> known,
             CallerPermissions callerPermissions,
             long nowMs) {
         boolean open = OPEN.contains(transaction.state());
-        return new JsonObject()
-                .put("transactional_id", id)
-                .put("state", transaction.state().label())
-                .put("open", open)
-                .put("producer_id", transaction.producer().producerId())
-                .put("producer_epoch", transaction.producer().epoch())
-                .put("client_id", owner.map(Owner::clientId).orElse(null))
-                .put("client_host", owner.map(Owner::clientHost).orElse(null))
-                .put("coordinator", nodeId)
-                .put("timeout_ms", transaction.timeoutMs())
-                .put("started_ms", open ? transaction.startedMs() : null)
-                .put("updated_ms", transaction.updatedMs())
-                .put("age_ms", open ? Math.max(0, nowMs - transaction.startedMs()) : null)
-                .put(
-                        "partition_count",
-                        partitions(transaction, callerPermissions).size());
+        Optional<Owner> owner = Optional.ofNullable(known.get(id));
+        return new TransactionRow(
+                id,
+                transaction.state().label(),
+                open,
+                transaction.producer().producerId(),
+                transaction.producer().epoch(),
+                owner.map(Owner::clientId).orElse(null),
+                owner.map(Owner::clientHost).orElse(null),
+                nodeId,
+                transaction.timeoutMs(),
+                open ? transaction.startedMs() : null,
+                transaction.updatedMs(),
+                open ? Math.max(0, nowMs - transaction.startedMs()) : null,
+                partitions(transaction, callerPermissions).size());
     }
 
-    private static List<TopicPartition> partitions(Transaction transaction, CallerPermissions callerPermissions) {
+    private static List<NamedPartition> partitions(Transaction transaction, CallerPermissions callerPermissions) {
         return transaction.partitions().stream()
                 .filter(partition -> callerPermissions.canSeeTopic(partition.topic()))
+                .map(partition -> new NamedPartition(partition.topic(), partition.partition()))
                 .toList();
     }
 
-    private Future<ApiReply> describe(ApiRequest request) {
-        return describeHere(request).map(ApiReply::json);
-    }
-
-    private Future<JsonObject> describeHere(ApiRequest request) {
+    private Future<TransactionDetails> describe(ApiRequest request) {
         String id = request.pathParameter("id");
         return transactions.describe(id).compose(outcome -> {
             Transaction transaction = Problems.valueOf(outcome);
-            JsonArray partitions = new JsonArray();
-            partitions(transaction, request.permissions())
-                    .forEach(partition -> partitions.add(
-                            new JsonObject().put("topic", partition.topic()).put("partition", partition.partition())));
             return owners.of(List.of(id))
-                    .map(known -> toJson(
-                                    id,
-                                    transaction,
-                                    Optional.ofNullable(known.get(id)),
-                                    request.permissions(),
-                                    clock.nowMs())
-                            .put("partitions", partitions));
+                    .map(known -> new TransactionDetails(
+                            row(id, transaction, known, request.permissions(), clock.nowMs()),
+                            partitions(transaction, request.permissions())));
         });
     }
 
     /** Aborts a transaction by fencing its producer, as Kafka's admin clients do. */
-    private Future<ApiReply> abort(ApiRequest request) {
-        boolean dryRun = request.queryFlag("dry_run");
-        return describeHere(request).compose(standing -> {
-            if (!standing.getString("state").equals(TransactionState.ONGOING.label())) {
+    private Future<AbortPlan> abort(ApiRequest request) {
+        boolean dryRun = request.dryRun();
+        return describe(request).compose(details -> {
+            TransactionRow row = details.row();
+            if (!row.state().equals(TransactionState.ONGOING.label())) {
                 throw new RequestRejectedException(
                         ProblemCode.ILLEGAL_STATE,
-                        "Transactional ID '" + standing.getString("transactional_id")
-                                + "' has no open transaction to abort. Its state is " + standing.getString("state")
+                        "Transactional ID '" + row.transactionalId()
+                                + "' has no open transaction to abort. Its state is " + row.state()
                                 + ".");
             }
-            JsonObject plan = new JsonObject()
-                    .put("dry_run", dryRun)
-                    .put("effect", "The transaction is aborted and its producer is fenced.")
-                    .put("transaction", standing);
-            return (dryRun ? Future.succeededFuture() : fence(standing)).map(done -> ApiReply.json(plan));
+            AbortPlan plan = new AbortPlan(dryRun, "The transaction is aborted and its producer is fenced.", details);
+            return dryRun
+                    ? Future.succeededFuture(plan)
+                    : transactions
+                            .initProducer(row.transactionalId(), row.timeoutMs(), Optional.empty())
+                            .map(Problems::valueOf)
+                            .map(plan);
         });
-    }
-
-    private Future<?> fence(JsonObject standing) {
-        return transactions
-                .initProducer(
-                        standing.getString("transactional_id"), standing.getInteger("timeout_ms"), Optional.empty())
-                .map(Problems::valueOf);
     }
 }

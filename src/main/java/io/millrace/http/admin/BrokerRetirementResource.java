@@ -4,7 +4,6 @@ import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.ALTER;
 
 import io.millrace.common.Outcome;
-import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
@@ -14,14 +13,20 @@ import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.controller.placement.BrokerRetirement;
 import io.millrace.metadata.runtime.MetadataCommands;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Retires the ID of a lost broker. Thread-safe because it has no mutable state. */
 public final class BrokerRetirementResource {
     private static final int MAX_SHOWN_PARTITIONS = 1_000;
+
+    public record RetirementPlan(
+            boolean dryRun,
+            int broker,
+            int replacedPartitions,
+            int reducedPartitions,
+            List<String> replaced,
+            List<String> reduced) {}
 
     private final MetadataCommands metadata;
 
@@ -30,11 +35,16 @@ public final class BrokerRetirementResource {
     }
 
     public void addTo(RouteTable.Builder routes) {
-        routes.post("/admin/brokers/{broker}/retire", onCluster(ALTER), this::retire, "dry_run");
+        routes.post(
+                        "/admin/brokers/{broker}/retire",
+                        onCluster(ALTER),
+                        "Removes the ID of a lost broker from all replica assignments after a quorum recovery")
+                .destructive()
+                .handle(RetirementPlan.class, this::retire);
     }
 
-    private Future<ApiReply> retire(ApiRequest request) {
-        boolean dryRun = request.queryFlag("dry_run");
+    private Future<RetirementPlan> retire(ApiRequest request) {
+        boolean dryRun = request.dryRun();
         int broker = request.pathNumber("broker", ProblemCode.BROKER_NOT_FOUND);
         return metadata.submit(state -> {
                     List<MetadataChange> changes = new ArrayList<>();
@@ -42,17 +52,16 @@ public final class BrokerRetirementResource {
                     return new Decision<>(dryRun ? List.of() : changes, plan);
                 })
                 .map(outcome -> Problems.valueOf(Problems.valueOf(outcome)))
-                .map(plan -> ApiReply.json(new JsonObject()
-                        .put("dry_run", dryRun)
-                        .put("broker", broker)
-                        .put("replaced_partitions", plan.replaced().size())
-                        .put("reduced_partitions", plan.reduced().size())
-                        .put("replaced", shown(plan.replaced()))
-                        .put("reduced", shown(plan.reduced()))));
+                .map(plan -> new RetirementPlan(
+                        dryRun,
+                        broker,
+                        plan.replaced().size(),
+                        plan.reduced().size(),
+                        shown(plan.replaced()),
+                        shown(plan.reduced())));
     }
 
-    private static JsonArray shown(List<String> partitions) {
-        return new JsonArray(
-                partitions.stream().sorted().limit(MAX_SHOWN_PARTITIONS).toList());
+    private static List<String> shown(List<String> partitions) {
+        return partitions.stream().sorted().limit(MAX_SHOWN_PARTITIONS).toList();
     }
 }

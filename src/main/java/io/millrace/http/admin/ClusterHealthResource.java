@@ -7,20 +7,24 @@ import io.millrace.cluster.isrmap.BrokerStatus.Check;
 import io.millrace.cluster.isrmap.IsrMap;
 import io.millrace.cluster.isrmap.LogDirReport;
 import io.millrace.cluster.isrmap.LogDirReport.LowSpace;
-import io.millrace.http.ApiReply;
+import io.millrace.http.ApiRequest;
 import io.millrace.http.HealthCheck;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ReportedState;
 import io.millrace.http.cluster.ScatterGather;
+import io.millrace.http.json.Doc;
+import io.millrace.http.json.LegacyName;
+import io.millrace.http.json.OneOf;
 import io.millrace.monitoring.LogDirReports;
 import io.millrace.partition.logdir.LogDirService;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serves cluster status: each broker's health checks, and its disks with the hours until they are full. Each broker
@@ -29,6 +33,36 @@ import java.util.stream.Stream;
 public final class ClusterHealthResource {
     private static final String HEALTH_HERE = "health";
     private static final String DISKS_HERE = "disks";
+
+    record BrokerHealth(
+            int broker,
+            boolean ready,
+            List<HealthCheck.Result> reasons,
+            @Doc(ReportedState.AGE) long ageMs) {}
+
+    record ClusterHealth(
+            List<BrokerHealth> brokers,
+
+            @Doc(ScatterGather.UNRESPONSIVE) @LegacyName("unanswered")
+            List<Integer> unresponsiveBrokers) {}
+
+    record Disk(
+            int broker,
+            String path,
+            long totalBytes,
+            long usableBytes,
+            @Nullable String offlineReason,
+            @OneOf({"served", "slowed", "refused"}) String producers,
+            @Nullable String advice,
+            int replicas,
+            @Nullable Double hoursLeft,
+            @Doc(ReportedState.AGE) long ageMs) {}
+
+    record DiskList(
+            List<Disk> disks,
+
+            @Doc(ScatterGather.UNRESPONSIVE) @LegacyName("unanswered")
+            List<Integer> unresponsiveBrokers) {}
 
     private final LogDirService logDirs;
     private final LogDirReports reports;
@@ -53,26 +87,31 @@ public final class ClusterHealthResource {
     }
 
     public void addTo(RouteTable.Builder routes) {
-        nodes.registerSync(HEALTH_HERE, request -> new JsonArray().add(toJson(nodeId, checksHere())));
-        nodes.register(DISKS_HERE, request -> disksHere().map(ApiReply::json));
-        ReportedState checks = new ReportedState(
-                HEALTH_HERE,
-                isrMap::summary,
-                report -> Stream.of(toJson(report.nodeId(), report.status().checks())));
-        ReportedState disks = new ReportedState(
-                DISKS_HERE,
-                isrMap::summary,
-                report -> report.status().logDirs().stream().map(directory -> toJson(report.nodeId(), directory)));
+        nodes.serveSync(HEALTH_HERE, request -> List.of(health(nodeId, checksHere(), 0)));
+        nodes.serve(DISKS_HERE, request -> disksHere());
         routes.get(
                         "/admin/health",
                         onCluster(DESCRIBE),
-                        request -> checks.queryAll(nodes, request).map(found -> found.reply("brokers")),
-                        ReportedState.MAX_AGE)
-                .get(
+                        "Returns the readiness of each broker, with the reasons for any failure")
+                .query(ReportedState.MAX_AGE)
+                .handle(ClusterHealth.class, this::clusterHealth);
+        routes.get(
                         "/admin/disks",
                         onCluster(DESCRIBE),
-                        request -> disks.queryAll(nodes, request).map(found -> found.reply("disks")),
-                        ReportedState.MAX_AGE);
+                        "Returns disk usage and the estimated hours until each disk is full")
+                .query(ReportedState.MAX_AGE)
+                .handle(DiskList.class, this::disks);
+    }
+
+    private Future<ClusterHealth> clusterHealth(ApiRequest request) {
+        return new ReportedState<>(
+                        HEALTH_HERE,
+                        BrokerHealth.class,
+                        isrMap::summary,
+                        report -> Stream.of(
+                                health(report.nodeId(), report.status().checks(), report.ageMs())))
+                .queryAll(nodes, request)
+                .map(found -> new ClusterHealth(found.sortedBy(BrokerHealth::broker), found.unresponsive()));
     }
 
     private List<Check> checksHere() {
@@ -81,46 +120,44 @@ public final class ClusterHealthResource {
                 .toList();
     }
 
-    private static JsonObject toJson(int broker, List<Check> checks) {
-        JsonArray reasons = new JsonArray();
-        checks.forEach(check -> reasons.add(new JsonObject()
-                .put("name", check.name())
-                .put("good", check.healthy())
-                .put("detail", check.detail())));
-        return new JsonObject()
-                .put("broker", broker)
-                .put("ready", checks.stream().allMatch(Check::healthy))
-                .put("reasons", reasons);
+    private static BrokerHealth health(int broker, List<Check> checks, long ageMs) {
+        List<HealthCheck.Result> reasons = checks.stream()
+                .map(check -> new HealthCheck.Result(check.name(), check.healthy(), check.detail()))
+                .toList();
+        return new BrokerHealth(broker, checks.stream().allMatch(Check::healthy), reasons, ageMs);
     }
 
-    // ---- disks
-
-    private Future<JsonArray> disksHere() {
-        return logDirs.describe().map(directories -> {
-            JsonArray disks = new JsonArray();
-            for (int index = 0; index < directories.size(); index++) {
-                disks.add(toJson(nodeId, reports.of(directories.get(index), index)));
-            }
-            return disks;
-        });
+    private Future<DiskList> disks(ApiRequest request) {
+        return new ReportedState<>(
+                        DISKS_HERE,
+                        Disk.class,
+                        isrMap::summary,
+                        report -> report.status().logDirs().stream()
+                                .map(directory -> disk(report.nodeId(), directory, report.ageMs())))
+                .queryAll(nodes, request)
+                .map(found -> new DiskList(found.sortedBy(Disk::broker), found.unresponsive()));
     }
 
-    private static JsonObject toJson(int broker, LogDirReport directory) {
+    private Future<List<Disk>> disksHere() {
+        return logDirs.describe()
+                .map(directories -> IntStream.range(0, directories.size())
+                        .mapToObj(index -> disk(nodeId, reports.of(directories.get(index), index), 0))
+                        .toList());
+    }
+
+    private static Disk disk(int broker, LogDirReport directory, long ageMs) {
         OptionalDouble hours = directory.hoursLeft();
-        return new JsonObject()
-                .put("broker", broker)
-                .put("path", directory.path())
-                .put("total_bytes", directory.totalBytes())
-                .put("usable_bytes", directory.usableBytes())
-                .put("offline_reason", directory.offlineReason().orElse(null))
-                .put(
-                        "producers",
-                        directory
-                                .lowSpace()
-                                .map(low -> low.rejectsWrites() ? "refused" : "slowed")
-                                .orElse("served"))
-                .put("advice", directory.lowSpace().map(LowSpace::advice).orElse(null))
-                .put("replicas", directory.replicas())
-                .put("hours_left", hours.isPresent() ? hours.getAsDouble() : null);
+        Optional<LowSpace> lowSpace = directory.lowSpace();
+        return new Disk(
+                broker,
+                directory.path(),
+                directory.totalBytes(),
+                directory.usableBytes(),
+                directory.offlineReason().orElse(null),
+                lowSpace.map(low -> low.rejectsWrites() ? "refused" : "slowed").orElse("served"),
+                lowSpace.map(LowSpace::advice).orElse(null),
+                directory.replicas(),
+                hours.isPresent() ? hours.getAsDouble() : null,
+                ageMs);
     }
 }

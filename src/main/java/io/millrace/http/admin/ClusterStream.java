@@ -3,14 +3,14 @@ package io.millrace.http.admin;
 import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.millrace.http.MediaTypes;
 import io.millrace.http.RouteTable;
 import io.millrace.http.ServerSentEvent;
 import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerResponse;
-import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -22,8 +22,30 @@ import java.util.function.Supplier;
 public final class ClusterStream {
     private static final long INTERVAL_MS = 2_000;
 
+    public record ClusterState(
+            @JsonUnwrapped ClusterOverview overview,
+            boolean readOnly,
+            long timeMs,
+            List<OtherCluster> clusters,
+            BrokerCounters node) {}
+
+    public record OtherCluster(String name, String url) {}
+
+    public record BrokerCounters(
+            int id,
+            long recordsIn,
+            long bytesIn,
+            long bytesOut,
+            long appends,
+            long failedAppends,
+            long fetches,
+            long logBytes,
+            double produceP99Ms,
+            double fetchP99Ms,
+            double flushP99Ms) {}
+
     private final Vertx vertx;
-    private final Supplier<JsonObject> state;
+    private final Supplier<ClusterState> state;
     private final BooleanSupplier serves;
 
     /**
@@ -32,14 +54,18 @@ public final class ClusterStream {
      * @param serves false once the broker starts shutting down; streams then end, so that clients do not consider it
      *     healthy
      */
-    public ClusterStream(Vertx vertx, Supplier<JsonObject> state, BooleanSupplier serves) {
+    public ClusterStream(Vertx vertx, Supplier<ClusterState> state, BooleanSupplier serves) {
         this.vertx = vertx;
         this.state = state;
         this.serves = serves;
     }
 
     public void addTo(RouteTable.Builder routes) {
-        routes.stream(HttpMethod.GET, "/admin/stream", onCluster(DESCRIBE), this::open);
+        routes
+                .get("/admin/stream", onCluster(DESCRIBE), "Streams the cluster state as Server-Sent Events")
+                .produces(MediaTypes.EVENT_STREAM)
+                .returns(ClusterState.class)
+                .stream(this::open);
     }
 
     private void open(RoutingContext context) {

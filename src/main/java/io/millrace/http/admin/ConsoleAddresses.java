@@ -6,8 +6,9 @@ import static io.millrace.security.access.Operation.DESCRIBE;
 import io.millrace.common.config.HttpConfig;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ScatterGather;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import io.millrace.http.json.Doc;
+import io.millrace.http.json.LegacyName;
+import java.util.List;
 
 /**
  * Lists each broker's console address, so that a page can link to other brokers when its own fails. Thread-safe because
@@ -15,6 +16,14 @@ import io.vertx.core.json.JsonObject;
  */
 public final class ConsoleAddresses {
     private static final String LOCAL_ADDRESS = "console-place";
+
+    public record ConsoleAddress(int broker, String scheme, String host, int port) {}
+
+    public record ConsoleList(
+            List<ConsoleAddress> consoles,
+
+            @Doc(ScatterGather.UNRESPONSIVE) @LegacyName("unanswered")
+            List<Integer> unresponsiveBrokers) {}
 
     private final HttpConfig http;
     private final ScatterGather nodes;
@@ -27,22 +36,20 @@ public final class ConsoleAddresses {
     }
 
     public void addTo(RouteTable.Builder routes) {
-        nodes.registerSync(LOCAL_ADDRESS, request -> localAddress());
+        nodes.serveSync(LOCAL_ADDRESS, request -> localAddress());
         routes.get(
-                "/admin/consoles",
-                onCluster(DESCRIBE),
-                request -> nodes.query(LOCAL_ADDRESS, request).map(found -> found.reply("consoles")));
+                        "/admin/consoles",
+                        onCluster(DESCRIBE),
+                        "Lists the console URLs of all brokers, so that the console can fail over to another broker")
+                .handle(
+                        ConsoleList.class,
+                        request -> nodes.query(LOCAL_ADDRESS, request)
+                                .map(found -> new ConsoleList(found.as(ConsoleAddress.class), found.unresponsive())));
     }
 
     /** Empty if the port is unknown. An empty host means all interfaces. */
-    private JsonArray localAddress() {
-        JsonArray places = new JsonArray();
-        return http.port() <= 0
-                ? places
-                : places.add(new JsonObject()
-                        .put("broker", nodeId)
-                        .put("scheme", http.tls().isPresent() ? "https" : "http")
-                        .put("host", http.host())
-                        .put("port", http.port()));
+    private List<ConsoleAddress> localAddress() {
+        String scheme = http.tls().isPresent() ? "https" : "http";
+        return http.port() <= 0 ? List.of() : List.of(new ConsoleAddress(nodeId, scheme, http.host(), http.port()));
     }
 }

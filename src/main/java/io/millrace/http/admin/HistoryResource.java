@@ -11,9 +11,13 @@ import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
+import io.millrace.http.admin.TopicStats.TopicMetrics;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.ReportedState;
 import io.millrace.http.cluster.ScatterGather;
+import io.millrace.http.json.Doc;
+import io.millrace.http.json.LegacyName;
+import io.millrace.http.spec.Param;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
@@ -23,13 +27,14 @@ import io.millrace.monitoring.PartitionRates.Rate;
 import io.millrace.monitoring.SampleRing;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
@@ -42,6 +47,36 @@ public final class HistoryResource {
     private static final int TIMEOUT_MS = 5_000;
     private static final int MAX_HOT_PARTITIONS = 100;
     private static final int MAX_TOPICS = 500;
+
+    /** Columns of equal length. Rates are per second, over the interval since the previous sample. */
+    record MetricSeries(
+            List<Long> timeMs,
+            List<Double> recordsIn,
+            List<Double> bytesIn,
+            List<Double> bytesOut,
+            List<Double> produceP99Ms,
+            List<Double> fetchP99Ms,
+            List<Double> flushP99Ms,
+            List<Long> logBytes) {}
+
+    record BrokerHistory(MetricSeries series, int broker, String range, long intervalMs) {}
+
+    record HotPartition(
+            String topic,
+            int partition,
+            int broker,
+            double recordsInPerS,
+            double bytesInPerS,
+            double bytesOutPerS,
+            @Doc(ReportedState.AGE) long ageMs) {}
+
+    record HotPartitions(
+            List<HotPartition> partitions,
+
+            @Doc(ScatterGather.UNRESPONSIVE) @LegacyName("unanswered")
+            List<Integer> unresponsiveBrokers) {}
+
+    record TopicMetricsList(Collection<TopicMetrics> topics) {}
 
     private final TopicStats topicStats;
     private final BrokerDiagnostics diagnostics;
@@ -69,30 +104,37 @@ public final class HistoryResource {
 
     /** Adds the routes and starts caching the history of other brokers. */
     public void addTo(RouteTable.Builder routes, Vertx vertx) {
-        nodes.registerSync(HOT_HERE, request -> hotHere());
+        nodes.serveSync(HOT_HERE, request -> hotHere());
         peerHistory.start(vertx);
-        ApiHandler told = forwarded.byOwner(
-                HISTORY,
-                request -> Future.succeededFuture(broker(request)),
-                TIMEOUT_MS,
-                request -> Future.succeededFuture(ApiReply.json(history(nodeId, ring(request), request))));
         routes.get(
                         "/admin/brokers/{broker}/history",
                         onCluster(DESCRIBE),
-                        request -> isUnreachable(broker(request))
-                                ? peerHistory.of(
-                                        request,
-                                        history(
-                                                broker(request),
-                                                new SampleRing(1, ring(request).intervalMs()),
-                                                request))
-                                : told.handle(request),
-                        "range")
-                .get("/admin/hot-partitions", onCluster(DESCRIBE), this::hot, "limit", ReportedState.MAX_AGE)
-                .get("/admin/topic-figures", HistoryResource::ofTopics, this::topics, "topics", ReportedState.MAX_AGE);
+                        "Returns a broker's metrics for the last hour or day")
+                .query(Param.oneOf("range", "Time range to return", "hour", "day"))
+                .via(this::orCached)
+                .via(local -> forwarded.byOwner(
+                        HISTORY, request -> Future.succeededFuture(broker(request)), TIMEOUT_MS, local))
+                .handleSync(
+                        BrokerHistory.class,
+                        request -> history(request, ring(request).all()));
+        routes.get("/admin/hot-partitions", onCluster(DESCRIBE), "Lists the partitions with the highest throughput")
+                .query(Param.number("limit", "Maximum number of results"), ReportedState.MAX_AGE)
+                .handle(HotPartitions.class, this::hot);
+        routes.get(
+                        "/admin/topic-figures",
+                        HistoryResource::ofTopics,
+                        "Returns the size and throughput of the specified topics")
+                .query(Param.text("topics", "Comma-separated topic names"), ReportedState.MAX_AGE)
+                .handle(TopicMetricsList.class, this::topics);
     }
 
     // ---- broker history
+
+    private ApiHandler orCached(ApiHandler live) {
+        return request -> isUnreachable(broker(request))
+                ? peerHistory.of(request, history(request, List.of())).map(ApiReply::ok)
+                : live.handle(request);
+    }
 
     private static int broker(ApiRequest request) {
         return request.pathNumber("broker", ProblemCode.BROKER_NOT_FOUND);
@@ -114,56 +156,47 @@ public final class HistoryResource {
         };
     }
 
-    private static JsonObject history(int node, SampleRing ring, ApiRequest request) {
-        return series(ring.all())
-                .put("broker", node)
-                .put("range", request.queryParameter("range").orElse("hour"))
-                .put("interval_ms", ring.intervalMs());
+    private BrokerHistory history(ApiRequest request, List<NodeSample> samples) {
+        MetricSeries series = new MetricSeries(
+                column(samples, NodeSample::timeMs),
+                rates(samples, sample -> sample.traffic().recordsIn()),
+                rates(samples, sample -> sample.traffic().bytesIn()),
+                rates(samples, sample -> sample.traffic().bytesOut()),
+                column(samples, NodeSample::produceP99Ms),
+                column(samples, NodeSample::fetchP99Ms),
+                column(samples, NodeSample::flushP99Ms),
+                column(samples, NodeSample::logBytes));
+        return new BrokerHistory(
+                series,
+                broker(request),
+                request.queryParameter("range").orElse("hour"),
+                ring(request).intervalMs());
     }
 
-    /** Returns columns of equal length. Rates are per second, over the interval since the previous sample. */
-    private static JsonObject series(List<NodeSample> samples) {
-        String[] names = {
-            "time_ms",
-            "records_in",
-            "bytes_in",
-            "bytes_out",
-            "produce_p99_ms",
-            "fetch_p99_ms",
-            "flush_p99_ms",
-            "log_bytes"
-        };
-        JsonArray[] columns = new JsonArray[names.length];
-        JsonObject series = new JsonObject();
-        for (int index = 0; index < names.length; index++) {
-            columns[index] = new JsonArray();
-            series.put(names[index], columns[index]);
-        }
+    private static <T> List<T> column(List<NodeSample> samples, Function<NodeSample, T> value) {
+        return samples.stream().skip(1).map(value).toList();
+    }
+
+    private static List<Double> rates(List<NodeSample> samples, ToLongFunction<NodeSample> counter) {
+        List<Double> rates = new ArrayList<>();
         for (int index = 1; index < samples.size(); index++) {
             NodeSample before = samples.get(index - 1);
             NodeSample now = samples.get(index);
             double seconds = (now.timeMs() - before.timeMs()) / 1e3;
-            columns[0].add(now.timeMs());
-            columns[1].add((now.traffic().recordsIn() - before.traffic().recordsIn()) / seconds);
-            columns[2].add((now.traffic().bytesIn() - before.traffic().bytesIn()) / seconds);
-            columns[3].add((now.traffic().bytesOut() - before.traffic().bytesOut()) / seconds);
-            columns[4].add(now.produceP99Ms());
-            columns[5].add(now.fetchP99Ms());
-            columns[6].add(now.flushP99Ms());
-            columns[7].add(now.logBytes());
+            rates.add((counter.applyAsLong(now) - counter.applyAsLong(before)) / seconds);
         }
-        return new JsonObject().put("series", series);
+        return rates;
     }
 
     // ---- current rates
 
-    private JsonArray hotHere() {
-        JsonArray here = new JsonArray();
-        diagnostics.history().rates().hottest().forEach(rate -> here.add(toJson(nodeId, rate)));
-        return here;
+    private List<HotPartition> hotHere() {
+        return diagnostics.history().rates().hottest().stream()
+                .map(rate -> describe(nodeId, rate, 0))
+                .toList();
     }
 
-    private Stream<JsonObject> hotIn(BrokerReport report) {
+    private Stream<HotPartition> hotIn(BrokerReport report) {
         ClusterImage image = cluster.image();
         return report.replicas().stream()
                 .sorted(Comparator.comparingLong(
@@ -176,31 +209,25 @@ public final class HistoryResource {
                                 replica.rates().recordsIn(),
                                 (double) replica.rates().bytesIn(),
                                 (double) replica.rates().bytesOut())))
-                .map(rate -> toJson(report.nodeId(), rate));
+                .map(rate -> describe(report.nodeId(), rate, report.ageMs()));
     }
 
-    private static JsonObject toJson(int broker, Rate rate) {
-        return new JsonObject()
-                .put("topic", rate.topic())
-                .put("partition", rate.partition())
-                .put("broker", broker)
-                .put("records_in_per_s", rate.recordsIn())
-                .put("bytes_in_per_s", rate.bytesIn())
-                .put("bytes_out_per_s", rate.bytesOut());
+    private static HotPartition describe(int broker, Rate rate, long ageMs) {
+        return new HotPartition(
+                rate.topic(), rate.partition(), broker, rate.recordsIn(), rate.bytesIn(), rate.bytesOut(), ageMs);
     }
 
-    private Future<ApiReply> hot(ApiRequest request) {
+    private Future<HotPartitions> hot(ApiRequest request) {
         long limit = request.queryNumber("limit", 20, 1, MAX_HOT_PARTITIONS);
-        ReportedState rates = new ReportedState(HOT_HERE, diagnostics.isrMap()::withTraffic, this::hotIn);
-        return rates.query(nodes, request).map(answers -> {
-            List<JsonObject> found = new ArrayList<>(answers.results());
-            found.removeIf(rate -> !request.permissions().canSeeTopic(rate.getString("topic")));
-            found.sort(Comparator.comparing(
-                    (JsonObject rate) -> rate.getDouble("bytes_in_per_s") + rate.getDouble("bytes_out_per_s"),
-                    Comparator.reverseOrder()));
-            return new ScatterGather.Responses(found.stream().limit(limit).toList(), answers.unresponsive())
-                    .reply("partitions");
-        });
+        var rates = new ReportedState<>(HOT_HERE, HotPartition.class, diagnostics.isrMap()::withTraffic, this::hotIn);
+        return rates.query(nodes, request)
+                .map(found -> new HotPartitions(
+                        found.sortedBy(HotPartition::broker).stream()
+                                .filter(rate -> request.permissions().canSeeTopic(rate.topic()))
+                                .sorted(Comparator.comparingDouble(rate -> -(rate.bytesInPerS() + rate.bytesOutPerS())))
+                                .limit(limit)
+                                .toList(),
+                        found.unresponsive()));
     }
 
     private static List<RoutePermission> ofTopics(Map<String, String> path, Map<String, String> query) {
@@ -211,7 +238,7 @@ public final class HistoryResource {
                 .orElse(List.of(RoutePermission.onCluster(DESCRIBE)));
     }
 
-    private Future<ApiReply> topics(ApiRequest request) {
+    private Future<TopicMetricsList> topics(ApiRequest request) {
         List<String> names = TopicStats.requestedTopics(request.query()).orElse(List.of());
         if (names.isEmpty() || names.contains("") || names.size() > MAX_TOPICS) {
             throw new RequestRejectedException(
@@ -220,7 +247,6 @@ public final class HistoryResource {
         }
         return topicStats
                 .of(names, ReportedState.maxAgeMs(request))
-                .map(topics -> ApiReply.json(
-                        new JsonObject().put("topics", new JsonArray(List.copyOf(new TreeMap<>(topics).values())))));
+                .map(topics -> new TopicMetricsList(new TreeMap<>(topics).values()));
     }
 }

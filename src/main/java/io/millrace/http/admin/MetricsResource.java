@@ -30,7 +30,12 @@ public final class MetricsResource {
     }
 
     public void addTo(RouteTable.Builder routes) {
-        routes.get("/metrics", onCluster(DESCRIBE), this::scrape);
+        routes.get("/metrics", onCluster(DESCRIBE), "Returns this broker's metrics in Prometheus format")
+                .produces(TEXT)
+                .returns(String.class)
+                .produces(OPEN_METRICS)
+                .returns(String.class)
+                .handleRaw(this::scrape);
     }
 
     private Future<ApiReply> scrape(ApiRequest request) {

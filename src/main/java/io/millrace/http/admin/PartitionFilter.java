@@ -30,7 +30,7 @@ enum PartitionFilter {
     boolean matches(ClusterImage image, PartitionRegistration partition) {
         return switch (this) {
             case ALL -> true;
-            case UNDER_REPLICATED -> Partitions.isUnderReplicated(partition);
+            case UNDER_REPLICATED -> PartitionState.isUnderReplicated(partition);
             case LEADERLESS -> !partition.hasLeader();
             case REASSIGNING -> partition.reassigning();
             case NOT_PREFERRED ->

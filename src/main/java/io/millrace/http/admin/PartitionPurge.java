@@ -1,6 +1,8 @@
 package io.millrace.http.admin;
 
-import io.millrace.common.Outcome;
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.millrace.common.TimestampOffset;
 import io.millrace.http.Problem;
 import io.millrace.http.Problems;
@@ -10,7 +12,7 @@ import io.millrace.partition.service.OffsetService;
 import io.millrace.partition.service.OffsetService.OffsetQuery;
 import io.millrace.partition.service.PartitionRef;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Deletes all records of a partition that this broker leads, or counts them for a dry run. Thread-safe because it has
@@ -22,39 +24,56 @@ final class PartitionPurge {
     /** How long to wait for the ISR to apply the deletion. Shorter than the timeout of requests to other brokers. */
     private static final int DELETE_TIMEOUT_MS = 4_000;
 
+    record PurgedPartition(
+            int partition,
+            long records,
+            @JsonInclude(NON_NULL) @Nullable Long logStartOffset,
+            @JsonInclude(NON_NULL) @Nullable Long endOffset,
+            @JsonInclude(NON_NULL) @Nullable Integer errorCode,
+            @JsonInclude(NON_NULL) @Nullable String message) {
+        PurgedPartition failed(Problem problem) {
+            return new PurgedPartition(
+                    partition,
+                    records,
+                    logStartOffset,
+                    endOffset,
+                    problem.code().code(),
+                    problem.detail());
+        }
+    }
+
     private final OffsetService offsets;
 
     PartitionPurge(OffsetService offsets) {
         this.offsets = offsets;
     }
 
-    Future<JsonObject> purge(PartitionRef place, boolean dryRun) {
-        JsonObject plan = new JsonObject().put("partition", place.partition()).put("records", 0);
+    Future<PurgedPartition> purge(PartitionRef place, boolean dryRun) {
+
         return start(place)
                 .compose(start -> offsets.find(place, new OffsetQuery.Latest(FetchIsolation.HIGH_WATERMARK))
                         .compose(end -> {
-                            long behind = Problems.valueOf(end).offset();
-                            plan.put("log_start_offset", start)
-                                    .put("end_offset", behind)
-                                    .put("records", behind - start);
-                            return dryRun ? Future.succeededFuture(plan) : delete(place, plan, start);
+                            long endOffset = Problems.valueOf(end).offset();
+                            return dryRun
+                                    ? Future.succeededFuture(new PurgedPartition(
+                                            place.partition(), endOffset - start, start, endOffset, null, null))
+                                    : delete(place, start, endOffset);
                         }))
                 .otherwise(failure -> {
                     if (failure instanceof RequestRejectedException refused) {
-                        return problem(plan.put("records", 0), refused.problem());
+                        return new PurgedPartition(place.partition(), 0, null, null, null, null)
+                                .failed(refused.problem());
                     }
                     throw new IllegalStateException("Failed to delete the records of " + place, failure);
                 });
     }
 
     /** Counts the deleted records. All may be deleted even if a replica did not acknowledge in time. */
-    private Future<JsonObject> delete(PartitionRef place, JsonObject plan, long start) {
+    private Future<PurgedPartition> delete(PartitionRef place, long start, long end) {
         return offsets.deleteRecords(place, TO_THE_END, DELETE_TIMEOUT_MS)
                 .compose(deleted -> start(place).map(now -> {
-                    plan.put("records", now - start).put("log_start_offset", now);
-                    return deleted instanceof Outcome.Refused<Long> refused
-                            ? problem(plan, Problems.of(refused.error()))
-                            : plan;
+                    PurgedPartition purged = new PurgedPartition(place.partition(), now - start, now, end, null, null);
+                    return deleted.fold(offset -> purged, error -> purged.failed(Problems.of(error)));
                 }));
     }
 
@@ -62,9 +81,5 @@ final class PartitionPurge {
         return offsets.find(place, new OffsetQuery.Earliest())
                 .map(Problems::valueOf)
                 .map(TimestampOffset::offset);
-    }
-
-    private static JsonObject problem(JsonObject plan, Problem problem) {
-        return plan.put("error_code", problem.code().code()).put("message", problem.detail());
     }
 }

@@ -1,9 +1,10 @@
 package io.millrace.http.admin;
 
-import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
+import io.millrace.http.admin.HistoryResource.BrokerHistory;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.ScatterGather;
+import io.millrace.http.json.ApiJson;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
@@ -11,8 +12,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +49,7 @@ final class PeerHistoryCache {
     }
 
     void start(Vertx vertx) {
-        nodes.registerSync(KEPT_HERE, this::here);
+        nodes.serveSync(KEPT_HERE, this::here);
         vertx.setPeriodic(FIRST_MS, INTERVAL_MS, tick -> refresh());
     }
 
@@ -74,9 +73,9 @@ final class PeerHistoryCache {
             for (String range : List.of("hour", "day")) {
                 forwarded
                         .onNode(node, handler, historyRequest(node, range), TIMEOUT_MS)
-                        .onSuccess(answer -> {
-                            if (answer.status() == OK) {
-                                cache.put(node + " " + range, answer.body());
+                        .onSuccess(response -> {
+                            if (response.status() == OK) {
+                                cache.put(node + " " + range, response.body());
                             }
                         })
                         .onFailure(away -> log.debug("Failed to fetch the metrics history of broker {}", node, away));
@@ -94,22 +93,22 @@ final class PeerHistoryCache {
                 Buffer.buffer());
     }
 
-    private JsonArray here(ApiRequest request) {
-        Buffer answer = cache.get(request.pathParameter("broker") + " "
+    private List<BrokerHistory> here(ApiRequest request) {
+        Buffer response = cache.get(request.pathParameter("broker") + " "
                 + request.queryParameter("range").orElse("hour"));
-        return answer == null ? new JsonArray() : new JsonArray().add(answer.toJsonObject());
+        return response == null ? List.of() : List.of(ApiJson.read(response, BrokerHistory.class));
     }
 
     /** Returns the latest cached history of a broker that is down, or empty columns if there is none. */
-    Future<ApiReply> of(ApiRequest request, JsonObject nothing) {
+    Future<BrokerHistory> of(ApiRequest request, BrokerHistory empty) {
         return nodes.query(KEPT_HERE, request)
-                .map(answers -> ApiReply.json(answers.results().stream()
+                .map(found -> found.as(BrokerHistory.class).stream()
                         .max(Comparator.comparing(PeerHistoryCache::endMs))
-                        .orElse(nothing)));
+                        .orElse(empty));
     }
 
-    private static long endMs(JsonObject history) {
-        JsonArray times = history.getJsonObject("series").getJsonArray("time_ms");
-        return times.isEmpty() ? 0 : times.getLong(times.size() - 1);
+    private static long endMs(BrokerHistory history) {
+        List<Long> times = history.series().timeMs();
+        return times.isEmpty() ? 0 : times.get(times.size() - 1);
     }
 }

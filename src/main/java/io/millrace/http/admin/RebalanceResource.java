@@ -1,19 +1,17 @@
 package io.millrace.http.admin;
 
-import static io.millrace.http.BodySchema.listOf;
-import static io.millrace.http.BodySchema.number;
-import static io.millrace.http.BodySchema.object;
-import static io.millrace.http.BodySchema.text;
 import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.ALTER;
 
-import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
-import io.millrace.http.JsonFields;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ScatterGather;
+import io.millrace.http.json.Doc;
+import io.millrace.http.json.LegacyName;
+import io.millrace.http.json.Range;
+import io.millrace.http.proxy.NamedPartition;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
@@ -23,8 +21,6 @@ import io.millrace.metadata.controller.placement.RebalanceProposal.Move;
 import io.millrace.metadata.controller.placement.RebalanceProposal.PartitionName;
 import io.millrace.monitoring.LocalReplicas;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -33,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Proposes a balanced assignment of partitions to brokers, with the data to replicate and the resulting leader counts.
@@ -40,7 +37,35 @@ import java.util.stream.Collectors;
  */
 public final class RebalanceResource {
     private static final String SIZES_HERE = "partition-sizes";
-    private static final int MAX_PARTITION = 1_000_000;
+
+    record ProposalRequest(
+            List<NamedPartition> partitions,
+            List<Integer> brokers,
+            @Range(min = 1, max = Short.MAX_VALUE) @Nullable Integer replicas) {
+        List<PartitionName> names() {
+            return partitions.stream()
+                    .map(each -> new PartitionName(each.topic(), each.partition()))
+                    .toList();
+        }
+    }
+
+    record ProposedMove(
+            String topic,
+            int partition,
+            int leader,
+            List<Integer> from,
+            List<Integer> to,
+            @Nullable Long sizeBytes,
+
+            @Doc("Reason why the partition cannot be reassigned") @LegacyName("stays_because") @Nullable
+            String skipReason) {}
+
+    record ProposedLoad(int id, int leadsBefore, int leadsAfter, int replicasBefore, int replicasAfter) {}
+
+    record Proposal(
+            List<ProposedMove> partitions, int movingPartitions, long copiedBytes, List<ProposedLoad> brokers) {}
+
+    private record Size(String topic, int partition, long sizeBytes) {}
 
     private final ClusterView cluster;
     private final LocalReplicas replicas;
@@ -53,83 +78,57 @@ public final class RebalanceResource {
     }
 
     public void addTo(RouteTable.Builder routes) {
-        nodes.registerSync(SIZES_HERE, this::sizesHere);
-        routes.post("/admin/reassignments/proposal", onCluster(ALTER), this::propose)
-                .body(object().withRequired(
-                                "partitions",
-                                listOf(object().withRequired("topic", text()).withRequired("partition", number())))
-                        .with("brokers", listOf(number()))
-                        .with("replicas", number()))
-                .readOnly();
+        nodes.serveSync(SIZES_HERE, this::sizesHere);
+        routes.post(
+                        "/admin/reassignments/proposal",
+                        onCluster(ALTER),
+                        "Proposes a reassignment that balances replicas across brokers")
+                .readOnly()
+                .handle(ProposalRequest.class, Proposal.class, this::propose);
     }
 
-    private record RebalanceRequest(
-            List<PartitionName> partitions, List<Integer> brokers, Optional<Integer> replicas) {}
-
-    /**
-     * Parses a body such as {@code {"partitions": [{"topic": "t", "partition": 0}], "brokers": [1, 2], "replicas": 2}}.
-     * The last two fields are optional.
-     */
-    private static RebalanceRequest parseRequest(ApiRequest request) {
-        JsonFields body = request.json();
-        List<PartitionName> places = new ArrayList<>();
-        for (JsonFields partition : body.objects("partitions")) {
-            places.add(new PartitionName(
-                    partition.requiredText("topic"), (int) partition.requiredNumber("partition", 0, MAX_PARTITION)));
-            partition.rejectUnknownFields();
-        }
-        List<Integer> brokers = body.numbers("brokers");
-        Optional<Integer> count = body.number("replicas", 1, Short.MAX_VALUE).map(Long::intValue);
-        body.rejectUnknownFields();
-        return new RebalanceRequest(places, brokers, count);
-    }
-
-    private Future<ApiReply> propose(ApiRequest request) {
-        RebalanceRequest wish = parseRequest(request);
+    private Future<Proposal> propose(ApiRequest request, ProposalRequest body) {
+        Optional<Integer> factor = Optional.ofNullable(body.replicas());
         ClusterImage image = cluster.image();
         List<Integer> ready = RebalanceProposal.candidates(image);
-        List<Integer> brokers = wish.brokers().isEmpty() ? ready : wish.brokers();
+        List<Integer> brokers = body.brokers().isEmpty() ? ready : body.brokers();
         if (!ready.containsAll(brokers) || brokers.isEmpty()) {
             throw new RequestRejectedException(
                     ProblemCode.UNPROCESSABLE,
                     "Some of the brokers " + brokers + " cannot accept partitions. Eligible brokers: " + ready + ".");
         }
-        if (wish.replicas().filter(count -> count > brokers.size()).isPresent()) {
+        if (factor.filter(count -> count > brokers.size()).isPresent()) {
             throw new RequestRejectedException(
                     ProblemCode.UNPROCESSABLE,
-                    "Replication factor " + wish.replicas().get() + " is larger than the number of available brokers: "
-                            + brokers + ".");
+                    "Replication factor " + factor.get() + " is larger than the number of available brokers: " + brokers
+                            + ".");
         }
-        RebalanceProposal proposal = RebalanceProposal.of(image, wish.partitions(), brokers, wish.replicas());
-        return nodes.query(SIZES_HERE, request).map(answers -> {
+        RebalanceProposal proposal = RebalanceProposal.of(image, body.names(), brokers, factor);
+        return nodes.query(SIZES_HERE, request).map(responses -> {
             Map<PartitionName, Long> sizes = new HashMap<>();
-            answers.results().forEach(size -> sizes.put(parsePartition(size), size.getLong("size_bytes")));
-            return ApiReply.json(toJson(image, proposal, sizes, brokers.size()));
+            responses
+                    .as(Size.class)
+                    .forEach(size -> sizes.put(new PartitionName(size.topic(), size.partition()), size.sizeBytes()));
+            return describe(image, proposal, sizes, brokers.size());
         });
     }
 
-    private static PartitionName parsePartition(JsonObject partition) {
-        return new PartitionName(partition.getString("topic"), partition.getInteger("partition"));
-    }
-
-    private JsonArray sizesHere(ApiRequest request) {
-        Set<PartitionName> wanted = new HashSet<>(parseRequest(request).partitions());
-        JsonArray sizes = new JsonArray();
+    private List<Size> sizesHere(ApiRequest request) {
+        Set<PartitionName> wanted =
+                new HashSet<>(request.bodyAs(ProposalRequest.class).names());
+        List<Size> sizes = new ArrayList<>();
         for (String name : wanted.stream().map(PartitionName::topic).collect(Collectors.toSet())) {
             cluster.image().topic(name).map(replicas::of).orElse(List.of()).stream()
                     .filter(replica ->
                             replica.serves() && wanted.contains(new PartitionName(name, replica.partition())))
-                    .forEach(replica -> sizes.add(new JsonObject()
-                            .put("topic", name)
-                            .put("partition", replica.partition())
-                            .put("size_bytes", replica.sizeBytes())));
+                    .forEach(replica -> sizes.add(new Size(name, replica.partition(), replica.sizeBytes())));
         }
         return sizes;
     }
 
-    private static JsonObject toJson(
+    private static Proposal describe(
             ClusterImage image, RebalanceProposal proposal, Map<PartitionName, Long> sizes, int brokers) {
-        JsonArray partitions = new JsonArray();
+        List<ProposedMove> partitions = new ArrayList<>();
         long copiedBytes = 0;
         int moving = 0;
         for (Move move : proposal.moves()) {
@@ -139,20 +138,16 @@ public final class RebalanceResource {
                             .filter(node -> !move.from().contains(node))
                             .count();
             moving += move.from().equals(move.to()) ? 0 : 1;
-            partitions.add(new JsonObject()
-                    .put("topic", move.partition().topic())
-                    .put("partition", move.partition().partition())
-                    .put("leader", move.leader())
-                    .put("from", new JsonArray(move.from()))
-                    .put("to", new JsonArray(move.to()))
-                    .put("size_bytes", sizes.get(move.partition()))
-                    .put("stays_because", skipReason(image, move, brokers).orElse(null)));
+            partitions.add(new ProposedMove(
+                    move.partition().topic(),
+                    move.partition().partition(),
+                    move.leader(),
+                    move.from(),
+                    move.to(),
+                    sizes.get(move.partition()),
+                    skipReason(image, move, brokers).orElse(null)));
         }
-        return new JsonObject()
-                .put("partitions", partitions)
-                .put("moving_partitions", moving)
-                .put("copied_bytes", copiedBytes)
-                .put("brokers", brokers(image, proposal));
+        return new Proposal(partitions, moving, copiedBytes, brokers(image, proposal));
     }
 
     /** Returns why a partition is not moved, unless it is already in the right place. */
@@ -182,7 +177,7 @@ public final class RebalanceResource {
     }
 
     /** Returns each broker's cluster-wide leader and replica counts, before and after. */
-    private static JsonArray brokers(ClusterImage image, RebalanceProposal proposal) {
+    private static List<ProposedLoad> brokers(ClusterImage image, RebalanceProposal proposal) {
         Map<PartitionName, List<Integer>> moved = proposal.moves().stream()
                 .filter(move -> !move.to().equals(move.from()))
                 .collect(Collectors.toMap(Move::partition, Move::to));
@@ -197,20 +192,13 @@ public final class RebalanceResource {
                     now.forEach(node -> count(counts, node, 2));
                     (then == null ? now : then).forEach(node -> count(counts, node, 3));
                 }));
-        JsonArray brokers = new JsonArray();
-        image.brokers().values().stream()
-                .map(BrokerRegistration::nodeId)
+        return image.brokers().keySet().stream()
                 .sorted()
-                .forEach(node -> {
+                .map(node -> {
                     int[] of = counts.getOrDefault(node, new int[4]);
-                    brokers.add(new JsonObject()
-                            .put("id", node)
-                            .put("leads_before", of[0])
-                            .put("leads_after", of[1])
-                            .put("replicas_before", of[2])
-                            .put("replicas_after", of[3]));
-                });
-        return brokers;
+                    return new ProposedLoad(node, of[0], of[1], of[2], of[3]);
+                })
+                .toList();
     }
 
     private static void count(Map<Integer, int[]> counts, int node, int what) {

@@ -4,9 +4,8 @@ import static io.millrace.http.RequiredPermissions.onTopic;
 import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.Operation.READ;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.millrace.common.OperationError;
-import io.millrace.common.SegmentDescription;
-import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
@@ -15,17 +14,18 @@ import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.ReportedState;
 import io.millrace.http.cluster.ScatterGather;
+import io.millrace.http.json.Doc;
 import io.millrace.http.proxy.TopicViews;
 import io.millrace.http.records.RecordKeyJson;
+import io.millrace.http.spec.Param;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.monitoring.BrokerDiagnostics;
-import io.millrace.monitoring.KeyRanking.Ranking;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serves a topic's replicas: their offsets, sizes, segments and hot keys. Each broker reports its own replicas.
@@ -34,6 +34,30 @@ import java.util.function.Supplier;
 public final class ReplicaResource {
     private static final int TIMEOUT_MS = 10_000;
     private static final int MAX_KEY_BYTES = 64 << 20;
+
+    record LogSegment(
+            long baseOffset,
+            long endOffset,
+            long sizeBytes,
+            @Nullable Long largestTimestampMs,
+            boolean active) {}
+
+    record SegmentList(String topic, int partition, int broker, List<LogSegment> segments) {}
+
+    record KeyCount(
+            @JsonUnwrapped RecordKeyJson shown,
+            long records,
+            @Doc("Maximum overcount") long error) {}
+
+    record KeyRanking(
+            String topic,
+            int partition,
+            long fromOffset,
+            long toOffset,
+            long records,
+            long recordsWithoutKey,
+            long bytes,
+            List<KeyCount> keys) {}
 
     private final TopicViews views;
     private final BrokerDiagnostics diagnostics;
@@ -60,18 +84,30 @@ public final class ReplicaResource {
 
     public void addTo(RouteTable.Builder routes) {
         TopicReplicas replicas = new TopicReplicas(views, diagnostics, nodes, nodeId);
-        routes.get("/admin/topics/{topic}/replicas", onTopic(DESCRIBE), replicas::describe, ReportedState.MAX_AGE)
-                .get(
+        routes.get(
+                        "/admin/topics/{topic}/replicas",
+                        onTopic(DESCRIBE),
+                        "Returns the offsets and size of each replica of a topic")
+                .query(ReportedState.MAX_AGE)
+                .handle(TopicReplicas.ReplicaList.class, replicas::describe);
+        routes.get(
                         "/admin/topics/{topic}/partitions/{partition}/segments",
                         onTopic(DESCRIBE),
-                        forwarded.byOwner("segments", this::chosenReplica, TIMEOUT_MS, this::segments),
-                        "broker")
-                .get(
+                        "Lists the log segments of a partition")
+                .query(Param.number("broker", "Broker whose replica to use. Defaults to the leader"))
+                .via(local -> forwarded.byOwner("segments", this::chosenReplica, TIMEOUT_MS, local))
+                .handle(SegmentList.class, this::segments);
+        routes.get(
                         "/admin/topics/{topic}/partitions/{partition}/keys",
                         onTopic(READ),
-                        forwarded.byOwner("keys", this::leader, TIMEOUT_MS, this::keys),
-                        "limit",
-                        "max_bytes");
+                        "Counts the most frequent keys among the latest records of a partition")
+                .query(
+                        Param.number("limit", "Maximum number of results"),
+                        Param.number(
+                                "max_bytes",
+                                "Maximum number of bytes to read. The first record is returned even if it is larger"))
+                .via(forwarded.toOwner("keys", this::leader, TIMEOUT_MS, KeyRanking.class))
+                .handle(KeyRanking.class, this::keys);
     }
 
     private PartitionRegistration partitionWithLog(ApiRequest request) {
@@ -108,29 +144,22 @@ public final class ReplicaResource {
         return Future.succeededFuture(broker);
     }
 
-    private Future<ApiReply> segments(ApiRequest request) {
+    private Future<SegmentList> segments(ApiRequest request) {
         int partition = views.partition(request).partition();
         return diagnostics.replicas().segments(views.topic(request), partition).map(outcome -> {
-            JsonArray segments = new JsonArray();
-            for (SegmentDescription segment : Problems.valueOf(outcome)) {
-                segments.add(new JsonObject()
-                        .put("base_offset", segment.baseOffset())
-                        .put("end_offset", segment.endOffset())
-                        .put("size_bytes", segment.sizeBytes())
-                        .put(
-                                "largest_timestamp_ms",
-                                segment.largestTimestampMs() < 0 ? null : segment.largestTimestampMs())
-                        .put("active", segment.active()));
-            }
-            return ApiReply.json(new JsonObject()
-                    .put("topic", request.pathParameter("topic"))
-                    .put("partition", partition)
-                    .put("broker", nodeId)
-                    .put("segments", segments));
+            List<LogSegment> segments = Problems.valueOf(outcome).stream()
+                    .map(segment -> new LogSegment(
+                            segment.baseOffset(),
+                            segment.endOffset(),
+                            segment.sizeBytes(),
+                            segment.largestTimestampMs() < 0 ? null : segment.largestTimestampMs(),
+                            segment.active()))
+                    .toList();
+            return new SegmentList(request.pathParameter("topic"), partition, nodeId, segments);
         });
     }
 
-    private Future<ApiReply> keys(ApiRequest request) {
+    private Future<KeyRanking> keys(ApiRequest request) {
         Problems.throwIfPresent(staleAclError.get());
         int partition = views.partition(request).partition();
         int maxBytes = (int) request.queryNumber("max_bytes", 8 << 20, 1, MAX_KEY_BYTES);
@@ -138,23 +167,17 @@ public final class ReplicaResource {
         return diagnostics
                 .keys()
                 .of(views.topic(request), partition, maxBytes, limit)
-                .map(outcome -> ApiReply.json(toJson(Problems.valueOf(outcome))
-                        .put("topic", request.pathParameter("topic"))
-                        .put("partition", partition)));
-    }
-
-    private static JsonObject toJson(Ranking ranking) {
-        JsonArray keys = new JsonArray();
-        ranking.keys()
-                .forEach(counted -> keys.add(RecordKeyJson.of(counted.item())
-                        .put("records", counted.count())
-                        .put("error", counted.error())));
-        return new JsonObject()
-                .put("from_offset", ranking.fromOffset())
-                .put("to_offset", ranking.toOffset())
-                .put("records", ranking.records())
-                .put("records_without_key", ranking.withoutKey())
-                .put("bytes", ranking.bytes())
-                .put("keys", keys);
+                .map(Problems::valueOf)
+                .map(ranking -> new KeyRanking(
+                        request.pathParameter("topic"),
+                        partition,
+                        ranking.fromOffset(),
+                        ranking.toOffset(),
+                        ranking.records(),
+                        ranking.withoutKey(),
+                        ranking.bytes(),
+                        ranking.keys().stream()
+                                .map(key -> new KeyCount(RecordKeyJson.of(key.item()), key.count(), key.error()))
+                                .toList()));
     }
 }

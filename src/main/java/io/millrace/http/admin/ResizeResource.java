@@ -1,34 +1,30 @@
 package io.millrace.http.admin;
 
-import static io.millrace.http.BodySchema.listOf;
-import static io.millrace.http.BodySchema.number;
-import static io.millrace.http.BodySchema.object;
-import static io.millrace.http.BodySchema.text;
 import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.ALTER;
 
-import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
-import io.millrace.http.BodySchema;
-import io.millrace.http.JsonFields;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
+import io.millrace.http.admin.AdminNodeResource.ReplicaMove;
+import io.millrace.http.json.Range;
+import io.millrace.http.json.Required;
+import io.millrace.http.proxy.NamedPartition;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.controller.Controller;
 import io.millrace.metadata.controller.ResizeDecisions;
-import io.millrace.metadata.controller.placement.RebalanceProposal;
 import io.millrace.metadata.controller.placement.Resize;
 import io.millrace.metadata.controller.placement.ResizePlan;
 import io.millrace.metadata.service.PartitionAdminService;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Changes replication factors, and grows and shrinks the cluster. A request starts the next batch of reassignments and
@@ -37,6 +33,42 @@ import java.util.function.Function;
 public final class ResizeResource {
     private static final int DEFAULT_MAX_MOVES = 100;
     private static final int MAX_LISTED = 1_000;
+
+    public record Replicate(
+            @Required List<String> topics,
+            @Range(min = 1, max = Short.MAX_VALUE) int replicas,
+
+            @Range(min = 1, max = Controller.MAX_PARTITIONS_PER_COMMAND) @Nullable
+            Integer maxMoves) {}
+
+    public record Grow(
+            @Range(min = 1, max = Short.MAX_VALUE) int replicas,
+
+            @Range(min = 1, max = Controller.MAX_PARTITIONS_PER_COMMAND) @Nullable
+            Integer maxMoves) {}
+
+    public record Shrink(
+            @Required List<Integer> brokers,
+            boolean reduceReplicas,
+
+            @Range(min = 1, max = Controller.MAX_PARTITIONS_PER_COMMAND) @Nullable
+            Integer maxMoves) {}
+
+    public record FactorChange(String topic, int from, int to) {}
+
+    public record BlockedMoves(String reason, int count, List<NamedPartition> partitions) {}
+
+    public record ResizeStep(
+            boolean dryRun,
+            boolean finished,
+            int remainingPartitions,
+            int reassigningPartitions,
+            int startedPartitions,
+            int changingTopics,
+            List<FactorChange> topics,
+            List<ReplicaMove> moves,
+            List<BlockedMoves> blocked,
+            List<String> notes) {}
 
     private final ClusterView cluster;
     private final PartitionAdminService partitions;
@@ -53,43 +85,36 @@ public final class ResizeResource {
         routes.post(
                         "/admin/reassignments/replication-factor",
                         onCluster(ALTER),
-                        request -> step(request, ResizeResource::replicate),
-                        "dry_run")
-                .body(object().withRequired("topics", listOf(text()))
-                        .withRequired("replicas", number())
-                        .with("max_moves", number()))
-                .post(
+                        "Changes the replication factor of topics, one batch of partitions per request. Repeat it until finished is true")
+                .destructive()
+                .handle(Replicate.class, ResizeStep.class, this::replicate);
+        routes.post(
                         "/admin/cluster/grow",
                         onCluster(ALTER),
-                        request -> step(request, ResizeResource::grow),
-                        "dry_run")
-                .body(object().withRequired("replicas", number()).with("max_moves", number()))
-                .post(
+                        "Raises all topics to a replication factor, one batch of partitions per request. Repeat it until finished is true")
+                .dryRun()
+                .handle(Grow.class, ResizeStep.class, this::grow);
+        routes.post(
                         "/admin/cluster/shrink",
                         onCluster(ALTER),
-                        request -> step(request, ResizeResource::shrink),
-                        "dry_run")
-                .body(object().withRequired("brokers", listOf(number()))
-                        .with("reduce_replicas", BodySchema.flag())
-                        .with("max_moves", number()));
+                        "Drains several brokers at once. Repeat it until finished is true")
+                .destructive()
+                .handle(Shrink.class, ResizeStep.class, this::shrink);
     }
 
-    private static Resize replicate(JsonFields body) {
-        return new Resize.Replicate(nonEmpty(body.texts("topics"), "topics"), replicas(body));
+    private Future<ResizeStep> replicate(ApiRequest request, Replicate body) {
+        return step(request, new Resize.Replicate(nonEmpty(body.topics(), "topics"), body.replicas()), body.maxMoves());
     }
 
-    private static Resize grow(JsonFields body) {
-        return new Resize.Grow(replicas(body));
+    private Future<ResizeStep> grow(ApiRequest request, Grow body) {
+        return step(request, new Resize.Grow(body.replicas()), body.maxMoves());
     }
 
-    private static Resize shrink(JsonFields body) {
-        return new Resize.Shrink(
-                nonEmpty(body.numbers("brokers"), "brokers"),
-                body.flag("reduce_replicas").orElse(false));
-    }
-
-    private static int replicas(JsonFields body) {
-        return (int) body.requiredNumber("replicas", 1, Short.MAX_VALUE);
+    private Future<ResizeStep> shrink(ApiRequest request, Shrink body) {
+        return step(
+                request,
+                new Resize.Shrink(nonEmpty(body.brokers(), "brokers"), body.reduceReplicas()),
+                body.maxMoves());
     }
 
     private static <T> Set<T> nonEmpty(List<T> values, String field) {
@@ -100,18 +125,12 @@ public final class ResizeResource {
         return Set.copyOf(values);
     }
 
-    private Future<ApiReply> step(ApiRequest request, Function<JsonFields, Resize> parser) {
-        JsonFields body = request.json();
-        Resize resize = parser.apply(body);
-        int maxMoves = body.number("max_moves", 1, Controller.MAX_PARTITIONS_PER_COMMAND)
-                .map(Long::intValue)
-                .orElse(DEFAULT_MAX_MOVES);
-        body.rejectUnknownFields();
+    private Future<ResizeStep> step(ApiRequest request, Resize resize, @Nullable Integer maxMoves) {
         requireVisibleTopics(request, resize);
-        boolean dryRun = request.queryFlag("dry_run");
+        boolean dryRun = request.dryRun();
         return (dryRun ? dryRunPartitions : partitions)
-                .resize(resize, maxMoves)
-                .map(outcome -> ApiReply.json(toJson(Problems.valueOf(outcome)).put("dry_run", dryRun)));
+                .resize(resize, Objects.requireNonNullElse(maxMoves, DEFAULT_MAX_MOVES))
+                .map(outcome -> describe(Problems.valueOf(outcome), dryRun));
     }
 
     /** A plan names its topics, and one that omitted some could not be reviewed. */
@@ -130,45 +149,30 @@ public final class ResizeResource {
         }
     }
 
-    private static JsonObject toJson(ResizeDecisions.Step step) {
+    private static ResizeStep describe(ResizeDecisions.Step step, boolean dryRun) {
         ResizePlan plan = step.plan();
-        return new JsonObject()
-                .put("finished", plan.remaining() == 0)
-                .put("remaining_partitions", plan.remaining())
-                .put("reassigning_partitions", plan.inProgress())
-                .put("started_partitions", step.started())
-                .put("changing_topics", plan.factorChanges().size())
-                .put(
-                        "topics",
-                        list(
-                                plan.factorChanges(),
-                                change -> new JsonObject()
-                                        .put("topic", change.topic())
-                                        .put("from", change.from())
-                                        .put("to", change.to())))
-                .put(
-                        "moves",
-                        list(
-                                plan.moves(),
-                                move -> toJson(move.partition())
-                                        .put("from", new JsonArray(move.from()))
-                                        .put("to", new JsonArray(move.to()))))
-                .put(
-                        "blocked",
-                        list(
-                                plan.blocked().entrySet(),
-                                blocked -> new JsonObject()
-                                        .put("reason", blocked.getKey())
-                                        .put("count", blocked.getValue().size())
-                                        .put("partitions", list(blocked.getValue(), ResizeResource::toJson))))
-                .put("notes", new JsonArray(step.notes()));
+        return new ResizeStep(
+                dryRun,
+                plan.remaining() == 0,
+                plan.remaining(),
+                plan.inProgress(),
+                step.started(),
+                plan.factorChanges().size(),
+                list(plan.factorChanges(), change -> new FactorChange(change.topic(), change.from(), change.to())),
+                list(
+                        plan.moves(),
+                        move -> new ReplicaMove(
+                                move.partition().topic(), move.partition().partition(), move.from(), move.to())),
+                list(
+                        plan.blocked().entrySet(),
+                        blocked -> new BlockedMoves(
+                                blocked.getKey(),
+                                blocked.getValue().size(),
+                                list(blocked.getValue(), name -> new NamedPartition(name.topic(), name.partition())))),
+                step.notes());
     }
 
-    private static JsonObject toJson(RebalanceProposal.PartitionName name) {
-        return new JsonObject().put("topic", name.topic()).put("partition", name.partition());
-    }
-
-    private static <T> JsonArray list(Collection<T> items, Function<T, JsonObject> toJson) {
-        return new JsonArray(items.stream().limit(MAX_LISTED).map(toJson).toList());
+    private static <T, R> List<R> list(Collection<T> items, Function<T, R> describe) {
+        return items.stream().limit(MAX_LISTED).map(describe).toList();
     }
 }

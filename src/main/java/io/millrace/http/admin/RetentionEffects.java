@@ -1,11 +1,17 @@
 package io.millrace.http.admin;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.millrace.common.RecordAmount;
 import io.millrace.common.TopicId;
 import io.millrace.common.config.TopicConfig;
-import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.cluster.ScatterGather;
+import io.millrace.http.json.ApiJson;
+import io.millrace.http.json.Doc;
+import io.millrace.http.json.LegacyName;
+import io.millrace.http.json.OneOf;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.BrokerConfigChanged;
@@ -15,16 +21,15 @@ import io.millrace.metadata.service.ConfigService;
 import io.millrace.monitoring.LocalReplicas;
 import io.millrace.partition.service.ReadSource;
 import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the data that a config change would delete: records newly expired by retention, records subject to
@@ -33,6 +38,40 @@ import java.util.function.Function;
  */
 public final class RetentionEffects {
     private static final String HERE = "retention-effects";
+
+    public record DataLoss(
+            String topic,
+            @OneOf({"delete", "compact", "store"}) String how,
+            long records,
+            long bytes) {
+        DataLoss plus(DataLoss other) {
+            return new DataLoss(topic, how, records + other.records, bytes + other.bytes);
+        }
+    }
+
+    public record DataLosses(
+            List<DataLoss> losses,
+
+            @Doc(ScatterGather.UNRESPONSIVE) @LegacyName("unanswered")
+            List<Integer> unresponsiveBrokers) {}
+
+    /** The new overrides of a topic ID or, without one, of a broker. */
+    private record Overrides(
+            @JsonInclude(NON_NULL) @Nullable String topic, int node, Map<String, String> overrides) {
+        static Overrides of(MetadataChange change) {
+            if (change instanceof TopicConfigChanged changed) {
+                return new Overrides(changed.topicId().toString(), 0, changed.overrides());
+            }
+            BrokerConfigChanged changed = (BrokerConfigChanged) change;
+            return new Overrides(null, changed.nodeId(), changed.overrides());
+        }
+
+        MetadataChange toChange() {
+            return topic == null
+                    ? new BrokerConfigChanged(node, overrides)
+                    : new TopicConfigChanged(TopicId.parse(topic).orElseThrow(), overrides);
+        }
+    }
 
     private final ClusterView cluster;
     private final ConfigService configs;
@@ -51,85 +90,54 @@ public final class RetentionEffects {
         this.configs = configs;
         this.replicas = replicas;
         this.nodes = nodes;
-        nodes.register(HERE, this::here);
+        nodes.serve(HERE, this::here);
     }
 
     /**
      * Returns the effects of a validated but uncommitted change: {@code losses} by topic and cause, and the brokers
      * that did not respond.
      */
-    Future<JsonObject> of(MetadataChange change) {
-        ApiRequest question = new ApiRequest(
-                HttpMethod.GET,
-                "/admin/retention-effects",
-                Map.of(),
-                Map.of(),
-                Map.of(),
-                toJson(change).toBuffer());
-        return nodes.query(HERE, question).map(answers -> {
-            Map<String, JsonObject> topics = new TreeMap<>();
-            answers.results()
-                    .forEach(found -> topics.merge(
-                            found.getString("topic") + " " + found.getString("how"), found, RetentionEffects::sum));
-            return new JsonObject()
-                    .put("losses", new JsonArray(List.copyOf(topics.values())))
-                    .put("unanswered", answers.unresponsive());
+    Future<DataLosses> of(MetadataChange change) {
+        if (!(change instanceof TopicConfigChanged || change instanceof BrokerConfigChanged)) {
+            return Future.succeededFuture(new DataLosses(List.of(), List.of())); // A view stores no records.
+        }
+        Buffer body = ApiJson.write(Overrides.of(change));
+        ApiRequest request =
+                new ApiRequest(HttpMethod.GET, "/admin/retention-effects", Map.of(), Map.of(), Map.of(), body);
+        return nodes.query(HERE, request).map(responses -> {
+            Map<String, DataLoss> topics = new TreeMap<>();
+            responses
+                    .as(DataLoss.class)
+                    .forEach(loss -> topics.merge(loss.topic() + " " + loss.how(), loss, DataLoss::plus));
+            return new DataLosses(List.copyOf(topics.values()), responses.unresponsive());
         });
     }
 
-    private static JsonObject sum(JsonObject one, JsonObject other) {
-        for (String field : List.of("records", "bytes")) {
-            one.put(field, one.getLong(field) + other.getLong(field));
-        }
-        return one;
-    }
-
-    private static JsonObject toJson(MetadataChange change) {
-        JsonObject json = new JsonObject();
-        Map<String, String> overrides = Map.of();
-        if (change instanceof TopicConfigChanged topic) {
-            json.put("topic", topic.topicId().toString());
-            overrides = topic.overrides();
-        } else if (change instanceof BrokerConfigChanged broker) {
-            json.put("node", broker.nodeId());
-            overrides = broker.overrides();
-        }
-        return json.put("overrides", new JsonObject(new HashMap<>(overrides)));
-    }
-
-    private static MetadataChange change(JsonObject json) {
-        Map<String, String> overrides = new HashMap<>();
-        json.getJsonObject("overrides").forEach(entry -> overrides.put(entry.getKey(), (String) entry.getValue()));
-        return json.containsKey("topic")
-                ? new TopicConfigChanged(TopicId.parse(json.getString("topic")).orElseThrow(), overrides)
-                : new BrokerConfigChanged(json.getInteger("node"), overrides);
-    }
-
-    private Future<ApiReply> here(ApiRequest request) {
-        MetadataChange change = change(request.body().toJsonObject());
+    private Future<List<DataLoss>> here(ApiRequest request) {
+        MetadataChange change = ApiJson.read(request.body(), Overrides.class).toChange();
         Function<TopicRegistration, TopicConfig> after = configs.effectiveAfter(change);
-        List<Future<JsonObject>> looked = new ArrayList<>();
+        List<Future<DataLoss>> losses = new ArrayList<>();
         for (TopicRegistration topic : cluster.image().topicsByName().values()) {
             TopicConfig now = configs.effective(topic);
             TopicConfig then = after.apply(topic);
             if (then.cleanupCompact() && !now.cleanupCompact()) {
-                looked.add(Future.succeededFuture(loss(topic, "compact", replicas.leaderData(topic))));
+                losses.add(Future.succeededFuture(loss(topic, "compact", replicas.leaderData(topic))));
             }
             if (now.tier().enabled() && then.tier().deletesRemoteData()) {
-                looked.add(Future.succeededFuture(loss(topic, "store", replicas.remoteOnlyData(topic))));
+                losses.add(Future.succeededFuture(loss(topic, "store", replicas.remoteOnlyData(topic))));
             }
             if (deletesMore(now, then)) {
                 Future<RecordAmount> expiring = readSource
                         .filter(stored -> now.tier().enabled())
                         .map(stored -> stored.expiring(topic, now, then))
                         .orElseGet(() -> replicas.expiring(topic, now, then));
-                looked.add(expiring.map(amount -> loss(topic, "delete", amount)));
+                losses.add(expiring.map(amount -> loss(topic, "delete", amount)));
             }
         }
-        return Future.all(looked)
-                .map(all -> ApiReply.json(new JsonArray(all.<JsonObject>list().stream()
-                        .filter(loss -> loss.getLong("records") > 0)
-                        .toList())));
+        return Future.all(losses)
+                .map(all -> all.<DataLoss>list().stream()
+                        .filter(loss -> loss.records() > 0)
+                        .toList());
     }
 
     /** Returns whether the change can delete more data. Most config changes cannot. */
@@ -144,11 +152,7 @@ public final class RetentionEffects {
         return then >= 0 && (now < 0 || then < now);
     }
 
-    private static JsonObject loss(TopicRegistration topic, String how, RecordAmount amount) {
-        return new JsonObject()
-                .put("topic", topic.name())
-                .put("how", how)
-                .put("records", amount.records())
-                .put("bytes", amount.bytes());
+    private static DataLoss loss(TopicRegistration topic, String how, RecordAmount amount) {
+        return new DataLoss(topic.name(), how, amount.records(), amount.bytes());
     }
 }

@@ -1,16 +1,23 @@
 package io.millrace.http.admin;
 
 import io.millrace.http.ApiRequest;
+import io.millrace.http.admin.TopicStats.TopicMetrics;
+import io.millrace.http.spec.Param;
 import io.millrace.metadata.TopicRegistration;
-import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The requested sort order of a topic list. Immutable. */
 record TopicOrder(Sorting sorting) {
     private static final List<String> KNOWN = List.of("name", "partitions", "size", "rate", "records");
+
+    static final List<Param> QUERY = List.of(
+            Param.oneOf("sort", "Field to sort by", KNOWN.toArray(String[]::new)),
+            Param.oneOf("order", "Sort order", "asc", "desc"));
 
     static TopicOrder of(ApiRequest request) {
         return new TopicOrder(Sorting.of(request, KNOWN));
@@ -21,13 +28,13 @@ record TopicOrder(Sorting sorting) {
         return !List.of("name", "partitions").contains(sorting.by());
     }
 
-    List<TopicRegistration> sorted(List<TopicRegistration> topics, Map<String, JsonObject> figures) {
+    List<TopicRegistration> sorted(List<TopicRegistration> topics, Map<String, TopicMetrics> metrics) {
         Comparator<TopicRegistration> order = switch (sorting.by()) {
             case "partitions" ->
                 Comparator.comparingInt(topic -> topic.partitions().size());
-            case "size" -> by(figures, "size_bytes");
-            case "records" -> by(figures, "records");
-            case "rate" -> by(figures, "bytes_in_per_s");
+            case "size" -> by(metrics, TopicMetrics::sizeBytes);
+            case "records" -> by(metrics, TopicMetrics::records);
+            case "rate" -> by(metrics, TopicMetrics::bytesInPerS);
             default -> Comparator.comparing(TopicRegistration::name);
         };
         return topics.stream()
@@ -35,9 +42,11 @@ record TopicOrder(Sorting sorting) {
                 .toList();
     }
 
-    private static Comparator<TopicRegistration> by(Map<String, JsonObject> figures, String field) {
-        JsonObject none = new JsonObject();
-        return Comparator.comparingDouble(topic -> Objects.requireNonNullElse(
-                figures.getOrDefault(topic.name(), none).getDouble(field), -1.0));
+    private static Comparator<TopicRegistration> by(
+            Map<String, TopicMetrics> metrics, Function<TopicMetrics, @Nullable Number> field) {
+        return Comparator.comparingDouble(topic -> Optional.ofNullable(metrics.get(topic.name()))
+                .map(field)
+                .map(Number::doubleValue)
+                .orElse(-1.0));
     }
 }

@@ -1,27 +1,27 @@
 package io.millrace.http.admin;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 import static io.millrace.http.RequiredPermissions.onTopic;
 import static io.millrace.security.access.Operation.DELETE;
 
-import io.millrace.http.ApiReply;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
+import io.millrace.http.admin.PartitionPurge.PurgedPartition;
+import io.millrace.http.admin.TopicUsage.TopicUse;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.proxy.TopicViews;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopicDefinition;
-import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.partition.service.OffsetService;
 import io.millrace.partition.service.PartitionRef;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Deletes all records of a topic but keeps the topic. Each broker handles the partitions it leads, and the plan reports
@@ -29,6 +29,14 @@ import java.util.List;
  */
 public final class TopicPurge {
     private static final String EMPTY_HERE = "topic-empty";
+
+    record PurgePlan(
+            boolean dryRun,
+            String topic,
+            long records,
+            List<PurgedPartition> partitions,
+            int missingPartitions,
+            @JsonInclude(NON_NULL) @Nullable TopicUse use) {}
 
     private final ClusterView cluster;
     private final TopicViews views;
@@ -53,11 +61,16 @@ public final class TopicPurge {
     }
 
     public void addTo(RouteTable.Builder routes) {
-        nodes.register(EMPTY_HERE, this::purgeLocal);
-        routes.post("/admin/topics/{topic}/empty", onTopic(DELETE), this::purge, "dry_run");
+        nodes.serve(EMPTY_HERE, this::purgeLocal);
+        routes.post(
+                        "/admin/topics/{topic}/empty",
+                        onTopic(DELETE),
+                        "Deletes all records of a topic without deleting the topic")
+                .destructive()
+                .handle(PurgePlan.class, this::purge);
     }
 
-    private Future<ApiReply> purge(ApiRequest request) {
+    private Future<PurgePlan> purge(ApiRequest request) {
         TopicRegistration topic = views.topic(request);
         if (topic.isView()) {
             throw new RequestRejectedException(ProblemCode.NOT_ALLOWED, topic.viewMessage("delete records from"));
@@ -68,39 +81,26 @@ public final class TopicPurge {
                     topic.name() + " is an internal topic that holds " + definition.contents()
                             + ". Only brokers can delete its records.");
         });
-        boolean dryRun = request.queryFlag("dry_run");
-        List<Integer> leaders = topic.partitions().stream()
-                .filter(PartitionRegistration::hasLeader)
-                .map(PartitionRegistration::leader)
-                .distinct()
-                .sorted()
-                .toList();
-        Future<JsonObject> used =
-                dryRun ? topicUsage.of(topic, request.permissions()) : Future.succeededFuture(new JsonObject());
-        return nodes.query(EMPTY_HERE, request, leaders).compose(answers -> {
-            List<JsonObject> partitions = new ArrayList<>(answers.results());
-            partitions.sort(Comparator.comparing(partition -> partition.getInteger("partition")));
-            long records = partitions.stream()
-                    .mapToLong(partition -> partition.getLong("records", 0L))
-                    .sum();
-            JsonObject plan = new JsonObject()
-                    .put("dry_run", dryRun)
-                    .put("topic", topic.name())
-                    .put("records", records)
-                    .put("partitions", new JsonArray(partitions))
-                    .put("missing_partitions", topic.partitions().size() - partitions.size());
-            return used.map(users -> ApiReply.json(dryRun ? plan.put("use", users) : plan));
+        boolean dryRun = request.dryRun();
+        Future<TopicUse> usage = dryRun ? topicUsage.of(topic, request.permissions()) : Future.succeededFuture();
+        return nodes.queryLeadersOf(EMPTY_HERE, request, topic).compose(responses -> {
+            List<PurgedPartition> purged = responses.as(PurgedPartition.class).stream()
+                    .sorted(Comparator.comparingInt(PurgedPartition::partition))
+                    .toList();
+            long records = purged.stream().mapToLong(PurgedPartition::records).sum();
+            int missing = topic.partitions().size() - purged.size();
+            return usage.map(use -> new PurgePlan(dryRun, topic.name(), records, purged, missing, use));
         });
     }
 
-    private Future<ApiReply> purgeLocal(ApiRequest request) {
+    private Future<List<PurgedPartition>> purgeLocal(ApiRequest request) {
         TopicRegistration topic = views.topic(request);
-        boolean dryRun = request.queryFlag("dry_run");
-        List<Future<JsonObject>> emptied = cluster.image().topic(topic.id()).orElse(topic).partitions().stream()
+        boolean dryRun = request.dryRun();
+        List<Future<PurgedPartition>> emptied = cluster.image().topic(topic.id()).orElse(topic).partitions().stream()
                 .filter(partition -> partition.leader() == nodeId)
                 .map(partition ->
                         partitions.purge(new PartitionRef(topic.id(), topic.name(), partition.partition(), -1), dryRun))
                 .toList();
-        return Future.all(emptied).map(all -> ApiReply.json(new JsonArray(all.<JsonObject>list())));
+        return Future.all(emptied).map(all -> all.list());
     }
 }

@@ -1,16 +1,20 @@
 package io.millrace.http.admin;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.millrace.cluster.isrmap.BrokerReport;
 import io.millrace.cluster.isrmap.IsrMap;
 import io.millrace.cluster.isrmap.ReplicaReport;
-import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.RoutePermission;
 import io.millrace.http.cluster.AssignedReplicas;
 import io.millrace.http.cluster.ReportedState;
 import io.millrace.http.cluster.ScatterGather;
+import io.millrace.http.json.Doc;
+import io.millrace.http.json.LegacyName;
 import io.millrace.http.proxy.TopicViews;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
@@ -18,14 +22,13 @@ import io.millrace.monitoring.BrokerDiagnostics;
 import io.millrace.monitoring.LocalReplicas;
 import io.millrace.monitoring.LocalReplicas.Replica;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serves the offsets, size and lag of each replica of a topic. It uses either the ISR map or a query for all of them,
@@ -33,6 +36,40 @@ import java.util.stream.Collectors;
  */
 final class TopicReplicas {
     private static final String HERE = "replicas";
+
+    record Log(
+            int partition,
+            int broker,
+            boolean serves,
+            long logStartOffset,
+            long logEndOffset,
+            long highWatermark,
+            long lastStableOffset,
+            long sizeBytes,
+            long recordsIn,
+            long bytesIn,
+            long bytesOut) {}
+
+    /** What a broker reports about its replica. */
+    private record Reported(@JsonUnwrapped Log log, String directory, long ageMs) {}
+
+    record ReplicaState(
+            @JsonUnwrapped Log log,
+            @JsonInclude(NON_NULL) @Nullable String directory,
+            @Nullable Long lag,
+            @Doc(ReportedState.AGE) long ageMs,
+            boolean inSync) {}
+
+    record PartitionReplicas(int partition, int leader, List<ReplicaState> replicas) {}
+
+    record ReplicaList(
+            String topic,
+            List<PartitionReplicas> partitions,
+
+            @Doc(ScatterGather.UNRESPONSIVE) @LegacyName("unanswered")
+            List<Integer> unresponsiveBrokers) {}
+
+    private record Key(int partition, int nodeId) {}
 
     private final TopicViews views;
     private final LocalReplicas local;
@@ -46,10 +83,10 @@ final class TopicReplicas {
         this.isrMap = diagnostics.isrMap();
         this.nodes = nodes;
         this.nodeId = nodeId;
-        nodes.registerSync(HERE, this::here);
+        nodes.serveSync(HERE, this::here);
     }
 
-    Future<ApiReply> describe(ApiRequest request) {
+    Future<ReplicaList> describe(ApiRequest request) {
         TopicRegistration topic = views.storedTopic(request);
         AssignedReplicas assigned = new AssignedReplicas(List.of(topic));
         List<Integer> brokers = assigned.brokers();
@@ -60,53 +97,57 @@ final class TopicReplicas {
                 .filter(report -> report.ageMs() <= maxAgeMs)
                 .toList();
         if (reports.size() == brokers.size()) {
-            return Future.succeededFuture(reply(request, topic, reported(topic, reports), List.of()));
+            List<Reported> replicas = reports.stream()
+                    .flatMap(report -> report.replicas().stream().map(replica -> reported(topic, report, replica)))
+                    .toList();
+            return Future.succeededFuture(reply(request, topic, replicas, reportedLags(reports), List.of()));
         }
-        return nodes.query(HERE, request, brokers)
-                .map(answers -> reply(request, topic, withLag(topic, answers.results()), answers.unresponsive()));
+        return nodes.query(HERE, request, brokers).map(responses -> {
+            List<Reported> replicas = responses.as(Reported.class);
+            return reply(request, topic, replicas, queriedLags(topic, replicas), responses.unresponsive());
+        });
     }
 
-    private JsonArray here(ApiRequest request) {
-        JsonArray here = new JsonArray();
+    private List<Reported> here(ApiRequest request) {
+        List<Reported> here = new ArrayList<>();
         for (Replica replica : local.of(views.storedTopic(request))) {
-            here.add(new JsonObject()
-                    .put("partition", replica.partition())
-                    .put("broker", nodeId)
-                    .put("serves", replica.serves())
-                    .put("log_start_offset", replica.logStartOffset())
-                    .put("log_end_offset", replica.logEndOffset())
-                    .put("high_watermark", replica.highWatermark())
-                    .put("last_stable_offset", replica.lastStableOffset())
-                    .put("size_bytes", replica.sizeBytes())
-                    .put("directory", replica.directory().toString())
-                    .put("records_in", replica.traffic().recordsIn())
-                    .put("bytes_in", replica.traffic().bytesIn())
-                    .put("bytes_out", replica.traffic().bytesOut()));
+            Log log = new Log(
+                    replica.partition(),
+                    nodeId,
+                    replica.serves(),
+                    replica.logStartOffset(),
+                    replica.logEndOffset(),
+                    replica.highWatermark(),
+                    replica.lastStableOffset(),
+                    replica.sizeBytes(),
+                    replica.traffic().recordsIn(),
+                    replica.traffic().bytesIn(),
+                    replica.traffic().bytesOut());
+            here.add(new Reported(log, replica.directory().toString(), 0));
         }
         return here;
     }
 
-    /** Adds the lag behind the leader's log end offset from the same query. It is null if there is no leader. */
-    private static List<JsonObject> withLag(TopicRegistration topic, List<JsonObject> replicas) {
-        Map<Integer, Long> leaderEnds = new HashMap<>();
-        for (JsonObject replica : replicas) {
-            int partition = replica.getInteger("partition");
-            if (partition < topic.partitions().size()
-                    && topic.partitions().get(partition).leader() == replica.getInteger("broker")) {
-                leaderEnds.put(partition, replica.getLong("log_end_offset"));
+    /** Returns the lag behind the leader's log end offset from the same query, for the partitions that have a leader. */
+    private static Map<Key, Long> queriedLags(TopicRegistration topic, List<Reported> replicas) {
+        Map<Key, Long> ends = new HashMap<>();
+        replicas.stream()
+                .map(Reported::log)
+                .filter(log -> log.partition() < topic.partitions().size())
+                .forEach(log -> ends.put(new Key(log.partition(), log.broker()), log.logEndOffset()));
+        Map<Key, Long> lags = new HashMap<>();
+        ends.forEach((key, end) -> {
+            int leader = topic.partitions().get(key.partition()).leader();
+            Long leaderEnd = ends.get(new Key(key.partition(), leader));
+            if (leaderEnd != null) {
+                lags.put(key, Math.max(0, leaderEnd - end));
             }
-        }
-        for (JsonObject replica : replicas) {
-            Long leaderEnd = leaderEnds.get(replica.getInteger("partition"));
-            replica.put("lag", leaderEnd == null ? null : Math.max(0, leaderEnd - replica.getLong("log_end_offset")))
-                    .put(ReportedState.AGE, 0);
-        }
-        return replicas;
+        });
+        return lags;
     }
 
     /** Takes the lag from the leaders' reports. */
-    private static List<JsonObject> reported(TopicRegistration topic, List<BrokerReport> reports) {
-        record Key(int partition, int nodeId) {}
+    private static Map<Key, Long> reportedLags(List<BrokerReport> reports) {
         Map<Key, Long> lags = new HashMap<>();
         for (BrokerReport report : reports) {
             for (ReplicaReport replica : report.replicas()) {
@@ -118,56 +159,50 @@ final class TopicReplicas {
                 });
             }
         }
-        List<JsonObject> replicas = new ArrayList<>();
-        for (BrokerReport report : reports) {
-            for (ReplicaReport replica : report.replicas()) {
-                replicas.add(toJson(topic, report, replica)
-                        .put("lag", lags.get(new Key(replica.id().partition(), report.nodeId())))
-                        .put(ReportedState.AGE, report.ageMs()));
-            }
-        }
-        return replicas;
+        return lags;
     }
 
-    private static JsonObject toJson(TopicRegistration topic, BrokerReport report, ReplicaReport replica) {
+    private static Reported reported(TopicRegistration topic, BrokerReport report, ReplicaReport replica) {
         String logDir = report.status().logDirs().get(replica.logDir()).path();
         int partition = replica.id().partition();
-        return new JsonObject()
-                .put("partition", partition)
-                .put("broker", report.nodeId())
-                .put("serves", replica.leadership().isPresent())
-                .put("log_start_offset", replica.offsets().logStart())
-                .put("log_end_offset", replica.offsets().logEnd())
-                .put("high_watermark", replica.offsets().highWatermark())
-                .put("last_stable_offset", replica.offsets().lastStable())
-                .put("size_bytes", replica.sizeBytes())
-                .put(
-                        "directory",
-                        Path.of(logDir, topic.name() + "-" + partition).toString())
-                .put("records_in", Math.round(replica.totals().recordsIn()))
-                .put("bytes_in", replica.totals().bytesIn())
-                .put("bytes_out", replica.totals().bytesOut());
+        Log log = new Log(
+                partition,
+                report.nodeId(),
+                replica.leadership().isPresent(),
+                replica.offsets().logStart(),
+                replica.offsets().logEnd(),
+                replica.offsets().highWatermark(),
+                replica.offsets().lastStable(),
+                replica.sizeBytes(),
+                Math.round(replica.totals().recordsIn()),
+                replica.totals().bytesIn(),
+                replica.totals().bytesOut());
+        return new Reported(log, Path.of(logDir, topic.name() + "-" + partition).toString(), report.ageMs());
     }
 
-    private static ApiReply reply(
-            ApiRequest request, TopicRegistration topic, List<JsonObject> replicas, List<Integer> unanswered) {
-        if (!request.permissions().has(RoutePermission.onCluster(DESCRIBE))) {
-            replicas.forEach(replica -> replica.remove("directory")); // Paths describe the host, not the topic.
-        }
-        Map<Integer, List<JsonObject>> byPartition =
-                replicas.stream().collect(Collectors.groupingBy(replica -> replica.getInteger("partition")));
-        JsonArray partitions = new JsonArray();
+    private static ReplicaList reply(
+            ApiRequest request,
+            TopicRegistration topic,
+            List<Reported> replicas,
+            Map<Key, Long> lags,
+            List<Integer> unresponsive) {
+        // Paths describe the host, not the topic.
+        boolean showPaths = request.permissions().has(RoutePermission.onCluster(DESCRIBE));
+        Map<Integer, List<Reported>> byPartition = replicas.stream()
+                .collect(Collectors.groupingBy(replica -> replica.log().partition()));
+        List<PartitionReplicas> partitions = new ArrayList<>();
         for (PartitionRegistration partition : topic.partitions()) {
-            List<JsonObject> own = byPartition.getOrDefault(partition.partition(), List.of());
-            own.forEach(replica -> replica.put("in_sync", partition.isr().contains(replica.getInteger("broker"))));
-            partitions.add(new JsonObject()
-                    .put("partition", partition.partition())
-                    .put("leader", partition.leader())
-                    .put("replicas", new JsonArray(own)));
+            List<ReplicaState> states = byPartition.getOrDefault(partition.partition(), List.of()).stream()
+                    .map(replica -> new ReplicaState(
+                            replica.log(),
+                            showPaths ? replica.directory() : null,
+                            lags.get(
+                                    new Key(partition.partition(), replica.log().broker())),
+                            replica.ageMs(),
+                            partition.isr().contains(replica.log().broker())))
+                    .toList();
+            partitions.add(new PartitionReplicas(partition.partition(), partition.leader(), states));
         }
-        return ApiReply.json(new JsonObject()
-                .put("topic", topic.name())
-                .put("partitions", partitions)
-                .put("unanswered", unanswered));
+        return new ReplicaList(topic.name(), partitions, unresponsive);
     }
 }

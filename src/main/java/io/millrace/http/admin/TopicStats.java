@@ -7,6 +7,7 @@ import io.millrace.http.ApiRequest;
 import io.millrace.http.cluster.AssignedReplicas;
 import io.millrace.http.cluster.ReportedState;
 import io.millrace.http.cluster.ScatterGather;
+import io.millrace.http.json.Doc;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.monitoring.BrokerDiagnostics;
@@ -17,14 +18,13 @@ import io.millrace.monitoring.PartitionRates.Rate;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Aggregates topic sizes and rates across brokers, each of which reports the partitions it leads. The values are null
@@ -32,8 +32,42 @@ import java.util.stream.Stream;
  */
 public final class TopicStats {
     private static final String HERE = "topic-figures";
-    private static final List<String> RATES = List.of("records_in_per_s", "bytes_in_per_s", "bytes_out_per_s");
-    private static final List<String> SIZES = List.of("size_bytes", "records");
+
+    record TopicMetrics(
+            String topic,
+            @Nullable Double recordsInPerS,
+            @Nullable Double bytesInPerS,
+            @Nullable Double bytesOutPerS,
+            @Nullable Long sizeBytes,
+            @Nullable Long records,
+            @Doc(ReportedState.AGE) long ageMs) {}
+
+    /** The part of a topic that one broker reports. */
+    private record Share(
+            String topic,
+            double recordsInPerS,
+            double bytesInPerS,
+            double bytesOutPerS,
+            long sizeBytes,
+            long records,
+            long ageMs) {
+        Share plus(Share other) {
+            return new Share(
+                    topic,
+                    recordsInPerS + other.recordsInPerS,
+                    bytesInPerS + other.bytesInPerS,
+                    bytesOutPerS + other.bytesOutPerS,
+                    sizeBytes + other.sizeBytes,
+                    records + other.records,
+                    Math.max(ageMs, other.ageMs));
+        }
+
+        TopicMetrics toMetrics(boolean complete) {
+            return complete
+                    ? new TopicMetrics(topic, recordsInPerS, bytesInPerS, bytesOutPerS, sizeBytes, records, ageMs)
+                    : new TopicMetrics(topic, null, null, null, null, null, ageMs);
+        }
+    }
 
     private final ClusterView cluster;
     private final LocalReplicas replicas;
@@ -47,7 +81,8 @@ public final class TopicStats {
         this.rates = insight.history().rates();
         this.isrMap = insight.isrMap();
         this.nodes = nodes;
-        nodes.registerSync(HERE, this::here);
+        nodes.serveSync(
+                HERE, request -> chosen(request).stream().map(this::localShare).toList());
     }
 
     /**
@@ -59,73 +94,57 @@ public final class TopicStats {
     }
 
     /** Returns the metrics of all topics, by name. */
-    Future<Map<String, JsonObject>> ofAll(long maxAgeMs) {
-        return gather(Map.of(ReportedState.MAX_AGE, Long.toString(maxAgeMs)));
+    Future<Map<String, TopicMetrics>> ofAll(long maxAgeMs) {
+        return gather(Map.of(ReportedState.MAX_AGE.name(), Long.toString(maxAgeMs)));
     }
 
     /** Returns the metrics of the given topics, by name. Unknown topics are omitted. */
-    Future<Map<String, JsonObject>> of(List<String> names, long maxAgeMs) {
+    Future<Map<String, TopicMetrics>> of(List<String> names, long maxAgeMs) {
         return names.isEmpty()
                 ? Future.succeededFuture(Map.of())
-                : gather(Map.of("topics", String.join(",", names), ReportedState.MAX_AGE, Long.toString(maxAgeMs)));
+                : gather(Map.of(
+                        "topics", String.join(",", names), ReportedState.MAX_AGE.name(), Long.toString(maxAgeMs)));
     }
 
-    private Future<Map<String, JsonObject>> gather(Map<String, String> query) {
-        ApiRequest question =
+    private Future<Map<String, TopicMetrics>> gather(Map<String, String> query) {
+        ApiRequest request =
                 new ApiRequest(HttpMethod.GET, "/admin/topic-figures", Map.of(), query, Map.of(), Buffer.buffer());
-        Collection<TopicRegistration> chosen = chosen(question);
+        Collection<TopicRegistration> chosen = chosen(request);
         AssignedReplicas assigned = new AssignedReplicas(chosen);
-        ReportedState state = new ReportedState(
-                HERE, broker -> assigned.reportOf(isrMap, broker), report -> reported(assigned, report));
-        return state.query(nodes, question).map(answers -> {
-            Map<String, JsonObject> topics = new HashMap<>();
-            chosen.forEach(
-                    topic -> topics.put(topic.name(), toJson(idle(topic), 0, 0).put(ReportedState.AGE, 0L)));
-            answers.results().forEach(figures -> topics.merge(figures.getString("topic"), figures, TopicStats::sum));
-            topics.forEach((name, sums) -> {
-                if (cluster.image()
-                        .topic(name)
-                        .filter(answers::coversAllLeaders)
-                        .isEmpty()) {
-                    RATES.forEach(sums::putNull);
-                    SIZES.forEach(sums::putNull);
-                }
-            });
+        ReportedState<Share> state = new ReportedState<>(
+                HERE, Share.class, broker -> assigned.reportOf(isrMap, broker), report -> reported(assigned, report));
+        return state.query(nodes, request).map(found -> {
+            Map<String, Share> sums = new HashMap<>();
+            chosen.forEach(topic -> sums.put(topic.name(), new Share(topic.name(), 0, 0, 0, 0, 0, 0)));
+            found.results().forEach(share -> sums.merge(share.topic(), share, Share::plus));
+            Map<String, TopicMetrics> topics = new HashMap<>();
+            sums.forEach((name, sum) -> topics.put(
+                    name,
+                    sum.toMetrics(cluster.image()
+                            .topic(name)
+                            .filter(found.queried()::coversAllLeaders)
+                            .isPresent())));
             return topics;
         });
     }
 
-    private static JsonObject sum(JsonObject one, JsonObject other) {
-        RATES.forEach(field -> one.put(field, one.getDouble(field) + other.getDouble(field)));
-        SIZES.forEach(field -> one.put(field, one.getLong(field) + other.getLong(field)));
-        return one.put(ReportedState.AGE, Math.max(one.getLong(ReportedState.AGE), other.getLong(ReportedState.AGE)));
-    }
-
-    private static Stream<JsonObject> reported(AssignedReplicas assigned, BrokerReport report) {
+    /** Followers count for the rates, because consumers can fetch from them. */
+    private static Stream<Share> reported(AssignedReplicas assigned, BrokerReport report) {
         return report.replicas().stream()
                 .filter(replica -> replica.leadership().isPresent() || replica.hasTraffic())
                 .map(replica -> {
                     Load load = replica.rates();
-                    Rate rate = new Rate(
+                    boolean leader = replica.leadership().isPresent();
+                    var offsets = replica.offsets();
+                    return new Share(
                             assigned.topicOf(replica).name(),
-                            Rate.ALL,
                             load.recordsIn(),
                             (double) load.bytesIn(),
-                            (double) load.bytesOut());
-                    return replica.leadership().isEmpty()
-                            ? toJson(rate, 0, 0) // Consumers can fetch from a follower.
-                            : toJson(
-                                    rate,
-                                    replica.sizeBytes(),
-                                    replica.offsets().highWatermark()
-                                            - replica.offsets().logStart());
+                            (double) load.bytesOut(),
+                            leader ? replica.sizeBytes() : 0,
+                            leader ? offsets.highWatermark() - offsets.logStart() : 0,
+                            report.ageMs());
                 });
-    }
-
-    private JsonArray here(ApiRequest request) {
-        JsonArray here = new JsonArray();
-        chosen(request).forEach(topic -> here.add(toJson(topic)));
-        return here;
     }
 
     /** Skips topics that have been deleted in the meantime. */
@@ -138,7 +157,7 @@ public final class TopicStats {
                         .toList();
     }
 
-    private JsonObject toJson(TopicRegistration topic) {
+    private Share localShare(TopicRegistration topic) {
         long sizeBytes = 0;
         long records = 0;
         for (Replica replica : replicas.of(topic)) {
@@ -147,20 +166,7 @@ public final class TopicStats {
                 records += replica.highWatermark() - replica.logStartOffset();
             }
         }
-        return toJson(rates.topics().getOrDefault(topic.name(), idle(topic)), sizeBytes, records);
-    }
-
-    private static Rate idle(TopicRegistration topic) {
-        return new Rate(topic.name(), Rate.ALL, 0, 0, 0);
-    }
-
-    private static JsonObject toJson(Rate rate, long sizeBytes, long records) {
-        return new JsonObject()
-                .put("topic", rate.topic())
-                .put("records_in_per_s", rate.recordsIn())
-                .put("bytes_in_per_s", rate.bytesIn())
-                .put("bytes_out_per_s", rate.bytesOut())
-                .put("size_bytes", sizeBytes)
-                .put("records", records);
+        Rate rate = rates.topics().getOrDefault(topic.name(), new Rate(topic.name(), Rate.ALL, 0, 0, 0));
+        return new Share(topic.name(), rate.recordsIn(), rate.bytesIn(), rate.bytesOut(), sizeBytes, records, 0);
     }
 }

@@ -4,10 +4,11 @@ import io.millrace.common.ActiveProducer;
 import io.millrace.common.Outcome;
 import io.millrace.common.RecordAmount;
 import io.millrace.coordinator.group.service.GroupDiagnostics;
-import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.cluster.ScatterGather;
+import io.millrace.http.json.Doc;
+import io.millrace.http.json.LegacyName;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.TopicRegistration;
@@ -18,7 +19,6 @@ import io.millrace.partition.service.ProducerStateService;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reports a topic's contents and current usage, which the plan of every destructive change includes. Each broker
@@ -35,6 +36,20 @@ public final class TopicUsage {
     private static final String HERE = "topic-use";
     /** A producer that wrote within this time is considered active. */
     private static final long RECENT_MS = 600_000;
+
+    /** The totals are null if a leader did not respond. */
+    record TopicUse(
+            @Nullable Long records,
+            @Nullable Long bytes,
+            @Nullable Double recordsInPerS,
+            @Nullable Integer producers,
+            List<JsonObject> groups,
+
+            @Doc(ScatterGather.UNRESPONSIVE) @LegacyName("unanswered")
+            List<Integer> unresponsiveBrokers) {}
+
+    private record LocalUse(
+            long records, long bytes, double recordsInPerS, Set<Long> producers, List<JsonObject> groups) {}
 
     private final ClusterView cluster;
     private final BrokerDiagnostics insight;
@@ -61,62 +76,44 @@ public final class TopicUsage {
         this.producers = producers;
         this.nodes = nodes;
         this.nowMs = nowMs;
-        nodes.register(HERE, this::here);
+        nodes.serve(HERE, this::here);
     }
 
     /** Returns the usage of one topic, for the plan of a change to it. */
-    Future<JsonObject> of(TopicRegistration topic, CallerPermissions callerPermissions) {
-        ApiRequest question = new ApiRequest(
+    Future<TopicUse> of(TopicRegistration topic, CallerPermissions callerPermissions) {
+        ApiRequest request = new ApiRequest(
                 HttpMethod.GET, "/admin/topic-use", Map.of("topic", topic.name()), Map.of(), Map.of(), Buffer.buffer());
-        return nodes.queryLeaders(HERE, question, topic.name(), InternalTopics.CONSUMER_OFFSETS)
-                .map(answers -> {
-                    JsonObject use = sum(answers.results()).put("unanswered", answers.unresponsive());
-                    if (!answers.coversAllLeaders(topic)) {
-                        use.putNull("records")
-                                .putNull("bytes")
-                                .putNull("records_in_per_s")
-                                .putNull("producers");
+        return nodes.queryLeaders(HERE, request, topic.name(), InternalTopics.CONSUMER_OFFSETS)
+                .map(responses -> {
+                    List<LocalUse> found = responses.as(LocalUse.class);
+                    var visible = found.stream()
+                            .flatMap(use -> use.groups().stream())
+                            .filter(group -> GroupViews.isVisible(group, callerPermissions))
+                            .toList();
+                    if (!responses.coversAllLeaders(topic)) {
+                        return new TopicUse(null, null, null, null, visible, responses.unresponsive());
                     }
-                    return use.put("groups", GroupViews.filterVisible(use.getJsonArray("groups"), callerPermissions));
+                    Set<Long> producerIds = new HashSet<>();
+                    found.forEach(use -> producerIds.addAll(use.producers()));
+                    return new TopicUse(
+                            found.stream().mapToLong(LocalUse::records).sum(),
+                            found.stream().mapToLong(LocalUse::bytes).sum(),
+                            found.stream().mapToDouble(LocalUse::recordsInPerS).sum(),
+                            producerIds.size(),
+                            visible,
+                            responses.unresponsive());
                 });
     }
 
-    /** A producer that writes to several brokers is counted once. */
-    private static JsonObject sum(List<JsonObject> found) {
-        RecordAmount held = RecordAmount.NONE;
-        double rate = 0;
-        JsonArray groups = new JsonArray();
-        Set<Object> producers = new HashSet<>();
-        for (JsonObject node : found) {
-            held = held.plus(new RecordAmount(node.getLong("records"), node.getLong("bytes")));
-            rate += node.getDouble("records_in_per_s");
-            groups.addAll(node.getJsonArray("groups"));
-            node.getJsonArray("producers").forEach(producers::add);
-        }
-        return new JsonObject()
-                .put("records", held.records())
-                .put("bytes", held.bytes())
-                .put("records_in_per_s", rate)
-                .put("producers", producers.size())
-                .put("groups", groups);
-    }
-
-    private Future<ApiReply> here(ApiRequest request) {
+    private Future<List<LocalUse>> here(ApiRequest request) {
         TopicRegistration topic =
                 cluster.image().topic(request.pathParameter("topic")).orElseThrow();
-        JsonArray reading = new JsonArray();
-        GroupList.ofTopic(groups, topic.name()).forEach(reading::add);
+        var reading = GroupList.ofTopic(groups, topic.name()).toList();
         RecordAmount held = insight.replicas().leaderData(topic);
         Rate none = new Rate(topic.name(), Rate.ALL, 0, 0, 0);
         Rate rate = insight.history().rates().topics().getOrDefault(topic.name(), none);
         return producersOf(topic)
-                .map(ids -> ApiReply.json(new JsonArray()
-                        .add(new JsonObject()
-                                .put("records", held.records())
-                                .put("bytes", held.bytes())
-                                .put("records_in_per_s", rate.recordsIn())
-                                .put("producers", new JsonArray(List.copyOf(ids)))
-                                .put("groups", reading))));
+                .map(ids -> List.of(new LocalUse(held.records(), held.bytes(), rate.recordsIn(), ids, reading)));
     }
 
     /** Returns the IDs of recently active idempotent producers. Other producers show up only in the rate. */

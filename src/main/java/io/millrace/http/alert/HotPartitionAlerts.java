@@ -3,6 +3,7 @@ package io.millrace.http.alert;
 import io.millrace.common.OperationError;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.cluster.ScatterGather;
+import io.millrace.http.json.ApiJson;
 import io.millrace.http.records.RecordKeyJson;
 import io.millrace.monitoring.HotPartition;
 import io.millrace.monitoring.HotPartitionDetector;
@@ -89,7 +90,7 @@ public final class HotPartitionAlerts implements AlertSource {
                         .put(
                                 "keys",
                                 new JsonArray(sample.keys().stream()
-                                        .map(key -> RecordKeyJson.of(key.item())
+                                        .map(key -> ApiJson.convert(RecordKeyJson.of(key.item()), JsonObject.class)
                                                 .put("share", (double) key.count() / sample.records()))
                                         .toList())));
     }

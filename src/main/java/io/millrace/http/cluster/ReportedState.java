@@ -3,67 +3,77 @@ package io.millrace.http.cluster;
 import io.millrace.cluster.isrmap.BrokerReport;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.cluster.ScatterGather.Responses;
+import io.millrace.http.spec.Param;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.ToIntFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
  * Serves a scatter-gather query from the ISR map, as far as the request accepts the age of the reports. It queries
- * only the other brokers, such as those of an earlier version. Without {@value #MAX_AGE}, it queries all of them, so a
+ * only the other brokers, such as those of an earlier version. Without {@link #MAX_AGE}, it queries all of them, so a
  * client sees the effect of its own writes. Immutable.
  *
  * @param handler the name of the handler that answers the query on each broker
  * @param read returns the part of a broker's report that the query needs
  * @param render converts that part to the results that the broker's handler would return
  */
-public record ReportedState(
-        String handler, IntFunction<Optional<BrokerReport>> read, Function<BrokerReport, Stream<JsonObject>> render) {
+public record ReportedState<T>(
+        String handler,
+        Class<T> type,
+        IntFunction<Optional<BrokerReport>> read,
+        Function<BrokerReport, Stream<T>> render) {
+    public static final Param MAX_AGE = Param.number(
+            "max_age_ms",
+            "Oldest acceptable broker report in the ISR map. Brokers without such a report are queried. With 0, the default, all brokers are queried");
 
-    /** The query parameter for the oldest acceptable report. */
-    public static final String MAX_AGE = "max_age_ms";
+    /** The description of a result's {@code age_ms} field. */
+    public static final String AGE = "Age of the broker's report, or 0 if the broker was queried";
 
-    /** The field that each result gets: the age of its report, or 0 if the broker was queried. */
-    public static final String AGE = "age_ms";
+    /** The results from both sources, and the responses of the brokers that had to be queried. */
+    public record Gathered<T>(List<T> results, Responses queried) {
+        public List<T> sortedBy(ToIntFunction<T> key) {
+            return results.stream().sorted(Comparator.comparingInt(key)).toList();
+        }
+
+        public List<Integer> unresponsive() {
+            return queried.unresponsive();
+        }
+    }
 
     private static final long LONGEST_MAX_AGE_MS = 3_600_000;
 
     /** Returns the age that a request accepts; 0 if it needs current results. */
     public static long maxAgeMs(ApiRequest request) {
-        return request.queryNumber(MAX_AGE, 0, 0, LONGEST_MAX_AGE_MS);
-    }
-
-    /** Returns the results of the given brokers. Results that name their broker are sorted by it. */
-    public Future<Responses> query(ScatterGather brokers, ApiRequest request, List<Integer> nodeIds) {
-        long maxAgeMs = maxAgeMs(request);
-        List<JsonObject> results = new ArrayList<>();
-        List<Integer> unreported = new ArrayList<>();
-        for (int nodeId : nodeIds) {
-            Optional<BrokerReport> report = maxAgeMs == 0 ? Optional.empty() : read.apply(nodeId);
-            report.filter(found -> found.ageMs() <= maxAgeMs)
-                    .ifPresentOrElse(
-                            found -> render.apply(found).forEach(result -> results.add(result.put(AGE, found.ageMs()))),
-                            () -> unreported.add(nodeId));
-        }
-        return brokers.query(handler, request, unreported).map(queried -> {
-            queried.results().forEach(result -> results.add(result.put(AGE, 0L)));
-            results.sort(Comparator.comparing(result -> result.getInteger("broker", 0)));
-            return new Responses(results, queried.unresponsive());
-        });
+        return request.queryNumber(MAX_AGE.name(), 0, 0, LONGEST_MAX_AGE_MS);
     }
 
     /** Like {@link ScatterGather#query(String, ApiRequest)}. */
-    public Future<Responses> query(ScatterGather brokers, ApiRequest request) {
-        return query(brokers, request, brokers.reachable());
+    public Future<Gathered<T>> query(ScatterGather brokers, ApiRequest request) {
+        long maxAgeMs = maxAgeMs(request);
+        List<T> results = new ArrayList<>();
+        List<Integer> unreported = new ArrayList<>();
+        for (int nodeId : brokers.reachable()) {
+            Optional<BrokerReport> report = maxAgeMs == 0 ? Optional.empty() : read.apply(nodeId);
+            report.filter(found -> found.ageMs() <= maxAgeMs)
+                    .ifPresentOrElse(found -> render.apply(found).forEach(results::add), () -> unreported.add(nodeId));
+        }
+        return brokers.query(handler, request, unreported).map(queried -> {
+            results.addAll(queried.as(type));
+            return new Gathered<>(results, queried);
+        });
     }
 
     /** Like {@link ScatterGather#queryAll}. */
-    public Future<Responses> queryAll(ScatterGather brokers, ApiRequest request) {
-        return query(brokers, request).map(brokers.unreachableAsUnanswered());
+    public Future<Gathered<T>> queryAll(ScatterGather brokers, ApiRequest request) {
+        UnaryOperator<Responses> withUnreachable = brokers.unreachableAsUnanswered();
+        return query(brokers, request)
+                .map(found -> new Gathered<>(found.results(), withUnreachable.apply(found.queried())));
     }
 }

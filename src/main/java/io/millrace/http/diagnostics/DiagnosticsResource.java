@@ -3,6 +3,7 @@ package io.millrace.http.diagnostics;
 import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.ALTER;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.millrace.common.config.ConfigValue;
 import io.millrace.common.logging.RecentLog;
 import io.millrace.common.text.Redaction;
@@ -13,13 +14,16 @@ import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
+import io.millrace.http.admin.ClusterStream;
 import io.millrace.http.cluster.ForwardedRequests;
+import io.millrace.http.json.ApiJson;
+import io.millrace.http.json.Doc;
+import io.millrace.http.spec.Param;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.service.ConfigService;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -59,9 +63,14 @@ public final class DiagnosticsResource {
             ClusterView cluster,
             ConfigService configs,
             Supplier<Future<String>> metrics,
-            Supplier<JsonObject> status,
+            Supplier<ClusterStream.ClusterState> status,
             Supplier<List<HealthCheck>> health,
             String version) {}
+
+    public record DiagnosticFiles(
+            int broker,
+            Map<String, String> files,
+            @Doc("Why each of the other files is missing") Map<String, String> missing) {}
 
     private final Sources sources;
     private final ForwardedRequests forwarded;
@@ -78,7 +87,13 @@ public final class DiagnosticsResource {
 
     public void addTo(RouteTable.Builder routes) {
         forwarded.register(HANDLER, this::collect);
-        routes.get("/admin/brokers/{broker}/diagnostics", onCluster(ALTER), this::forward, "timeout_ms");
+        routes.get(
+                        "/admin/brokers/{broker}/diagnostics",
+                        onCluster(ALTER),
+                        "Returns a broker's recent log, configs, metrics and thread dump without credentials or records, each compressed with gzip and encoded in Base64")
+                .query(Param.number("timeout_ms", "How long to wait for the broker"))
+                .returns(DiagnosticFiles.class)
+                .handleRaw(this::forward);
     }
 
     private static long timeoutMs(ApiRequest request) {
@@ -125,8 +140,8 @@ public final class DiagnosticsResource {
     }
 
     private ApiReply reply(Map<String, Future<String>> files, long timeoutMs) {
-        JsonObject collected = new JsonObject();
-        JsonObject missing = new JsonObject();
+        Map<String, String> collected = new LinkedHashMap<>();
+        Map<String, String> missing = new LinkedHashMap<>();
         files.forEach((name, file) -> {
             if (file.succeeded()) {
                 collected.put(name, file.result());
@@ -137,21 +152,16 @@ public final class DiagnosticsResource {
                 missing.put(name, "was not ready within " + timeoutMs + " ms");
             }
         });
-        return ApiReply.json(new JsonObject()
-                .put("broker", forwarded.nodeId())
-                .put("files", collected)
-                .put("missing", missing));
+        return ApiReply.ok(new DiagnosticFiles(forwarded.nodeId(), collected, missing));
     }
 
     private JsonObject status() {
-        JsonArray checks = new JsonArray();
-        sources.health()
-                .get()
-                .forEach(check -> checks.add(new JsonObject()
-                        .put("name", check.name())
-                        .put("healthy", check.healthy())
-                        .put("detail", check.detail())));
-        return sources.status().get().put("health", checks);
+        record Check(String name, boolean healthy, String detail) {}
+        record Status(@JsonUnwrapped ClusterStream.ClusterState state, List<Check> health) {}
+        List<Check> checks = sources.health().get().stream()
+                .map(check -> new Check(check.name(), check.healthy(), check.detail()))
+                .toList();
+        return ApiJson.convert(new Status(sources.status().get(), checks), JsonObject.class);
     }
 
     private List<ConfigValue> configs() {

@@ -5,6 +5,7 @@ import io.millrace.metadata.controller.ConfigOperation;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Parses config changes from JSON: a value sets a key and null deletes it. Durations and sizes may have units.
@@ -13,12 +14,13 @@ import java.util.Optional;
 public final class ConfigChanges {
     private ConfigChanges() {}
 
-    public static List<ConfigOperation> of(Map<String, Optional<String>> settings) {
+    public static List<ConfigOperation> of(Map<String, @Nullable String> settings) {
         return settings.entrySet().stream()
                 .map(setting -> new ConfigOperation(
-                        setting.getValue().isPresent() ? ConfigOperation.Kind.SET : ConfigOperation.Kind.DELETE,
+                        setting.getValue() != null ? ConfigOperation.Kind.SET : ConfigOperation.Kind.DELETE,
                         setting.getKey(),
-                        setting.getValue().map(value -> Quantity.normalize(setting.getKey(), value))))
+                        Optional.ofNullable(setting.getValue())
+                                .map(value -> Quantity.normalize(setting.getKey(), value))))
                 .toList();
     }
 }

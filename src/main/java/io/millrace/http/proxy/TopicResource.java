@@ -1,23 +1,21 @@
 package io.millrace.http.proxy;
 
-import static io.millrace.http.BodySchema.number;
-import static io.millrace.http.BodySchema.object;
-import static io.millrace.http.BodySchema.stringMap;
-import static io.millrace.http.BodySchema.text;
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 import static io.millrace.http.RequiredPermissions.CHECKED_BY_RESOURCE;
 import static io.millrace.http.RequiredPermissions.NONE;
 import static io.millrace.http.RequiredPermissions.onTopic;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.millrace.common.config.ConfigValue;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
-import io.millrace.http.JsonFields;
-import io.millrace.http.MediaTypes;
 import io.millrace.http.Problems;
 import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.RoutedOffsets;
+import io.millrace.http.json.ApiJson;
+import io.millrace.http.json.Range;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
@@ -29,16 +27,48 @@ import io.millrace.partition.service.OffsetService.OffsetQuery;
 import io.millrace.partition.service.PartitionRef;
 import io.millrace.security.access.Operation;
 import io.vertx.core.Future;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** Serves topics, partitions, offsets and brokers, and creates topics. Thread-safe because it has no mutable state. */
 public final class TopicResource {
     private static final int CREATED = 201;
+
+    public record About(String name, String version, String bridgeVersion, String clusterId) {}
+
+    record BrokerIds(Set<Integer> brokers) {}
+
+    record ReplicaMetadata(int broker, boolean leader, boolean inSync) {}
+
+    record PartitionMetadata(int partition, int leader, List<ReplicaMetadata> replicas) {
+        static PartitionMetadata of(PartitionRegistration partition) {
+            List<ReplicaMetadata> replicas = partition.replicas().stream()
+                    .map(id -> new ReplicaMetadata(
+                            id, id == partition.leader(), partition.isr().contains(id)))
+                    .toList();
+            return new PartitionMetadata(partition.partition(), partition.leader(), replicas);
+        }
+    }
+
+    record TopicMetadata(
+            String name,
+            @JsonInclude(NON_NULL) @Nullable Map<String, @Nullable String> configs,
+            List<PartitionMetadata> partitions) {}
+
+    record OffsetRange(long beginningOffset, long endOffset) {}
+
+    record NewTopic(
+            String topicName,
+            @Range(min = 1, max = 10_000) @Nullable Integer partitionsCount,
+            @Range(min = 1, max = Short.MAX_VALUE) @Nullable Integer replicationFactor,
+            Map<String, @Nullable String> configs) {}
+
+    record CreatedTopic(String topicName, int partitionsCount, boolean dryRun, List<PartitionMetadata> partitions) {}
 
     private final ClusterView cluster;
     private final TopicViews views;
@@ -63,112 +93,110 @@ public final class TopicResource {
     }
 
     public void addTo(RouteTable.Builder routes) {
-        routes.get("/", NONE, this::about)
+        routes.get("/", NONE, "Returns basic broker information, or the console for browsers")
                 .operationId("info")
-                .get("/api", NONE, this::about)
-                .get("/brokers", NONE, this::brokers)
-                .get("/topics", CHECKED_BY_RESOURCE, this::list)
+                .produces("text/html")
+                .returns(String.class)
+                .produces(ApiReply.JSON)
+                .handleSync(About.class, this::about);
+        routes.get("/api", NONE, "Returns the broker's identity, version and cluster")
+                .handleSync(About.class, this::about);
+        routes.get("/brokers", NONE, "Lists broker IDs")
+                .negotiatesKafkaV2()
+                .handleSync(
+                        BrokerIds.class,
+                        request -> new BrokerIds(
+                                new TreeSet<>(cluster.image().brokers().keySet())));
+        routes.get("/topics", CHECKED_BY_RESOURCE, "Lists topic names")
                 .operationId("listTopics")
-                .get("/topics/{topic}", onTopic(DESCRIBE), this::describe)
+                .negotiatesKafkaV2()
+                .handleList(String.class, this::list);
+        routes.get("/topics/{topic}", onTopic(DESCRIBE), "Describes a topic's configs and partitions")
                 .operationId("getTopic")
-                .get("/topics/{topic}/partitions", onTopic(DESCRIBE), this::partitions)
+                .negotiatesKafkaV2()
+                .handleSync(TopicMetadata.class, this::describe);
+        routes.get(
+                        "/topics/{topic}/partitions",
+                        onTopic(DESCRIBE),
+                        "Lists the partitions of a topic and their replicas")
                 .operationId("listPartitions")
-                .get("/topics/{topic}/partitions/{partition}", onTopic(DESCRIBE), this::partition)
+                .negotiatesKafkaV2()
+                .handleList(
+                        PartitionMetadata.class, request -> Future.succeededFuture(partitions(views.topic(request))));
+        routes.get("/topics/{topic}/partitions/{partition}", onTopic(DESCRIBE), "Describes a partition")
                 .operationId("getPartition")
-                .get("/topics/{topic}/partitions/{partition}/offsets", onTopic(DESCRIBE), this::offsets)
+                .negotiatesKafkaV2()
+                .handleSync(PartitionMetadata.class, request -> PartitionMetadata.of(views.partition(request)));
+        routes.get(
+                        "/topics/{topic}/partitions/{partition}/offsets",
+                        onTopic(DESCRIBE),
+                        "Returns the beginning and end offsets of a partition")
                 .operationId("getOffsets")
-                .post("/admin/topics", CHECKED_BY_RESOURCE, this::create, "dry_run")
-                .body(object().withRequired("topic_name", text())
-                        .with("partitions_count", number())
-                        .with("replication_factor", number())
-                        .with("configs", stringMap()))
-                .operationId("createTopic");
+                .negotiatesKafkaV2()
+                .handle(OffsetRange.class, this::offsets);
+        routes.post("/admin/topics", CHECKED_BY_RESOURCE, "Creates a topic")
+                .operationId("createTopic")
+                .dryRun()
+                .accepts(NewTopic.class)
+                .returns(CreatedTopic.class)
+                .status(CREATED)
+                .returns(CreatedTopic.class)
+                .handleRaw(this::create);
     }
 
-    private Future<ApiReply> about(ApiRequest request) {
-        return Future.succeededFuture(ApiReply.json(new JsonObject()
-                .put("name", "Millrace")
-                .put("version", version)
-                .put("bridge_version", version)
-                .put("cluster_id", cluster.image().clusterId())));
+    private About about(ApiRequest request) {
+        return new About("Millrace", version, version, cluster.image().clusterId());
     }
 
-    private Future<ApiReply> brokers(ApiRequest request) {
-        JsonArray ids = new JsonArray();
-        new TreeSet<>(cluster.image().brokers().keySet()).forEach(ids::add);
-        return reply(request, new JsonObject().put("brokers", ids).toBuffer());
-    }
-
-    private Future<ApiReply> list(ApiRequest request) {
-        JsonArray names = new JsonArray();
-        views.image(request)
+    private Future<List<String>> list(ApiRequest request) {
+        return Future.succeededFuture(views.image(request)
                 .topicsAndViews()
                 .map(TopicRegistration::name)
                 .sorted()
-                .forEach(names::add);
-        return reply(request, names.toBuffer());
+                .toList());
     }
 
-    private Future<ApiReply> describe(ApiRequest request) {
+    private TopicMetadata describe(ApiRequest request) {
         TopicRegistration topic = views.topic(request);
-        JsonObject described = new JsonObject().put("name", topic.name());
-        if (request.permissions().has(RoutePermission.onTopic(Operation.DESCRIBE_CONFIGS, topic.name()))) {
-            JsonObject settings = new JsonObject();
-            for (ConfigValue value : configs.describe(topic)) {
-                settings.put(value.key().name(), value.value().orElse(null));
-            }
-            described.put("configs", settings);
+        if (!request.permissions().has(RoutePermission.onTopic(Operation.DESCRIBE_CONFIGS, topic.name()))) {
+            return new TopicMetadata(topic.name(), null, partitions(topic));
         }
-        described.put("partitions", TopicViews.toJson(topic));
-        return reply(request, described.toBuffer());
+        Map<String, @Nullable String> values = new LinkedHashMap<>();
+        for (ConfigValue value : configs.describe(topic)) {
+            values.put(value.key().name(), value.value().orElse(null));
+        }
+        return new TopicMetadata(topic.name(), values, partitions(topic));
     }
 
-    private Future<ApiReply> partitions(ApiRequest request) {
-        return reply(request, TopicViews.toJson(views.topic(request)).toBuffer());
+    private static List<PartitionMetadata> partitions(TopicRegistration topic) {
+        return topic.partitions().stream().map(PartitionMetadata::of).toList();
     }
 
-    private Future<ApiReply> partition(ApiRequest request) {
-        return reply(request, TopicViews.toJson(views.partition(request)).toBuffer());
-    }
-
-    private Future<ApiReply> offsets(ApiRequest request) {
+    private Future<OffsetRange> offsets(ApiRequest request) {
         TopicRegistration topic = views.topic(request);
         PartitionRegistration partition = views.partition(request);
         PartitionRef place = new PartitionRef(topic.id(), topic.name(), partition.partition(), -1);
         return offsets.find(place, new OffsetQuery.Earliest())
                 .compose(first -> offsets.find(place, new OffsetQuery.Latest(FetchIsolation.HIGH_WATERMARK))
-                        .map(end -> new JsonObject()
-                                .put("beginning_offset", Problems.valueOf(first))
-                                .put("end_offset", Problems.valueOf(end))))
-                .compose(found -> reply(request, found.toBuffer()));
+                        .map(end -> new OffsetRange(Problems.valueOf(first), Problems.valueOf(end))));
     }
 
     private Future<ApiReply> create(ApiRequest request) {
-        JsonFields body = request.json();
-        String name = body.requiredText("topic_name");
+        NewTopic body = request.bodyAs(NewTopic.class);
+        String name = body.topicName();
         request.permissions().requireCreation(name);
-        long partitions = body.number("partitions_count", 1, 10_000).orElse((long) CreateTopic.DEFAULT);
-        long replicas = body.number("replication_factor", 1, Short.MAX_VALUE).orElse((long) CreateTopic.DEFAULT);
-        var settings = ConfigChanges.of(body.stringMap("configs"));
-        body.rejectUnknownFields();
-        boolean dryRun = request.queryFlag("dry_run");
-        CreateTopic command = new CreateTopic(name, (int) partitions, (int) replicas, Map.of(), settings)
+        int partitions = Objects.requireNonNullElse(body.partitionsCount(), CreateTopic.DEFAULT);
+        int replicas = Objects.requireNonNullElse(body.replicationFactor(), CreateTopic.DEFAULT);
+        var settings = ConfigChanges.of(body.configs());
+        boolean dryRun = request.dryRun();
+        CreateTopic command = new CreateTopic(name, partitions, replicas, Map.of(), settings)
                 .byReaderOf(request.permissions()::mayRead)
                 .byWriterOf(request.permissions()::mayWrite);
         return topics.create(List.of(command), dryRun).map(outcomes -> {
             TopicRegistration created = Problems.valueOf(outcomes.get(0));
-            JsonObject plan = new JsonObject()
-                    .put("topic_name", created.name())
-                    .put("partitions_count", created.partitions().size())
-                    .put("dry_run", dryRun)
-                    .put("partitions", TopicViews.toJson(created));
-            return ApiReply.of(dryRun ? 200 : CREATED, ApiReply.JSON, plan.toBuffer());
+            CreatedTopic plan =
+                    new CreatedTopic(created.name(), created.partitions().size(), dryRun, partitions(created));
+            return ApiReply.of(dryRun ? 200 : CREATED, ApiReply.JSON, ApiJson.write(plan));
         });
-    }
-
-    /** Uses the media type of both REST proxies unless the client requests plain JSON. */
-    private static Future<ApiReply> reply(ApiRequest request, Buffer json) {
-        boolean plain = MediaTypes.isListed(request.header("accept"), ApiReply.JSON);
-        return Future.succeededFuture(ApiReply.of(200, plain ? ApiReply.JSON : MediaTypes.KAFKA_V2, json));
     }
 }

@@ -8,10 +8,8 @@ import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 
-/** Resolves the topics and partitions in requests, and renders them as JSON. Its only state is the cluster view. */
+/** Resolves the topics and partitions in requests. Its only state is the cluster view. */
 public final class TopicViews {
     private final ClusterView cluster;
 
@@ -58,25 +56,5 @@ public final class TopicViews {
                     "Specified partition does not exist.");
         }
         return topic.partitions().get(number);
-    }
-
-    static JsonArray toJson(TopicRegistration topic) {
-        JsonArray partitions = new JsonArray();
-        topic.partitions().forEach(partition -> partitions.add(toJson(partition)));
-        return partitions;
-    }
-
-    static JsonObject toJson(PartitionRegistration partition) {
-        JsonArray replicas = new JsonArray();
-        for (int node : partition.replicas()) {
-            replicas.add(new JsonObject()
-                    .put("broker", node)
-                    .put("leader", node == partition.leader())
-                    .put("in_sync", partition.isr().contains(node)));
-        }
-        return new JsonObject()
-                .put("partition", partition.partition())
-                .put("leader", partition.leader())
-                .put("replicas", replicas);
     }
 }

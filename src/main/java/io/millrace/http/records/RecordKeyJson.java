@@ -1,18 +1,21 @@
 package io.millrace.http.records;
 
+import io.millrace.http.json.LegacyName;
 import io.millrace.log.record.RecordKey;
-import io.vertx.core.json.JsonObject;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import org.jspecify.annotations.Nullable;
 
-/** The JSON representation of a hot key. Stateless. */
-public final class RecordKeyJson {
-    private RecordKeyJson() {}
+/** The JSON representation of a hot key. Immutable. */
+public record RecordKeyJson(
+        @Nullable String key,
+        String keyBase64,
+        @LegacyName("key_cut") boolean keyTruncated) {
 
     /** Renders the key as base64, and also as text if it is valid UTF-8. */
-    public static JsonObject of(RecordKey key) {
+    public static RecordKeyJson of(RecordKey key) {
         ByteBuffer prefix = key.prefix();
         byte[] bytes = new byte[prefix.remaining()];
         prefix.get(bytes);
@@ -25,9 +28,6 @@ public final class RecordKeyJson {
         } catch (CharacterCodingException binary) {
             // Not UTF-8, so only base64 is returned.
         }
-        return new JsonObject()
-                .put("key", text)
-                .put("key_base64", Base64.getEncoder().encodeToString(bytes))
-                .put("key_cut", key.truncated());
+        return new RecordKeyJson(text, Base64.getEncoder().encodeToString(bytes), key.truncated());
     }
 }

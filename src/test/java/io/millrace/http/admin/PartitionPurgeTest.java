@@ -10,7 +10,6 @@ import io.millrace.common.TopicId;
 import io.millrace.partition.service.OffsetService;
 import io.millrace.partition.service.PartitionRef;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import org.junit.jupiter.api.Test;
 
 class PartitionPurgeTest {
@@ -40,20 +39,20 @@ class PartitionPurgeTest {
 
     @Test
     void countsWhatIsGoneAlthoughNotAllConfirmedIt() {
-        JsonObject emptied =
+        var emptied =
                 new PartitionPurge(new SlowFollowers()).purge(PLACE, false).result();
 
-        assertThat(emptied.getLong("records")).isEqualTo(5_000);
-        assertThat(emptied.getString("message")).contains("not on every replica");
+        assertThat(emptied.records()).isEqualTo(5_000);
+        assertThat(emptied.message()).contains("not on every replica");
     }
 
     @Test
     void deletesNothingInAPlan() {
         SlowFollowers offsets = new SlowFollowers();
 
-        JsonObject plan = new PartitionPurge(offsets).purge(PLACE, true).result();
+        var plan = new PartitionPurge(offsets).purge(PLACE, true).result();
 
-        assertThat(plan.getLong("records")).isEqualTo(5_000);
+        assertThat(plan.records()).isEqualTo(5_000);
         assertThat(offsets.start).isEqualTo(100);
     }
 }

@@ -11,6 +11,7 @@ import io.millrace.http.HealthCheck;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.RequiredPermissions;
 import io.millrace.http.RouteTable;
+import io.millrace.http.admin.ClusterOverview;
 import io.millrace.http.admin.ClusterStream;
 import io.millrace.security.quota.ClientQuotas;
 import io.millrace.security.quota.QuotaEntity;
@@ -507,7 +508,20 @@ class HttpVerticleTest {
     @Test
     void endsTheStateOfTheClusterWhenTheNodeStops() throws IOException {
         RouteTable.Builder routes = RouteTable.builder();
-        new ClusterStream(vertx, JsonObject::new, gate::isOpen).addTo(routes);
+        var overview = new ClusterOverview(
+                "id",
+                1,
+                1,
+                new ClusterOverview.Quorum(true, List.of(1), List.of(), null),
+                1,
+                new ClusterOverview.Counts(0, 0, 0L, 0L, 0),
+                List.of());
+        var counters = new ClusterStream.BrokerCounters(1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+        new ClusterStream(
+                        vertx,
+                        () -> new ClusterStream.ClusterState(overview, false, 0, List.of(), counters),
+                        gate::isOpen)
+                .addTo(routes);
         gate.open(routes.build(), () -> List.of());
 
         try (InputStream events =

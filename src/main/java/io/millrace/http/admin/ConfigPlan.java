@@ -1,0 +1,46 @@
+package io.millrace.http.admin;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.millrace.common.config.ConfigValue;
+import io.millrace.http.json.Doc;
+import io.millrace.http.proxy.ConfigChanges;
+import io.millrace.metadata.controller.AlterConfig;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of a config change. Immutable.
+ *
+ * @param effects present in a dry run
+ */
+record ConfigPlan(
+        boolean dryRun, List<Change> changes, @JsonUnwrapped RetentionEffects.@Nullable DataLosses effects) {
+    record Request(@Doc("New values. Null removes a config") Map<String, @Nullable String> configs) {
+        AlterConfig toCommand(AlterConfig.Target target) {
+            return new AlterConfig(target, ConfigChanges.of(configs), false);
+        }
+    }
+
+    record Change(
+            String name, @Nullable String before, @Nullable String value) {}
+
+    /** @param before the target's current values, as far as this broker knows them */
+    static ConfigPlan of(AlterConfig command, List<ConfigValue> before) {
+        Map<String, String> known = new HashMap<>();
+        before.stream()
+                .filter(value -> !value.key().sensitive())
+                .forEach(value ->
+                        value.value().ifPresent(text -> known.put(value.key().name(), text)));
+        List<Change> changes = command.operations().stream()
+                .map(change -> new Change(
+                        change.key(), known.get(change.key()), change.value().orElse(null)))
+                .toList();
+        return new ConfigPlan(false, changes, null);
+    }
+
+    ConfigPlan asDryRun(RetentionEffects.DataLosses losses) {
+        return new ConfigPlan(true, changes, losses);
+    }
+}
