@@ -25,6 +25,7 @@
     <!-- Where tests create their files. bin/test points unit tests to a tmpfs. -->
     <millrace.test.tmpdir>${java.io.tmpdir}</millrace.test.tmpdir>
     <millrace.it.tmpdir>${java.io.tmpdir}</millrace.it.tmpdir>
+    <millrace.notices.directory>${project.build.outputDirectory}/META-INF/third-party</millrace.notices.directory>
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -910,6 +911,15 @@
                       <type>file</type>
                     </data>
                     <data>
+                      <src>${millrace.notices.directory}</src>
+                      <type>directory</type>
+                      <mapper>
+                        <type>perm</type>
+                        <prefix>/usr/share/doc/millrace/third-party</prefix>
+                        <filemode>644</filemode>
+                      </mapper>
+                    </data>
+                    <data>
                       <src>src/package/debian/copyright</src>
                       <type>file</type>
                       <mapper>
@@ -962,6 +972,82 @@
                     <argument>${project.basedir}/src/test/peers/junit/pom.xml</argument>
                     <argument>test</argument>
                   </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Puts the licenses and notices of the bundled libraries and a CycloneDX SBOM into the jar, which every package contains.
+         On by default; a jar that is built with -Dquick and then distributed needs -Pnotices. -->
+    <profile>
+      <id>notices</id>
+      <activation>
+        <property>
+          <name>!quick</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <version>3.9.0</version>
+            <executions>
+              <execution>
+                <id>notices</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>unpack-dependencies</goal>
+                </goals>
+                <configuration>
+                  <includeScope>runtime</includeScope>
+                  <includes>**/*LICENSE*,**/*NOTICE*,**/COPYING*,**/license/**,**/licenses/**</includes>
+                  <excludes>**/*.class</excludes>
+                  <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
+                  <outputDirectory>${millrace.notices.directory}</outputDirectory>
+                  <silent>true</silent>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>license-maven-plugin</artifactId>
+            <version>2.7.1</version>
+            <executions>
+              <execution>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>add-third-party</goal>
+                </goals>
+                <configuration>
+                  <excludedScopes>test,provided</excludedScopes>
+                  <failOnMissing>true</failOnMissing>
+                  <outputDirectory>${millrace.notices.directory}</outputDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <version>2.9.3</version>
+            <executions>
+              <execution>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>makeBom</goal>
+                </goals>
+                <configuration>
+                  <projectType>application</projectType>
+                  <includeProvidedScope>false</includeProvidedScope>
+                  <includeLicenseText>true</includeLicenseText>
+                  <outputFormat>json</outputFormat>
+                  <outputName>millrace.cdx</outputName>
+                  <outputDirectory>${millrace.notices.directory}</outputDirectory>
+                  <skipAttach>true</skipAttach>
                 </configuration>
               </execution>
             </executions>

@@ -8,7 +8,7 @@ RUN mvn -q -B -ntp -f docker/kafka-tools.xml org.apache.maven.plugins:maven-depe
 COPY pom.xml ./
 COPY .mvn .mvn
 COPY src/main src/main
-RUN mvn -q -B -ntp -DskipTests -Dmaven.test.skip=true -Dquick package
+RUN mvn -q -B -ntp -DskipTests -Dmaven.test.skip=true -Dquick -Pnotices package
 COPY bin/millrace bin/share-classes bin/
 COPY docker docker
 RUN docker/install /image target/millrace.jar kafka-tools

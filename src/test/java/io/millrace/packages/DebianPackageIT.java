@@ -30,6 +30,10 @@ class DebianPackageIT {
                     StandardCopyOption.REPLACE_EXISTING);
 
             debian.run("dpkg", "-i", "/tmp/millrace.deb");
+            Path notices = debian.path("/usr/share/doc/millrace/third-party");
+            assertThat(notices).isDirectoryRecursivelyContaining("glob:**/kafka-clients-*/NOTICE");
+            assertThat(notices.resolve("THIRD-PARTY.txt")).content().contains("EPL-2.0", "logback-core");
+            assertThat(notices.resolve("millrace.cdx.json")).content().contains("pkg:maven/com.hazelcast/hazelcast@");
             assertThat(debian.run("systemd-analyze", "verify", UNIT)).doesNotContain("millrace");
             debian.run("install", "-d", "-o", "millrace", "/var/cache/millrace"); // as systemd does for CacheDirectory
             List<String> service = service(debian);
