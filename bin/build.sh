@@ -1,4 +1,5 @@
 # Sourced by bin/millrace in a source tree: builds the jar when it is missing or older than the sources.
+# shellcheck disable=SC2154 # bin/millrace sets home, jar and java.
 
 is_stale() {
   [ ! -f "$jar" ] || [ -n "$(find "$home/pom.xml" "$home/src/main" -newer "$jar" -print -quit 2>/dev/null)" ]

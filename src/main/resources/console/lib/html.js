@@ -10,8 +10,10 @@ import { h, Fragment } from '../vendor/preact.js';
 
 const HOLE = '\u0000';
 const QUOTED_HOLE = '\u0001';
+/* eslint-disable no-control-regex -- The placeholders are control characters. */
 const HOLES = /[\u0000\u0001]/g;
 const LINE_BREAK_IN_TEXT = /(?<=[^\s>\u0000])\s*\n\s*(?=[^\s<\u0000])/g;
+/* eslint-enable no-control-regex */
 
 const templates = new WeakMap();
 const evaluate = htm.bind(element);
