@@ -1,20 +1,24 @@
 package io.millrace.log.record;
 
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.xerial.snappy.Snappy;
-import org.xerial.snappy.SnappyOutputStream;
 
 /**
  * Snappy as Kafka clients write it: either snappy-java's framing (8-byte magic, 4-byte version, 4-byte compatible
  * version, then chunks of a 4-byte length and one Snappy block), or a single raw Snappy block. Immutable.
  *
  * <p>The reader is implemented here so that a forged length cannot allocate more memory than the input can decompress
- * to.
+ * to. The writer produces a raw block like librdkafka, because some clients cannot read the framing.
  */
 final class SnappyCodec {
     private static final long MAGIC = 0x82534e4150505900L;
@@ -35,7 +39,7 @@ final class SnappyCodec {
     }
 
     static OutputStream output(OutputStream target) {
-        return new SnappyOutputStream(target, CHUNK_BYTES);
+        return new BufferedOutputStream(new ChunkOutput(target), CHUNK_BYTES);
     }
 
     private static byte[] uncompress(ByteBuffer source, int compressedBytes) throws IOException {
@@ -70,6 +74,80 @@ final class SnappyCodec {
                 throw new IOException("a Snappy chunk is truncated");
             }
             return ByteBuffer.wrap(uncompress(source, length));
+        }
+    }
+
+    /**
+     * Writes one raw block without holding its uncompressed bytes. A block is its uncompressed length followed by elements
+     * that refer backward by distance, so the elements of separately compressed chunks can be concatenated. Because the length
+     * comes first, the chunks are held back; if they grow too large for that, they are framed instead.
+     */
+    private static final class ChunkOutput extends OutputStream {
+        private static final int MAX_RAW_BYTES = 2 << 20;
+        private static final int FRAME_VERSION = 1;
+
+        private final DataOutputStream target;
+        private final List<byte[]> chunks = new ArrayList<>();
+        private long plainBytes;
+        private long compressedBytes;
+        private boolean isFramed;
+
+        ChunkOutput(OutputStream target) {
+            this.target = new DataOutputStream(target);
+        }
+
+        @Override
+        public void write(int value) throws IOException {
+            write(new byte[] {(byte) value}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] plain, int offset, int length) throws IOException {
+            byte[] chunk = new byte[Snappy.maxCompressedLength(length)];
+            int chunkBytes = Snappy.compress(plain, offset, length, chunk, 0);
+            chunks.add(Arrays.copyOf(chunk, chunkBytes));
+            plainBytes += length;
+            compressedBytes += chunkBytes;
+            if (compressedBytes > MAX_RAW_BYTES) {
+                writeFramed();
+            }
+        }
+
+        private void writeFramed() throws IOException {
+            if (!isFramed) {
+                target.writeLong(MAGIC);
+                target.writeInt(FRAME_VERSION);
+                target.writeInt(FRAME_VERSION);
+                isFramed = true;
+            }
+            for (byte[] chunk : chunks) {
+                target.writeInt(chunk.length);
+                target.write(chunk);
+            }
+            chunks.clear();
+        }
+
+        private void writeRaw() throws IOException {
+            long rest = plainBytes;
+            for (; rest >= 0x80; rest >>>= 7) {
+                target.write((int) rest | 0x80);
+            }
+            target.write((int) rest);
+            for (byte[] chunk : chunks) {
+                int lengthBytes = 1;
+                while (chunk[lengthBytes - 1] < 0) {
+                    lengthBytes++;
+                }
+                target.write(chunk, lengthBytes, chunk.length - lengthBytes);
+            }
+        }
+
+        @Override
+        public void close() throws IOException {
+            if (!isFramed) {
+                writeRaw();
+            }
+            target.close();
         }
     }
 }

@@ -4,13 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.testkit.Seeds;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RecordReaderTest {
     @ParameterizedTest
@@ -125,5 +130,26 @@ class RecordReaderTest {
         } catch (CorruptRecordException expected) {
             return false;
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 127, 128, 32_768, 200_000, 3_000_000})
+    void writesRawSnappyBlockUnlessItIsVeryLarge(int size) throws Exception {
+        Random random = Seeds.random("snappy", size);
+        byte[] plain = new byte[size];
+        random.nextBytes(plain);
+        Arrays.fill(plain, size / 10, size / 5, (byte) 1);
+        ByteArrayOutputStream written = new ByteArrayOutputStream();
+
+        try (OutputStream out = SnappyCodec.output(written)) {
+            for (int at = 0; at < size; at += 1_000) {
+                out.write(plain, at, Math.min(1_000, size - at));
+            }
+        }
+
+        byte[] block = written.toByteArray();
+        assertThat(org.xerial.snappy.Snappy.isValidCompressedBuffer(block)).isEqualTo(size < 2 << 20);
+        assertThat(new org.xerial.snappy.SnappyInputStream(new ByteArrayInputStream(block)).readAllBytes())
+                .isEqualTo(plain);
     }
 }
