@@ -23,4 +23,12 @@ public interface CandidateRecord {
 
     /** Decodes the headers on each call, so that filters that ignore them pay nothing. */
     List<RecordHeader> headers();
+
+    default FieldHistory keyHistory() {
+        return FieldHistory.NONE;
+    }
+
+    default FieldHistory valueHistory() {
+        return FieldHistory.NONE;
+    }
 }

@@ -1,7 +1,9 @@
 package io.millrace.filter;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A predicate on records. Not thread-safe.
@@ -43,9 +45,26 @@ public interface RecordFilter {
         return List.of();
     }
 
+    /** The parts of a record that a result can depend on, besides its partition. */
+    enum Input {
+        KEY,
+        VALUE,
+        /** The headers, the offset and the timestamp. */
+        METADATA
+    }
+
+    default Set<Input> inputs() {
+        return EnumSet.allOf(Input.class);
+    }
+
     /** Returns whether the result can depend on the key or the value. */
     default boolean readsPayloads() {
-        return true;
+        return inputs().contains(Input.KEY) || inputs().contains(Input.VALUE);
+    }
+
+    /** Describes a part of the filter that probably does not select what its author means. */
+    default Optional<String> ambiguity() {
+        return Optional.empty();
     }
 
     /** Returns the conjunction of the filters. An empty list matches every record. */

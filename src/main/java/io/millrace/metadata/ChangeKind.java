@@ -54,7 +54,9 @@ public enum ChangeKind {
     DELETION_PROTECTION(101, "deletion.protection.enable"),
     /** Has no metadata change. Brokers at this level obey the topic config and the header {@code deliver-partition}. */
     SCHEDULE_PARTITIONING(102, "schedule.partitioner"),
-    SCHEMA_IDS(103, "The highest schema IDs");
+    SCHEMA_IDS(103, "The highest schema IDs"),
+    /** Has no metadata change. Brokers at this level obey the config, and can parse {@code except} and {@code ?} in masks. */
+    VIEW_OPTIONS(110, "view.tombstones.enable, and masks with 'except' or '?',");
 
     /** The highest feature level that this version supports. */
     public static final int HIGHEST = values()[values().length - 1].number;

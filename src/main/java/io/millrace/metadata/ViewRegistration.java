@@ -15,6 +15,10 @@ public record ViewRegistration(TopicId id, String name, TopicId topicId, Map<Str
     public static final String FILTER = "view.filter";
     public static final String MASK = "view.mask";
     public static final String INHERIT_MASK = "view.mask.inherit";
+    public static final String TOMBSTONES = "view.tombstones.enable";
+
+    /** The config of a topic that its views inherit. */
+    public static final String TOPIC_MASK = "masked.fields";
 
     public ViewRegistration {
         overrides = Map.copyOf(overrides);
@@ -38,6 +42,11 @@ public record ViewRegistration(TopicId id, String name, TopicId topicId, Map<Str
     /** Returns whether the view also masks the {@code masked.fields} of its topic. */
     public boolean inheritsMask() {
         return !overrides.getOrDefault(INHERIT_MASK, "").strip().equalsIgnoreCase("false");
+    }
+
+    /** Returns whether the view returns a tombstone in place of a record that does not match. */
+    public boolean emitsTombstones() {
+        return overrides.getOrDefault(TOMBSTONES, "").strip().equalsIgnoreCase("true");
     }
 
     /** Returns the view as clients see it: a topic with the partitions of the one that it reads. */

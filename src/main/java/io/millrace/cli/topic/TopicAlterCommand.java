@@ -76,7 +76,9 @@ final class TopicAlterCommand implements Callable<Integer> {
         try (Topics topics = Topics.connect(client)) {
             topics.describe(List.of(name));
             if (!configs.isEmpty() || !deletedConfigs.isEmpty()) {
+                Config before = topics.config(name);
                 alterConfigs(topics);
+                new ViewWarningPrinter(console, topics).afterChange(name, before, configs, deletedConfigs);
             }
             if (partitions.isPresent()) {
                 NewPartitions total = NewPartitions.increaseTo(partitions.get());

@@ -73,6 +73,9 @@ final class TopicCreateCommand implements Callable<Integer> {
             for (String name : names) {
                 report(name, result);
             }
+            for (String name : names) {
+                new ViewWarningPrinter(console, topics).afterCreation(name, configs);
+            }
         }
         return ExitCode.OK;
     }

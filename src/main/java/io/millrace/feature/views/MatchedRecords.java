@@ -1,7 +1,6 @@
 package io.millrace.feature.views;
 
 import io.millrace.filter.Payloads;
-import io.millrace.http.decoding.DecodedPayload;
 import io.millrace.http.decoding.DecodedRecord;
 import io.millrace.http.masking.HiddenFields;
 import io.millrace.log.record.Compression;
@@ -10,6 +9,8 @@ import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordBatchBuilder;
 import io.millrace.log.record.RecordReader;
 import java.nio.ByteBuffer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Collects matching records of one batch into a new batch, in which they keep their offsets. Confined to one task. */
 final class MatchedRecords {
@@ -21,7 +22,7 @@ final class MatchedRecords {
 
     private final RecordBatch source;
     private final RecordBatchBuilder builder;
-    private boolean masked;
+    private boolean rewritten;
     private long nextOffset;
 
     MatchedRecords(RecordBatch source, long firstOffset) {
@@ -42,22 +43,35 @@ final class MatchedRecords {
 
     /** A key or value with masked fields becomes JSON, and loses the header that names its schema. */
     void addMasked(RecordReader record, DecodedRecord decoded, HiddenFields mask) {
-        boolean masksKey = !mask.key().isEmpty();
-        boolean masksValue = !mask.value().isEmpty();
-        builder.append(
+        addRewritten(
                 record,
-                masksKey ? maskFor(decoded.decodedKey(), mask).key(decoded.key()) : record.key(),
-                masksValue ? maskFor(decoded.decodedValue(), mask).value(decoded.value()) : record.value(),
-                mask.headers(decoded.headers()).stream()
-                        .filter(header -> !(masksKey && header.key().equals(KEY_SCHEMA_HEADER)))
-                        .filter(header -> !(masksValue && header.key().equals(VALUE_SCHEMA_HEADER)))
-                        .toList());
-        masked = true;
-        nextOffset = record.offset() + 1;
+                decoded,
+                mask,
+                mask.masksValue() ? mask.value(decoded.decodedValue()) : record.value(),
+                header -> !(mask.masksValue() && header.equals(VALUE_SCHEMA_HEADER)));
     }
 
-    private static HiddenFields maskFor(DecodedPayload payload, HiddenFields mask) {
-        return payload.isUndecodable() ? mask.whole() : mask;
+    /** Adds only the key of a record that does not match, and the header that is needed to deserialize the key. */
+    void addTombstone(RecordReader record, DecodedRecord decoded, HiddenFields mask) {
+        addRewritten(record, decoded, mask, null, KEY_SCHEMA_HEADER::equals);
+    }
+
+    private void addRewritten(
+            RecordReader record,
+            DecodedRecord decoded,
+            HiddenFields mask,
+            @Nullable ByteBuffer value,
+            Predicate<String> keptHeaders) {
+        builder.append(
+                record,
+                mask.masksKey() ? mask.key(decoded.decodedKey()) : record.key(),
+                value,
+                mask.headers(decoded.headers()).stream()
+                        .filter(header -> keptHeaders.test(header.key()))
+                        .filter(header -> !(mask.masksKey() && header.key().equals(KEY_SCHEMA_HEADER)))
+                        .toList());
+        rewritten = true;
+        nextOffset = record.offset() + 1;
     }
 
     /** The offset after the last record. */
@@ -72,7 +86,7 @@ final class MatchedRecords {
 
     /** Returns the batch, compressed like its source. A batch that matched as a whole is not compressed again. */
     ByteBuffer build() throws CorruptRecordException {
-        if (!masked && builder.recordCount() == source.lastOffsetDelta() + 1) {
+        if (!rewritten && builder.recordCount() == source.lastOffsetDelta() + 1) {
             return ByteBuffer.wrap(Payloads.bytes(source.bytes()));
         }
         ByteBuffer plain = builder.build();

@@ -7,6 +7,7 @@ import io.millrace.feature.views.SliceFilter.Stop;
 import io.millrace.http.decoding.PayloadDecoder;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.RecordSlice;
+import io.millrace.partition.HostedPartition;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
 import io.millrace.partition.service.FetchIsolation;
 import io.millrace.partition.service.FetchPurpose;
@@ -54,6 +55,9 @@ final class PartitionScan {
     /** The offset from which the log was read with the current program, leader epoch and schema revision. */
     private long readSince;
 
+    /** The offset of the read in flight. It is after the cursor if retention has deleted the records there. */
+    private long readOffset;
+
     PartitionScan(ViewFetch.Request request, PartitionRead read, ServedView view, ViewRuntime runtime) {
         this.request = request;
         this.read = read;
@@ -74,20 +78,56 @@ final class PartitionScan {
             leaderEpoch = epoch;
             readSince = output.cursor();
         }
+        readOffset = resumeOffset();
+        int lastEpoch = output.hasAdvanced() ? output.lastBatchEpoch() : read.lastFetchedEpoch();
         return new PartitionRead(
                 view.topicId(),
                 read.topic(),
                 read.partition(),
-                output.cursor(),
+                readOffset,
                 READ_BYTES,
                 read.currentLeaderEpoch(),
-                output.hasAdvanced() ? output.lastBatchEpoch() : read.lastFetchedEpoch());
+                readOffset > output.cursor() ? NO_EPOCH : lastEpoch);
+    }
+
+    /**
+     * Many clients commit only the offset after the last match, which retention passes although they are caught up. An
+     * out-of-range error would reset them to the end, past later matches. They therefore continue at the start of the log,
+     * unless a match is known to be lost. Share groups move their start offset themselves.
+     */
+    private long resumeOffset() {
+        long cursor = output.cursor();
+        long first = runtime.partitions()
+                .find(view.topicId(), read.partition())
+                .map(HostedPartition::firstOffset)
+                .orElse(cursor);
+        boolean resumes = 0 <= cursor
+                && cursor < first
+                && request.command().purpose() != FetchPurpose.SHARE_GROUP
+                && !request.matches().anyIn(gapKey(), cursor, first);
+        return resumes ? first : cursor;
+    }
+
+    /** Moves past the deleted offsets, and counts those that are not known to be a gap. */
+    private void skipDeleted() {
+        long gapEnd = request.gaps()
+                .at(gapKey(), output.cursor(), leaderEpoch, schemaRevision)
+                .map(KnownGaps.Gap::endExclusive)
+                .orElse(output.cursor());
+        view.counters().expiredOffsets().addAndGet(Math.max(0, readOffset - gapEnd));
+        output.skipTo(readOffset, NO_EPOCH);
+        readSince = readOffset;
     }
 
     /** Filters the result of {@link #nextRead}, and closes its slice. Never fails. */
     Future<Void> accept(Outcome<FetchedPartition> outcome, FilterRound round) {
         if (!(outcome instanceof Outcome.Done<FetchedPartition> done)) {
             error = outcome.error();
+            if (error.reason() == Reason.OFFSET_OUT_OF_RANGE && resumeOffset() > readOffset) {
+                error = new OperationError(
+                        Reason.OFFSET_NOT_AVAILABLE,
+                        "The log start offset of view " + view.name() + " moved during the fetch. Retry.");
+            }
             return Future.succeededFuture();
         }
         FetchedPartition fetched = done.value();
@@ -98,16 +138,23 @@ final class PartitionScan {
             schemaRevision = revision;
             readSince = output.cursor();
         }
+        if (readOffset > output.cursor() && fetched.preferredReadReplica().isEmpty()) {
+            skipDeleted();
+        }
         if (fetched.records().sizeBytes() == 0 || skipKnownGap()) {
             fetched.records().close();
             return Future.succeededFuture();
         }
+        long collectedBefore = output.collectedEnd();
         return compile()
                 .compose(compiled -> decoder()
                         .compose(decoder -> filter(fetched, decoder, round), unavailable -> onSchemasUnavailable()))
                 .transform(ended -> {
                     fetched.records().close();
                     error = ended.failed() ? toError(ended.cause()) : null;
+                    if (output.collectedEnd() > collectedBefore) {
+                        request.matches().add(gapKey(), output.collectedEnd() - 1, fetched.logStartOffset());
+                    }
                     rememberGap();
                     return Future.succeededFuture();
                 });
@@ -124,7 +171,9 @@ final class PartitionScan {
         Map<String, String> configs = program.filtersPayloads() || program.masksPayloads()
                 ? program.definition().topicConfigs()
                 : Map.of();
-        return runtime.onCallerContext(runtime.codec().compose(codec -> codec.displayDecoder(configs)));
+        return runtime.onCallerContext(runtime.codec()
+                .compose(codec ->
+                        codec.displayDecoder(program.definition().view().topic(), configs)));
     }
 
     private Future<Void> filter(FetchedPartition fetched, PayloadDecoder decoder, FilterRound round) {

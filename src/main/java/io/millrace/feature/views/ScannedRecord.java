@@ -2,6 +2,7 @@ package io.millrace.feature.views;
 
 import io.millrace.filter.CandidateRecord;
 import io.millrace.filter.Payloads;
+import io.millrace.filter.RecordFilter;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.RecordHeader;
 import io.millrace.log.record.RecordReader;
@@ -29,9 +30,22 @@ record ScannedRecord(
                 partition, reader.offset(), reader.timestampMs(), reader.key(), reader.value(), reader.headers());
     }
 
-    /** For a filter that reads neither. The size limit of filters then does not apply to the record. */
-    ScannedRecord withoutPayloads() {
-        return new ScannedRecord(partition, offset, timestampMs, null, null, headers);
+    /** Leaves out the payloads that are not needed, so that neither their schemas nor their sizes matter. */
+    ScannedRecord retaining(boolean withKey, boolean withValue) {
+        return new ScannedRecord(
+                partition, offset, timestampMs, withKey ? key : null, withValue ? value : null, headers);
+    }
+
+    /** Returns the record with only the payloads that a filter reads. */
+    ScannedRecord inputFor(RecordFilter filter) {
+        return retaining(
+                filter.inputs().contains(RecordFilter.Input.KEY),
+                filter.inputs().contains(RecordFilter.Input.VALUE));
+    }
+
+    /** Compares two results of {@link #retaining} for the same record. */
+    boolean hasSamePayloadsAs(ScannedRecord other) {
+        return (key == null) == (other.key == null) && (value == null) == (other.value == null);
     }
 
     /** Returns a copy that stays valid. */

@@ -21,9 +21,11 @@ final class ServedView {
             AtomicLong matched,
             AtomicLong rejected,
             AtomicLong failed,
+            AtomicLong expiredOffsets,
             AtomicLong filterNanos) {
         Counters() {
             this(
+                    new AtomicLong(),
                     new AtomicLong(),
                     new AtomicLong(),
                     new AtomicLong(),

@@ -2,30 +2,50 @@ package io.millrace.feature.views;
 
 import io.millrace.common.PersistentMap;
 import io.millrace.common.TopicId;
+import io.millrace.common.config.BrokerConfig;
 import io.millrace.metadata.MetadataDelta;
 import io.millrace.metadata.TopicDelta;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.ViewImage;
 import io.millrace.metadata.ViewRegistration;
 import io.millrace.metadata.runtime.ImageListener;
+import io.millrace.metadata.service.ViewWarnings;
 import io.vertx.core.Future;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The views of the latest metadata image. Thread-safe: only the image publisher writes the concurrent map. */
 final class ServedViews implements ImageListener {
+    private static final Logger log = LoggerFactory.getLogger(ServedViews.class);
+
     private final Map<TopicId, ServedView> byId = new ConcurrentHashMap<>();
     private final KnownGaps gaps;
+    private final KnownMatches matches;
+    private final BrokerConfig startup;
 
-    ServedViews(long maxHeapBytes) {
+    ServedViews(BrokerConfig startup, long maxHeapBytes) {
+        this.startup = startup;
+        this.matches = new KnownMatches(maxHeapBytes);
         this.gaps = new KnownGaps(maxHeapBytes);
     }
 
     @Override
     public Future<Void> onImage(MetadataDelta delta) {
         ViewImage views = delta.current().views();
+        Map<TopicId, Map<String, String>> topicConfigs = new HashMap<>();
+        Consumer<ViewRegistration> update = view -> define(
+                new ViewDefinition(
+                        view,
+                        topicConfigs.computeIfAbsent(
+                                view.topicId(),
+                                id -> ViewWarnings.configsOf(startup, delta.current(), views.topicOf(view)))),
+                delta.previous().topic(view.topicId()).isPresent());
         PersistentMap.copyOf(views.byId())
                 .forEachChangeSince(
                         PersistentMap.copyOf(delta.previous().views().byId()),
@@ -34,17 +54,30 @@ final class ServedViews implements ImageListener {
                                 byId.remove(older.id());
                             }
                         },
-                        newer -> define(newer, views.topicOf(newer)));
+                        update);
         for (TopicDelta topic : delta.changedTopics()) {
             if (topic.configChanged()) {
-                views.of(topic.current().id()).forEach(view -> define(view, topic.current()));
+                views.of(topic.current().id()).forEach(update);
             }
         }
         return Future.succeededFuture();
     }
 
-    private void define(ViewRegistration view, TopicRegistration topic) {
-        ViewDefinition definition = ViewDefinition.of(view, topic);
+    private static List<String> warnings(ViewDefinition definition) {
+        return ViewWarnings.ofView(definition.view().name(), definition.view().overrides(), definition.topicConfigs());
+    }
+
+    /** @param isChange false for the views that are loaded at startup, whose warnings have been logged before */
+    private void define(ViewDefinition definition, boolean isChange) {
+        ViewRegistration view = definition.view();
+        if (isChange) {
+            ServedView before = byId.get(view.id());
+            List<String> known =
+                    before == null ? List.of() : warnings(before.program().definition());
+            warnings(definition).stream()
+                    .filter(warning -> !known.contains(warning))
+                    .forEach(log::warn);
+        }
         byId.computeIfAbsent(view.id(), id -> new ServedView(view, definition)).redefine(definition);
     }
 
@@ -59,5 +92,9 @@ final class ServedViews implements ImageListener {
 
     KnownGaps gaps() {
         return gaps;
+    }
+
+    KnownMatches matches() {
+        return matches;
     }
 }

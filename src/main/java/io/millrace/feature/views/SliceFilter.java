@@ -140,30 +140,46 @@ final class SliceFilter {
     /** Returns null if the record has been handled. */
     private @Nullable Stop filterRecord(RecordBatch batch, RecordReader reader) throws CorruptRecordException {
         ViewProgram program = input.program();
-        HiddenFields mask = program.definition().mask();
+
         ScannedRecord record = ScannedRecord.of(input.partition(), reader);
-        if (program.filtersPayloads() && lacksSchema(record)) {
+        ScannedRecord tested = program.filterInput(record);
+        if (program.filtersPayloads() && lacksSchema(tested)) {
             return Stop.SCHEMA_MISSING;
         }
-        DecodedRecord decoded = new DecodedRecord(record, input.decoder());
-        RecordFilter.Verdict verdict = program.test(program.filtersPayloads() ? decoded : record.withoutPayloads());
-        if (verdict == RecordFilter.Verdict.ACCEPTED) {
-            if (program.masksPayloads() && lacksSchema(record)) {
+        DecodedRecord decoded = new DecodedRecord(tested, input.decoder());
+        RecordFilter.Verdict verdict = program.test(record, program.filtersPayloads() ? decoded : tested, clock);
+        boolean matches = verdict == RecordFilter.Verdict.ACCEPTED;
+        if (matches || program.needsTombstone(record)) {
+            HiddenFields mask = program.mask();
+            ScannedRecord masked = record.retaining(mask.masksKey(), matches && mask.masksValue());
+            if (program.masksPayloads() && lacksSchema(masked)) {
                 return Stop.SCHEMA_MISSING;
             }
             if (!canAppend(reader.offset()) && !flush()) {
                 return Stop.RESPONSE_FULL;
             }
-            MatchedRecords records = matched == null ? new MatchedRecords(batch, reader.offset()) : matched;
-            matched = records;
-            if (mask.isEmpty()) {
-                records.add(reader);
-            } else {
-                records.addMasked(reader, decoded, mask);
-            }
+            append(
+                    batch,
+                    reader,
+                    matches,
+                    masked.hasSamePayloadsAs(tested) ? decoded : new DecodedRecord(masked, input.decoder()));
         }
         counters.count(verdict);
         return null;
+    }
+
+    private void append(RecordBatch batch, RecordReader reader, boolean matches, DecodedRecord toMask) {
+        HiddenFields mask = input.program().mask();
+        MatchedRecords records = matched == null ? new MatchedRecords(batch, reader.offset()) : matched;
+        matched = records;
+        if (!matches) {
+            records.addTombstone(reader, toMask, mask);
+        } else if (mask.isEmpty()) {
+            records.add(reader);
+        } else {
+            records.addMasked(reader, toMask, mask);
+            input.program().findings().onMasked(toMask);
+        }
     }
 
     private boolean lacksSchema(ScannedRecord record) {

@@ -11,10 +11,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Decides whether a filter names a field that its topic does not have. A field is known if a sampled record or the
- * latest schema has it. Immutable.
+ * Decides whether a filter names a field that its topic does not have. A field is known if a sampled record or a
+ * version of its schema has it. Immutable.
  *
- * @param keyFields the top-level fields of the latest key schema; none if there is no such schema
+ * @param keyFields the top-level fields of the key schema; none if there is no such schema
  */
 record UnknownFields(String topic, List<ScannedRecord> sample, List<String> keyFields, List<String> valueFields) {
     /** Shorter names are too often one edit apart by chance. */

@@ -1,23 +1,22 @@
 package io.millrace.feature.views;
 
-import io.millrace.http.masking.HiddenFields;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.ViewRegistration;
 import java.util.Map;
 
 /**
  * Everything that determines the records of a view. Immutable.
  *
- * @param filter empty if every record matches
  * @param topicConfigs the configs of the view's topic, which can name its schemas
  */
-record ViewDefinition(String filter, HiddenFields mask, Map<String, String> topicConfigs) {
+record ViewDefinition(ViewRegistration view, Map<String, String> topicConfigs) {
+    /** Empty if every record matches. */
+    String filter() {
+        return view.filter();
+    }
 
-    static ViewDefinition of(ViewRegistration view, TopicRegistration topic) {
-        String inherited = view.inheritsMask() ? topic.overrides().getOrDefault("masked.fields", "") : "";
-        return new ViewDefinition(
-                view.filter(),
-                HiddenFields.parse(view.mask()).plus(HiddenFields.parse(inherited.strip())),
-                topic.overrides());
+    String inheritedMask() {
+        return view.inheritsMask()
+                ? topicConfigs.getOrDefault(ViewRegistration.TOPIC_MASK, "").strip()
+                : "";
     }
 }

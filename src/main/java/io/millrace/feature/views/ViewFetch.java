@@ -42,10 +42,11 @@ final class ViewFetch {
     private long deadlineNanos;
 
     /** What the partitions of a fetch share. */
-    record Request(FetchCommand command, ResponseBudget budget, KnownGaps gaps) {}
+    record Request(FetchCommand command, ResponseBudget budget, KnownGaps gaps, KnownMatches matches) {}
 
     ViewFetch(FetchCommand command, FetchService logs, ClusterImage image, ServedViews views, ViewRuntime runtime) {
-        this.request = new Request(command, new ResponseBudget(runtime.memory(), command.maxBytes()), views.gaps());
+        this.request = new Request(
+                command, new ResponseBudget(runtime.memory(), command.maxBytes()), views.gaps(), views.matches());
         this.command = command;
         this.logs = logs;
         this.runtime = runtime;

@@ -1,10 +1,12 @@
 package io.millrace.feature.views;
 
+import io.millrace.common.Clock;
 import io.millrace.filter.CandidateRecord;
 import io.millrace.filter.FilterCompilation;
 import io.millrace.filter.RecordFilter;
 import io.millrace.filter.cel.CelFilters;
-import java.util.Optional;
+import io.millrace.http.masking.HiddenFields;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -13,20 +15,23 @@ import org.jspecify.annotations.Nullable;
  * the view's {@link FilterScheduler.Queue}, except where a method says otherwise.
  */
 final class ViewProgram {
-    /** A filter that fails on this many records, and never gives a result, probably names a field that does not exist. */
-    private static final int FAILURES_FOR_ALERT = 100;
 
     private static final AtomicLong VERSIONS = new AtomicLong();
 
     private final ViewDefinition definition;
     private final long version = VERSIONS.incrementAndGet();
     private volatile @Nullable RecordFilter filter;
-    private long failures;
-    private boolean hasResult;
-    private volatile @Nullable String failure;
+    private final HiddenFields mask;
+    private final ViewFindings findings;
 
     ViewProgram(ViewDefinition definition) {
         this.definition = definition;
+        this.mask = HiddenFields.parse(definition.view().mask()).plus(HiddenFields.parse(definition.inheritedMask()));
+        this.findings = new ViewFindings(definition);
+    }
+
+    HiddenFields mask() {
+        return mask;
     }
 
     /** May be called from any thread. */
@@ -39,9 +44,9 @@ final class ViewProgram {
         return version;
     }
 
-    /** Returns why the filter has failed on all records so far, if it has. May be called from any thread. */
-    Optional<String> failure() {
-        return Optional.ofNullable(failure);
+    /** May be called from any thread. */
+    ViewFindings findings() {
+        return findings;
     }
 
     /** Returns whether nothing is left to compile. May be called from any thread. */
@@ -56,26 +61,38 @@ final class ViewProgram {
 
     /** Returns whether the masks need the decoded key or value. May be called from any thread. */
     boolean masksPayloads() {
-        return !definition.mask().key().isEmpty() || !definition.mask().value().isEmpty();
+        return mask.masksKey() || mask.masksValue();
     }
 
-    RecordFilter.Verdict test(CandidateRecord record) {
-        if (definition.filter().isEmpty()) {
-            return RecordFilter.Verdict.ACCEPTED;
+    /** Returns the part of a record that {@link #test} needs. */
+    ScannedRecord filterInput(ScannedRecord record) {
+        return definition.filter().isEmpty() ? record.retaining(false, false) : record.inputFor(filter());
+    }
+
+    /** Tests the decoded {@link #filterInput} of a record. */
+    RecordFilter.Verdict test(ScannedRecord record, CandidateRecord input, Clock clock) {
+        RecordFilter.Verdict verdict =
+                definition.filter().isEmpty() ? RecordFilter.Verdict.ACCEPTED : filter().test(input);
+        if (verdict != RecordFilter.Verdict.ACCEPTED && record.value() == null && maySupersedeMatch(record)) {
+            findings.onUnmatchedTombstone();
+            return RecordFilter.Verdict.REJECTED; // A tombstone is expected to lack fields and headers.
         }
-        RecordFilter.Verdict verdict = filter().test(record);
-        if (!hasResult && verdict != RecordFilter.Verdict.FAILED) {
-            hasResult = true;
-            failure = null;
-        } else if (!hasResult && ++failures == FAILURES_FOR_ALERT) {
-            // The filter's own messages can quote records, which the reader of an alert may not be allowed to see.
-            failure = filter().fields().stream()
-                    .filter(field -> filter().missingField(field).isPresent())
-                    .findFirst()
-                    .map(field -> "No record had the field " + String.join(".", field) + ".")
-                    .orElse("Search the topic with the same filter to see the error.");
+        if (verdict == RecordFilter.Verdict.FAILED) {
+            findings.onFailure(filter(), record, clock.nowNanos());
         }
         return verdict;
+    }
+
+    /** Returns whether a record that does not match is returned as a tombstone. */
+    boolean needsTombstone(ScannedRecord record) {
+        return definition.view().emitsTombstones() && maySupersedeMatch(record);
+    }
+
+    /** A filter on the key alone gives the same result for all records with that key. */
+    private boolean maySupersedeMatch(ScannedRecord record) {
+        Set<RecordFilter.Input> inputs = filter().inputs();
+        return record.key() != null
+                && (inputs.contains(RecordFilter.Input.VALUE) || inputs.contains(RecordFilter.Input.METADATA));
     }
 
     private RecordFilter filter() {

@@ -29,10 +29,10 @@ final class ViewsWiring implements BrokerFeature {
     ViewsWiring(FeatureContext context) {
         BrokerContext broker = context.broker();
         this.context = context;
-        this.views = new ServedViews(broker.heap().maxHeapBytes());
+        this.views = new ServedViews(broker.config(), broker.heap().maxHeapBytes());
         this.scheduler = new FilterScheduler(
                 broker.vertx(), broker.clock(), Runtime.getRuntime().availableProcessors());
-        this.monitoring = new ViewMonitoring(views);
+        this.monitoring = new ViewMonitoring(views, broker.clock());
     }
 
     @Override
@@ -56,7 +56,7 @@ final class ViewsWiring implements BrokerFeature {
                         ViewReader.Factory.class,
                         logs -> new ViewFetchService(logs, context.controller(), views, runtime));
         context.extensions()
-                .provide(ViewValidator.class, new FilterValidator(context.controller(), runtime, sampler.future()));
+                .provide(ViewValidator.class, new DefinitionValidator(context.controller(), runtime, sampler.future()));
     }
 
     @Override

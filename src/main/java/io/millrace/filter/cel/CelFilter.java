@@ -9,24 +9,30 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A compiled CEL expression. Not thread-safe. */
 final class CelFilter implements RecordFilter {
-    /** One program per size class, each with that class's iteration limit. */
+    private static final String OVER_BUDGET =
+            "the expression exceeded its budget of " + TraversalBudget.MAX_ELEMENTS + " visited elements";
+
+    /** The programs by the largest record that their iteration limit allows. */
     private final Map<SizeClass, CelRuntime.Program> programs;
 
     private final UsedFields fields;
+    private final Optional<String> ambiguity;
     private @Nullable String firstFailure;
 
-    CelFilter(Map<SizeClass, CelRuntime.Program> programs, UsedFields fields) {
+    CelFilter(Map<SizeClass, CelRuntime.Program> programs, UsedFields fields, Optional<String> ambiguity) {
+        this.ambiguity = ambiguity;
         this.programs = new EnumMap<>(programs);
         this.fields = fields;
     }
 
     @Override
     public Verdict test(CandidateRecord record) {
-        RecordVariables variables = new RecordVariables(record);
+        RecordVariables variables = new RecordVariables(record, fields.names());
         for (Map.Entry<SizeClass, CelRuntime.Program> program : programs.entrySet()) {
             if (variables.sizeBytes() <= program.getKey().maxBytes()) {
                 Verdict verdict = test(program.getValue(), record, variables);
@@ -43,12 +49,16 @@ final class CelFilter implements RecordFilter {
     private Verdict test(CelRuntime.Program program, CandidateRecord record, RecordVariables variables) {
         try {
             Object result = program.eval(variables);
+            if (variables.hasExceededBudget()) {
+                return failed(record, OVER_BUDGET);
+            }
             if (result instanceof Boolean wanted) {
                 return wanted ? Verdict.ACCEPTED : Verdict.REJECTED;
             }
             return failed(record, "the expression did not evaluate to a boolean");
         } catch (CelEvaluationException notApplicable) {
-            return failed(record, String.valueOf(notApplicable.getMessage()));
+            return failed(
+                    record, variables.hasExceededBudget() ? OVER_BUDGET : String.valueOf(notApplicable.getMessage()));
         }
     }
 
@@ -75,8 +85,13 @@ final class CelFilter implements RecordFilter {
     }
 
     @Override
-    public boolean readsPayloads() {
-        return fields.includesPayloads();
+    public Set<RecordFilter.Input> inputs() {
+        return fields.inputs();
+    }
+
+    @Override
+    public Optional<String> ambiguity() {
+        return ambiguity;
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.cel.checker.CelStandardDeclarations;
 import dev.cel.checker.CelStandardDeclarations.StandardFunction.Overload.Arithmetic;
 import dev.cel.common.CelAbstractSyntaxTree;
 import dev.cel.common.CelIssue;
+import dev.cel.common.CelMutableAst;
 import dev.cel.common.CelOptions;
 import dev.cel.common.CelValidationException;
 import dev.cel.common.CelValidationResult;
@@ -35,7 +36,8 @@ import java.util.stream.Stream;
  *
  * <p>Evaluation takes bounded time and memory per record. The expression size is limited. Concatenation and the macros
  * that build lists are disabled, so no value is larger than the record. Regular expressions use RE2 with a limited
- * program size. The loop iteration limit decreases as the record size grows.
+ * program size. If an iteration of a loop can scan more than its own element, the iteration limit decreases as the
+ * record size grows.
  */
 public final class CelFilters {
     /** The maximum length of an expression. */
@@ -43,6 +45,7 @@ public final class CelFilters {
 
     private static final int MAX_NODES = 500;
     private static final int MAX_DEPTH = 50;
+    private static final int MAX_LINEAR_ITERATIONS = 200_000;
     private static final int MAX_REGEX_PROGRAM = 5_000;
     private static final Set<Arithmetic> GROWING =
             Set.of(Arithmetic.ADD_STRING, Arithmetic.ADD_BYTES, Arithmetic.ADD_LIST);
@@ -56,6 +59,8 @@ public final class CelFilters {
     /** One for each size class. All programs share them, because a runtime is far larger than a program. */
     private static final Map<SizeClass, CelRuntime> RUNTIMES = Stream.of(SizeClass.values())
             .collect(Collectors.toUnmodifiableMap(size -> size, size -> runtime(size.maxIterations())));
+
+    private static final CelRuntime LINEAR_RUNTIME = runtime(MAX_LINEAR_ITERATIONS);
 
     private CelFilters() {}
 
@@ -80,6 +85,9 @@ public final class CelFilters {
                 .addVar("offset", SimpleType.INT)
                 .addVar("timestamp", SimpleType.TIMESTAMP)
                 .addVar("size", SimpleType.INT)
+                .addVar(UntypedOperands.READINGS + "key", SimpleType.DYN)
+                .addVar(UntypedOperands.READINGS + "value", SimpleType.DYN)
+                .addVar(UntypedOperands.READINGS + "headers", SimpleType.DYN)
                 .build();
     }
 
@@ -114,14 +122,28 @@ public final class CelFilters {
                 return new Invalid(
                         1, 1, "The expression must evaluate to a boolean, but its type is " + type.name() + ".");
             }
-            Map<SizeClass, CelRuntime.Program> programs = new EnumMap<>(SizeClass.class);
-            for (SizeClass size : SizeClass.values()) {
-                programs.put(size, Objects.requireNonNull(RUNTIMES.get(size)).createProgram(tree));
-            }
-            return new Compiled(new CelFilter(programs, UsedFields.of(tree)));
+            return new Compiled(filter(tree));
         } catch (CelValidationException | CelEvaluationException refused) {
             return new Invalid(1, 1, shortenError(String.valueOf(refused.getMessage())));
         }
+    }
+
+    private static CelFilter filter(CelAbstractSyntaxTree tree) throws CelValidationException, CelEvaluationException {
+        CelMutableAst mutable = CelMutableAst.fromCelAst(tree);
+        boolean isLinear = LoopCost.isLinear(mutable.expr());
+        UntypedOperands operands = new UntypedOperands();
+        operands.rewrite(mutable.expr());
+        CelAbstractSyntaxTree rewritten =
+                COMPILER.check(mutable.toParsedAst(true)).getAst();
+        Map<SizeClass, CelRuntime.Program> programs = new EnumMap<>(SizeClass.class);
+        if (isLinear) {
+            programs.put(SizeClass.LARGE, LINEAR_RUNTIME.createProgram(rewritten));
+        } else {
+            for (SizeClass size : SizeClass.values()) {
+                programs.put(size, Objects.requireNonNull(RUNTIMES.get(size)).createProgram(rewritten));
+            }
+        }
+        return new CelFilter(programs, UsedFields.of(tree), operands.ambiguity());
     }
 
     private static CelRuntime runtime(int maxTurns) {

@@ -4,23 +4,37 @@ import dev.cel.common.values.CelByteString;
 import dev.cel.common.values.NullValue;
 import dev.cel.runtime.CelVariableResolver;
 import io.millrace.filter.CandidateRecord;
+import io.millrace.filter.FieldHistory;
 import io.millrace.filter.PayloadFormat;
 import io.millrace.filter.Payloads;
 import io.millrace.log.record.RecordHeader;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The variables that an expression sees for a record, computed lazily. Confined to the evaluation of that record. */
 final class RecordVariables implements CelVariableResolver {
+    private static final Pattern NUMBER_OR_BOOLEAN = Pattern.compile("true|false|-?\\d[\\d.eE+-]{0,30}");
+
     private final CandidateRecord record;
+    private final JsonValues json;
+    private final TraversalBudget budget = new TraversalBudget();
     private final Map<String, Object> computed = new HashMap<>(4);
 
-    RecordVariables(CandidateRecord record) {
+    RecordVariables(CandidateRecord record, Set<String> fieldNames) {
+        this.json = new JsonValues(fieldNames, budget);
         this.record = record;
+    }
+
+    boolean hasExceededBudget() {
+        return budget.isExceeded();
     }
 
     /** Returns the combined size of the key and the value. */
@@ -51,17 +65,41 @@ final class RecordVariables implements CelVariableResolver {
 
     private @Nullable Object compute(String name) {
         return switch (name) {
-            case "key" -> value(record.key());
-            case "value" -> value(record.value());
+            case "key" -> value(record.key(), record.keyHistory());
+            case "value" -> value(record.value(), record.valueHistory());
+            case UntypedOperands.READINGS + "key" -> readings(find("key").orElseThrow(), record.key());
+            case UntypedOperands.READINGS + "value" -> readings(find("value").orElseThrow(), record.value());
+            case UntypedOperands.READINGS + "headers" -> headerReadings();
             case "key_text" -> text(record.key());
             case "value_text" -> text(record.value());
-            case "headers" -> headers();
+            case "headers" -> budget.meter(headers());
             case "partition" -> (long) record.partition();
             case "offset" -> record.offset();
             case "timestamp" -> Instant.ofEpochMilli(record.timestampMs());
             case "size" -> (long) sizeBytes();
             default -> null;
         };
+    }
+
+    /** Returns a payload as parsed and as text; see {@link UntypedOperands}. */
+    private List<Object> readings(Object value, @Nullable ByteBuffer payload) {
+        boolean isScalar = value instanceof Number || value instanceof Boolean || value instanceof NullValue;
+        return isScalar && payload != null ? List.of(value, text(payload)) : readings(value);
+    }
+
+    private List<Object> readings(Object value) {
+        return value instanceof String text && NUMBER_OR_BOOLEAN.matcher(text).matches()
+                ? List.of(
+                        json.read(StandardCharsets.UTF_8.encode(text), FieldHistory.NONE)
+                                .orElse(text),
+                        text)
+                : List.of(value, value);
+    }
+
+    private Map<Object, Object> headerReadings() {
+        Map<Object, Object> readings = new HashMap<>();
+        ((Map<?, ?>) find("headers").orElseThrow()).forEach((name, value) -> readings.put(name, readings(value)));
+        return readings;
     }
 
     private Map<String, Object> headers() {
@@ -81,13 +119,13 @@ final class RecordVariables implements CelVariableResolver {
      * Converts a payload by its format: JSON to maps and lists, text to a string, integers to numbers, and anything
      * else to bytes.
      */
-    private static Object value(@Nullable ByteBuffer payload) {
+    private Object value(@Nullable ByteBuffer payload, FieldHistory history) {
         if (payload == null) {
             return NullValue.NULL_VALUE;
         }
         return switch (PayloadFormat.of(payload)) {
             case NULL -> NullValue.NULL_VALUE;
-            case JSON, TEXT -> JsonValues.read(payload).orElseGet(() -> text(payload));
+            case JSON, TEXT -> json.read(payload, history).orElseGet(() -> text(payload));
             case INT32 -> (long) payload.getInt(payload.position());
             case INT64 -> payload.getLong(payload.position());
             case BINARY -> CelByteString.of(Payloads.bytes(payload));

@@ -5,13 +5,17 @@ import dev.cel.common.ast.CelConstant;
 import dev.cel.common.ast.CelExpr;
 import dev.cel.common.ast.CelExpr.ExprKind;
 import dev.cel.common.ast.CelExprVisitor;
+import io.millrace.filter.RecordFilter.Input;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Tracks the record fields that an expression references, such as {@code value.price}, and whether any record had them.
@@ -20,8 +24,7 @@ import java.util.function.Predicate;
  */
 final class UsedFields {
     private static final List<String> ROOTS = List.of("key", "value", "headers");
-    private static final List<String> PAYLOADS = List.of("key", "value", "key_text", "value_text", "size");
-    private static final String INDEX = "_[_]";
+
     private static final int MAX_SIBLINGS = 12;
 
     /** A field, identified by its path from a variable. */
@@ -39,10 +42,15 @@ final class UsedFields {
 
     private final List<Field> fields;
 
-    private final boolean includesPayloads;
+    private final Set<Input> inputs;
+    private final Set<String> names;
 
-    private UsedFields(List<List<String>> paths, boolean includesPayloads) {
-        this.includesPayloads = includesPayloads;
+    private UsedFields(List<List<String>> paths, List<CelExpr> nodes) {
+        this.inputs = nodes.stream()
+                .filter(node -> node.getKind() == ExprKind.Kind.IDENT)
+                .flatMap(node -> inputsOf(node.ident().name()))
+                .collect(Collectors.toUnmodifiableSet());
+        this.names = nodes.stream().flatMap(UsedFields::nameIn).collect(Collectors.toUnmodifiableSet());
         this.fields = paths.stream().map(Field::new).toList();
     }
 
@@ -62,14 +70,35 @@ final class UsedFields {
                         .filter(path -> path.size() > 1)
                         .distinct()
                         .toList(),
-                nodes.stream()
-                        .anyMatch(node -> node.getKind() == ExprKind.Kind.IDENT
-                                && PAYLOADS.contains(node.ident().name())));
+                nodes);
     }
 
-    /** Returns whether the expression references a variable that is derived from the key or the value. */
-    boolean includesPayloads() {
-        return includesPayloads;
+    private static Stream<Input> inputsOf(String variable) {
+        return switch (variable) {
+            case "key", "key_text" -> Stream.of(Input.KEY);
+            case "value", "value_text" -> Stream.of(Input.VALUE);
+            case "size" -> Stream.of(Input.KEY, Input.VALUE);
+            case "headers", "offset", "timestamp" -> Stream.of(Input.METADATA);
+            default -> Stream.empty();
+        };
+    }
+
+    private static Stream<String> nameIn(CelExpr node) {
+        if (node.getKind() == ExprKind.Kind.SELECT) {
+            return Stream.of(node.select().field());
+        }
+        return node.getKind() == ExprKind.Kind.CONSTANT && node.constant().getKind() == CelConstant.Kind.STRING_VALUE
+                ? Stream.of(node.constant().stringValue())
+                : Stream.empty();
+    }
+
+    Set<Input> inputs() {
+        return inputs;
+    }
+
+    /** Returns everything in the expression that can be the name of a field, at any depth. */
+    Set<String> names() {
+        return names;
     }
 
     List<List<String>> paths() {
@@ -88,7 +117,7 @@ final class UsedFields {
                     ? List.of()
                     : below(expression.select().operand(), expression.select().field());
         }
-        if (kind == ExprKind.Kind.CALL && expression.call().function().equals(INDEX)) {
+        if (kind == ExprKind.Kind.CALL && expression.call().function().equals(Expressions.INDEX)) {
             CelExpr index = expression.call().args().get(1);
             if (index.getKind() == ExprKind.Kind.CONSTANT
                     && index.constant().getKind() == CelConstant.Kind.STRING_VALUE) {

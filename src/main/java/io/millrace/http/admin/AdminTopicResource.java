@@ -90,7 +90,7 @@ public final class AdminTopicResource {
     record TopicConfigPlan(
             String topic,
             @JsonUnwrapped ConfigPlan plan,
-            @JsonInclude(NON_NULL) @Nullable TopicUse use) {}
+            @JsonInclude(NON_NULL) @Nullable TopicUse use, @JsonInclude(NON_EMPTY) List<String> warnings) {}
 
     record PartitionCount(@Range(min = 1, max = 100_000) int count) {}
 
@@ -260,13 +260,13 @@ public final class AdminTopicResource {
         List<ConfigValue> before = configs.effective(topic).describe();
         return configs.alter(List.of(command), dryRun).compose(outcomes -> {
             MetadataChange change = Problems.valueOf(outcomes.get(0));
-            ConfigPlan plan = ConfigPlan.of(command, before);
+            ConfigPlan plan = ConfigPlan.of(command, before); List<String> warnings = configs.warnings(topic, change);
             return dryRun
                     ? topicUsage
                             .of(topic, request.permissions())
                             .compose(use -> effects.of(change)
-                                    .map(losses -> new TopicConfigPlan(topic.name(), plan.asDryRun(losses), use)))
-                    : Future.succeededFuture(new TopicConfigPlan(topic.name(), plan, null));
+                                    .map(losses -> new TopicConfigPlan(topic.name(), plan.asDryRun(losses), use, warnings)))
+                    : Future.succeededFuture(new TopicConfigPlan(topic.name(), plan, null, warnings));
         });
     }
 

@@ -1,6 +1,7 @@
 package io.millrace.http.decoding;
 
 import io.millrace.filter.CandidateRecord;
+import io.millrace.filter.FieldHistory;
 import io.millrace.log.record.RecordHeader;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -79,5 +80,15 @@ public final class DecodedRecord implements CandidateRecord {
     @Override
     public List<RecordHeader> headers() {
         return headers;
+    }
+
+    @Override
+    public FieldHistory keyHistory() {
+        return decodedKey().history();
+    }
+
+    @Override
+    public FieldHistory valueHistory() {
+        return decodedValue().history();
     }
 }

@@ -1,5 +1,6 @@
 package io.millrace.http.decoding;
 
+import io.millrace.filter.FieldHistory;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.records.EmbeddedFormat;
 import io.millrace.http.records.IncomingRecord;
@@ -39,17 +40,14 @@ public interface PayloadCodec {
     PayloadDecoder displayDecoder();
 
     /** Like {@link #displayDecoder()}, but payloads that name no schema use those in the topic's own configs. */
-    Future<PayloadDecoder> displayDecoder(Map<String, String> topicConfigs);
+    Future<PayloadDecoder> displayDecoder(String topic, Map<String, String> topicConfigs);
 
     /** Creates a decoder for a client that consumes in the given format. Throws if the format is not supported. */
     PayloadDecoder formatDecoder(EmbeddedFormat format);
 
-    /**
-     * Returns the top-level fields of the latest schema for a topic's keys or values; none if the topic has no such
-     * schema, or the schema does not describe a record.
-     */
-    default Future<List<String>> fieldNames(String topic, Map<String, String> topicConfigs, PayloadRole role) {
-        return Future.succeededFuture(List.of());
+    /** Returns the fields in all versions of the subject for a topic's keys or values. */
+    default Future<FieldHistory> declaredFields(String topic, Map<String, String> topicConfigs, PayloadRole role) {
+        return Future.succeededFuture(FieldHistory.NONE);
     }
 
     /** Serializes records for a topic. Records in formats without schemas are returned unchanged. */

@@ -29,7 +29,7 @@ final class PlainCodec implements PayloadCodec, PayloadDecoder {
     }
 
     @Override
-    public Future<PayloadDecoder> displayDecoder(Map<String, String> topicConfigs) {
+    public Future<PayloadDecoder> displayDecoder(String topic, Map<String, String> topicConfigs) {
         return Future.succeededFuture(this);
     }
 

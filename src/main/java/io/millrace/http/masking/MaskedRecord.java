@@ -1,6 +1,7 @@
 package io.millrace.http.masking;
 
 import io.millrace.filter.CandidateRecord;
+import io.millrace.filter.FieldHistory;
 import io.millrace.http.decoding.DecodedRecord;
 import io.millrace.log.record.RecordHeader;
 import java.nio.ByteBuffer;
@@ -18,16 +19,17 @@ final class MaskedRecord implements CandidateRecord {
     private final @Nullable ByteBuffer key;
     private final @Nullable ByteBuffer value;
     private final List<RecordHeader> headers;
+    private final FieldHistory keyHistory;
+    private final FieldHistory valueHistory;
 
-    MaskedRecord(CandidateRecord record, HiddenFields hidden) {
+    MaskedRecord(DecodedRecord record, HiddenFields hidden) {
         this.partition = record.partition();
         this.offset = record.offset();
         this.timestampMs = record.timestampMs();
-        DecodedRecord decoded = record instanceof DecodedRecord withSchemas ? withSchemas : null;
-        this.key =
-                (decoded != null && decoded.decodedKey().isUndecodable() ? hidden.whole() : hidden).key(record.key());
-        this.value = (decoded != null && decoded.decodedValue().isUndecodable() ? hidden.whole() : hidden)
-                .value(record.value());
+        this.key = hidden.key(record.decodedKey());
+        this.value = hidden.value(record.decodedValue());
+        this.keyHistory = record.keyHistory();
+        this.valueHistory = record.valueHistory();
         this.headers = hidden.headers(record.headers());
     }
 
@@ -59,5 +61,15 @@ final class MaskedRecord implements CandidateRecord {
     @Override
     public List<RecordHeader> headers() {
         return headers;
+    }
+
+    @Override
+    public FieldHistory keyHistory() {
+        return keyHistory;
+    }
+
+    @Override
+    public FieldHistory valueHistory() {
+        return valueHistory;
     }
 }

@@ -6,6 +6,7 @@ import io.millrace.http.CallerPermissions;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RoutePermission;
+import io.millrace.http.decoding.DecodedRecord;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.security.access.Operation;
@@ -52,7 +53,7 @@ public final class RecordMask {
     }
 
     /** Returns the record as the caller may see it. */
-    public CandidateRecord apply(CandidateRecord record) {
+    public CandidateRecord apply(DecodedRecord record) {
         return hidesFields() ? new MaskedRecord(record, currentFields()) : record;
     }
 

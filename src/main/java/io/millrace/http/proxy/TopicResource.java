@@ -68,7 +68,7 @@ public final class TopicResource {
             @Range(min = 1, max = Short.MAX_VALUE) @Nullable Integer replicationFactor,
             Map<String, @Nullable String> configs) {}
 
-    record CreatedTopic(String topicName, int partitionsCount, boolean dryRun, List<PartitionMetadata> partitions) {}
+    record CreatedTopic(String topicName, int partitionsCount, boolean dryRun, List<PartitionMetadata> partitions, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> warnings) {}
 
     private final ClusterView cluster;
     private final TopicViews views;
@@ -195,7 +195,7 @@ public final class TopicResource {
         return topics.create(List.of(command), dryRun).map(outcomes -> {
             TopicRegistration created = Problems.valueOf(outcomes.get(0));
             CreatedTopic plan =
-                    new CreatedTopic(created.name(), created.partitions().size(), dryRun, partitions(created));
+                    new CreatedTopic(created.name(), created.partitions().size(), dryRun, partitions(created), configs.warnings(created));
             return ApiReply.of(dryRun ? 200 : CREATED, ApiReply.JSON, ApiJson.write(plan));
         });
     }

@@ -4,6 +4,7 @@ import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.config.TopicConfig;
 import io.millrace.common.config.topic.ScheduleSettings;
+import io.millrace.common.text.FieldNames;
 import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
@@ -24,9 +25,14 @@ import java.util.stream.Stream;
 public final class FeatureLevelDecisions {
     /** An older broker would ignore these topic configs, and reject every later change to the configs of the topic. */
     private static final Map<String, ChangeKind> KINDS_BY_TOPIC_KEY = Map.of(
-            TopicConfig.RECORD_VALIDATION_KEY, ChangeKind.RECORD_VALIDATION,
-            TopicConfig.DELETION_PROTECTION_KEY, ChangeKind.DELETION_PROTECTION,
-            ScheduleSettings.PARTITIONER_KEY, ChangeKind.SCHEDULE_PARTITIONING);
+            TopicConfig.RECORD_VALIDATION_KEY,
+            ChangeKind.RECORD_VALIDATION,
+            TopicConfig.DELETION_PROTECTION_KEY,
+            ChangeKind.DELETION_PROTECTION,
+            ScheduleSettings.PARTITIONER_KEY,
+            ChangeKind.SCHEDULE_PARTITIONING,
+            ViewRegistration.TOMBSTONES,
+            ChangeKind.VIEW_OPTIONS);
 
     private FeatureLevelDecisions() {}
 
@@ -83,6 +89,12 @@ public final class FeatureLevelDecisions {
 
     /** Every version can store a topic's configs, but an older one would treat a schedule topic as an ordinary one. */
     private static ChangeKind requiredKind(MetadataChange change) {
+        if (Stream.of(ViewRegistration.MASK, ViewRegistration.TOPIC_MASK)
+                .flatMap(key -> Stream.ofNullable(topicOverrides(change).get(key)))
+                .flatMap(mask -> FieldNames.read(mask.strip()).stream())
+                .anyMatch(FieldNames::hasModifiers)) {
+            return ChangeKind.VIEW_OPTIONS;
+        }
         return change instanceof MetadataChange.TopicCreated created
                         && ScheduleSettings.isEnabled(created.topic().overrides())
                 ? ChangeKind.SCHEDULE_TOPICS

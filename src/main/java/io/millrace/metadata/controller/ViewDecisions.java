@@ -38,7 +38,7 @@ final class ViewDecisions {
     /** The permissions of a command without a caller. */
     static final Predicate<String> NO_TOPIC = topic -> false;
 
-    private static final List<String> DEFINITION = List.of(OF, FILTER, MASK, INHERIT_MASK);
+    private static final List<String> DEFINITION = List.of(OF, FILTER, MASK, INHERIT_MASK, ViewRegistration.TOMBSTONES);
     private static final List<String> ANNOTATIONS = List.of(DeletionProtection.KEY, "description", "owner");
 
     private ViewDecisions() {}

@@ -21,7 +21,6 @@ import io.millrace.metadata.MinInsyncReplicas;
 import io.millrace.metadata.MirrorLink;
 import io.millrace.metadata.TopicNames;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.metadata.ViewRegistration;
 import io.millrace.metadata.controller.AlterConfig;
 import io.millrace.metadata.controller.Controller;
 import io.millrace.metadata.runtime.MetadataCommands;
@@ -182,17 +181,33 @@ public final class ConfigService {
 
     /** Alters configs; one outcome for each command, in the same order. */
     public Future<List<Outcome<MetadataChange>>> alter(List<AlterConfig> commands, boolean validateOnly) {
-        return commands.stream().anyMatch(ConfigService::setsFilter)
-                ? ViewCommands.run(commands, validateOnly, this::submit, ConfigService::viewAfter, views)
+        return commands.stream().anyMatch(ConfigService::setsFilterOrMask)
+                ? ViewCommands.run(commands, validateOnly, this::submit, this::definitionAfter, views)
                 : submit(commands, validateOnly);
     }
 
-    private static boolean setsFilter(AlterConfig command) {
-        return command.operations().stream()
-                .anyMatch(operation -> operation.key().equals(ViewRegistration.FILTER));
+    /** Returns what the caller should know about a new view. */
+    public List<String> warnings(TopicRegistration created) {
+        return ViewWarnings.ofView(startup, cluster.image(), created.name(), created.overrides());
     }
 
-    private static Optional<TopicRegistration> viewAfter(MetadataChange change) {
+    /** Returns what the caller should know about the effect on views of a change to a topic or view. */
+    public List<String> warnings(TopicRegistration before, MetadataChange change) {
+        return definitionAfter(change)
+                .map(after -> ViewWarnings.ofChange(startup, cluster.image(), before, after.overrides()))
+                .orElse(List.of());
+    }
+
+    private static boolean setsFilterOrMask(AlterConfig command) {
+        return command.operations().stream().anyMatch(operation -> ViewValidator.covers(operation.key()));
+    }
+
+    private Optional<TopicRegistration> definitionAfter(MetadataChange change) {
+        if (change instanceof MetadataChange.TopicConfigChanged changed) {
+            return cluster.image()
+                    .topic(changed.topicId())
+                    .map(topic -> new TopicRegistration(topic.id(), topic.name(), changed.overrides(), List.of()));
+        }
         return change instanceof MetadataChange.ViewChanged changed
                 ? changed.view().map(view -> new TopicRegistration(view.id(), view.name(), view.overrides(), List.of()))
                 : Optional.empty();

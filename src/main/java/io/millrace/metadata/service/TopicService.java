@@ -44,12 +44,14 @@ public final class TopicService {
 
     /** Creates topics. A topic's creation completes when it can be produced to. */
     public Future<List<Outcome<TopicRegistration>>> create(List<CreateTopic> topics, boolean validateOnly) {
-        return topics.stream().anyMatch(CreateTopic::isView)
+        return topics.stream()
+                        .anyMatch(topic -> topic.isView()
+                                || topic.configs().stream().anyMatch(config -> ViewValidator.covers(config.key())))
                 ? ViewCommands.run(
                         topics,
                         validateOnly,
                         this::submit,
-                        topic -> Optional.of(topic).filter(TopicRegistration::isView),
+                        topic -> Optional.of(topic).filter(ViewValidator::covers),
                         views)
                 : submit(topics, validateOnly);
     }

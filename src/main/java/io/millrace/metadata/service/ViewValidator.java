@@ -3,17 +3,36 @@ package io.millrace.metadata.service;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.ViewRegistration;
 import io.vertx.core.Future;
 import java.util.Optional;
 
-/** Validates what the controller cannot: whether a view's filter compiles and fits its topic. Thread-safe. */
+/** Validates what the controller cannot: whether filters compile, and whether they and masks fit their topic. Thread-safe. */
 @FunctionalInterface
 public interface ViewValidator {
     /** The validator of a build without views. */
-    ViewValidator UNAVAILABLE = view -> Future.succeededFuture(Optional.of(new OperationError(
-            Reason.INVALID_CONFIG,
-            "Cannot create or change view " + view.name() + ": this build does not include views.")));
+    ViewValidator UNAVAILABLE = view -> Future.succeededFuture(
+            !view.isView()
+                    ? Optional.empty()
+                    : Optional.of(new OperationError(
+                            Reason.INVALID_CONFIG,
+                            "Cannot create or change view " + view.name() + ": this build does not include views.")));
 
-    /** Returns the reason to reject a new or changed view. Only its ID, name and configs are set. The caller is authorized. */
+    /** Returns the reason to reject a new or changed view, or the masked fields of a topic. Only its ID, name and configs are set. The caller is authorized. */
     Future<Optional<OperationError>> validate(TopicRegistration view);
+
+    /** Returns whether a change of this config must be validated. */
+    static boolean covers(String key) {
+        return key.equals(ViewRegistration.FILTER)
+                || key.equals(ViewRegistration.MASK)
+                || key.equals(ViewRegistration.TOPIC_MASK);
+    }
+
+    /** Returns whether a topic has anything to validate. */
+    static boolean covers(TopicRegistration topic) {
+        return topic.isView()
+                || !topic.overrides()
+                        .getOrDefault(ViewRegistration.TOPIC_MASK, "")
+                        .isBlank();
+    }
 }

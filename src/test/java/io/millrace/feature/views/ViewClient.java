@@ -16,12 +16,14 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.jspecify.annotations.Nullable;
 
 /** The client operations that the tests of views share. Owned by one test class. */
 final class ViewClient implements AutoCloseable {
@@ -74,7 +76,13 @@ final class ViewClient implements AutoCloseable {
         admin.incrementalAlterConfigs(Map.of(resource, List.of(set))).all().get();
     }
 
-    static ProducerRecord<String, String> record(String topic, int partition, String region, String value) {
+    void deleteBefore(String topic, long offset) throws Exception {
+        admin.deleteRecords(Map.of(new TopicPartition(topic, 0), RecordsToDelete.beforeOffset(offset)))
+                .all()
+                .get();
+    }
+
+    static ProducerRecord<String, String> record(String topic, int partition, String region, @Nullable String value) {
         ProducerRecord<String, String> record = new ProducerRecord<>(topic, partition, "key", value);
         record.headers().add("region", region.getBytes(StandardCharsets.UTF_8));
         return record;

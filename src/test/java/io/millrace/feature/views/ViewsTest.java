@@ -14,7 +14,6 @@ import io.millrace.testkit.RequiresFeature;
 import io.millrace.testkit.Seeds;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +29,9 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidTopicException;
@@ -176,6 +177,7 @@ class ViewsTest {
                 .register("avro-value", RegistryProbe.record("total", "\"int\"", "card", "\"string\""));
         assertRejected(
                 view("avro-view", "avro", "view.filter", "value.totl > 5"), "no field totl", "Did you mean total");
+        assertRejected(view("avro-view", "avro", "view.mask", "value.crad"), "Did you mean card");
         String records = "[{\"value\":{\"total\":1,\"card\":\"a\"}},{\"value\":{\"total\":9,\"card\":\"b\"}}]";
         assertThat(http.postKafka(
                                 "/topics/avro", "avro", "{\"value_schema_id\":" + id + ",\"records\":" + records + "}")
@@ -190,6 +192,16 @@ class ViewsTest {
                 .containsExactly(client.values("avro").get(1));
         assertThat(client.values("avro-masked"))
                 .containsExactly("{\"total\":1,\"card\":\"***\"}", "{\"total\":9,\"card\":\"***\"}");
+
+        assertThat(http.send(
+                                "PATCH",
+                                "/admin/topics/avro/configs",
+                                "application/json",
+                                "{\"configs\":{\"masked.fields\":\"value.card\"}}")
+                        .body())
+                .contains("warnings", "as masked JSON");
+        assertThat(client.values("avro-view")).containsExactly("{\"total\":9,\"card\":\"***\"}");
+        awaitAlert("view_format_changed", "avro-view");
     }
 
     @Test
@@ -296,6 +308,15 @@ class ViewsTest {
         assertRejected(view("v", "bad", "view.filter", "value.totl > 1"), "Did you mean value.total");
         assertRejected(view("v", "bad", "view.filter", "headers.regoin == 'eu'"), "Did you mean headers.region");
         assertRejected(view("v", "bad", "view.mask", "card"), "view.mask");
+        assertRejected(view("v", "bad", "view.mask", "value.totla"), "view.mask", "Did you mean total");
+        assertRejected(view("v", "bad", "view.mask", "headers.regoin"), "Did you mean region");
+        assertRejected(view("v", "bad", "view.filter", "headers.internal != true"), "view.filter", "!has(");
+        assertThatThrownBy(() -> client.alter("bad-view", "view.mask", "value.card"))
+                .hasMessageContaining("no field value.card");
+        assertThatThrownBy(() -> client.alter("bad", "masked.fields", "value.totla"))
+                .hasMessageContaining("no field value.totla")
+                .hasMessageNotContaining("total");
+        client.alter("bad", "masked.fields", "value.TOTAL, value.rare?, headers.token, key");
         assertRejected(view("v", "bad", "table.enable", "true"), "table.enable", "stores no records");
         assertRejected(new NewTopic("v", 7, (short) 1).configs(Map.of("view.of", "bad")), "1 partition");
         assertRejected(new NewTopic("v", 1, (short) 1).configs(Map.of("view.filter", EU)), "not a view");
@@ -356,9 +377,14 @@ class ViewsTest {
     }
 
     @Test
-    void raisesAnAlertIfTheFilterFailsOnEveryRecord() throws Exception {
+    void raisesAnAlertIfTheFilterFailsOnOneRecord() throws Exception {
         client.createWithView("alert", "view.filter", "value.missing == 1");
-        client.produce(Collections.nCopies(100, record("alert", 0, "eu", "{}")), Map.of());
+        client.produce(
+                List.of(
+                        record("alert", 0, "eu", "{}"),
+                        record("alert", 0, "eu", "{\"missing\":2}"),
+                        record("alert", 0, "eu", null)),
+                Map.of());
 
         assertThat(client.values("alert-view")).isEmpty();
 
@@ -366,6 +392,70 @@ class ViewsTest {
                 "the alert is raised",
                 () -> assertThat(http.get("/admin/alerts").body()).contains("view_filter_failing", "value.missing"));
         assertThat(http.get("/metrics").body())
-                .containsPattern("millrace_view_records_total\\{(?=.*alert-view)(?=.*failed).*} 100");
+                .containsPattern("millrace_view_records_total\\{(?=.*alert-view)(?=.*failed).*} 1\\b");
+    }
+
+    private void awaitAlert(String... facts) {
+        Await.untilAsserted(
+                "the alert is raised",
+                () -> assertThat(http.get("/admin/alerts").body()).contains(facts));
+    }
+
+    @Test
+    void reportsMisspelledMaskThatCouldNotBeCheckedAtCreation() throws Exception {
+        client.createWithView("typo", "view.mask", "value.crad");
+        client.produce(List.of(record("typo", 0, "eu", "{\"card\":1}")), Map.of());
+
+        client.values("typo-view");
+
+        awaitAlert("view_mask_unmatched", "value.crad");
+    }
+
+    @Test
+    void warnsAboutTheTombstonesOfCompactedTopic() throws Exception {
+        client.create(new NewTopic("table", 1, (short) 1).configs(Map.of("cleanup.policy", "compact")));
+        client.produce(List.of(record("table", 0, "eu", null)), Map.of());
+
+        JsonObject created = http.post("/admin/topics", """
+        {"topic_name":"table-view","configs":{"view.of":"table","view.filter":"value.n > 1"}}""").json();
+
+        assertThat(created.getJsonArray("warnings").encode()).contains("view.tombstones.enable");
+        assertThat(client.values("table-view")).isEmpty();
+        awaitAlert("view_drops_tombstones", "table-view");
+    }
+
+    @Test
+    void revealsNoOtherKeyIfTheFilterReadsOnlyTheKey() throws Exception {
+        client.createWithView("keys", "view.filter", "key == 'mine'", "view.tombstones.enable", "true");
+
+        client.produce(
+                List.of(
+                        record("keys", 0, "eu", "a"),
+                        record("keys", 0, "eu", null),
+                        new ProducerRecord<>("keys", "mine", null)),
+                Map.of());
+
+        assertThat(client.read("keys-view", 0, 0, Map.of()))
+                .extracting(ConsumerRecord::key)
+                .containsExactly("mine");
+    }
+
+    @Test
+    void anOffsetIsOutOfRangeOnlyIfAMatchAfterItWasDeleted() throws Exception {
+        Map<String, Object> noReset = Map.of("auto.offset.reset", "none");
+        client.createWithView("sparse", "view.filter", EU);
+        client.produce(List.of(record("sparse", 0, "eu", "a"), record("sparse", 0, "us", "b")), Map.of());
+        assertThat(client.values("sparse-view")).containsExactly("a");
+        client.produce(List.of(record("sparse", 0, "us", "c"), record("sparse", 0, "eu", "d")), Map.of());
+
+        client.deleteBefore("sparse", 3);
+
+        assertThat(client.read("sparse-view", 0, 1, noReset))
+                .extracting(ConsumerRecord::value)
+                .containsExactly("d");
+        assertThatThrownBy(() -> client.read("sparse-view", 0, 0, noReset))
+                .isInstanceOf(OffsetOutOfRangeException.class);
+        assertThat(http.get("/metrics").body())
+                .containsPattern("millrace_view_expired_offsets_total\\{.*sparse-view.*} 1\\b");
     }
 }

@@ -14,6 +14,8 @@ import java.nio.ByteBuffer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CelFilterTest {
     private static final FakeCandidate ORDER = FakeCandidate.of(
@@ -146,5 +148,52 @@ class CelFilterTest {
 
         assertThat(filter.test(ORDER.withValue(new byte[2 << 20]))).isEqualTo(FAILED);
         assertThat(filter.firstFailure().orElseThrow()).contains("1048576");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
+        42    ; key == '42' && key == 42 && '42' == key       ; ACCEPTED
+        42    ; key != '42' || key != 42                      ; REJECTED
+        "42"  ; key == '42' && key == 42                      ; ACCEPTED
+        x42   ; key != '42' && key != 42                      ; ACCEPTED
+        042   ; key == '42' || key == 42                      ; REJECTED
+        1.50  ; key == '1.50' && key != '1.5' && key == 1.5   ; ACCEPTED
+        null  ; key == 'null'                                 ; ACCEPTED
+        true  ; key == 'true' && key == headers.internal      ; ACCEPTED
+        42    ; key in ['42'] && key in [42] && !(key in [4]) ; ACCEPTED
+        42    ; key in {'42': 1} && !(key in {'4': 1})        ; ACCEPTED
+        42    ; key == value.id && key.startsWith('4')        ; ACCEPTED
+        42    ; key > 5 && key < '5' && size(key) == 2        ; ACCEPTED
+        42    ; ['a'].exists(key, key == 'a')                 ; ACCEPTED
+        42    ; value == {'id': '42'} && size(value) == 1     ; ACCEPTED
+        42    ; headers.internal != true                      ; REJECTED
+        42    ; headers['internal'] == true && headers.n > 5  ; ACCEPTED
+        42    ; headers.n in [10] && headers.n != null        ; ACCEPTED
+        42    ; headers.none != true                          ; FAILED
+        """)
+    void readsUntypedTextAsTheTypeThatItIsComparedWith(String key, String expression, Verdict expected) {
+        FakeCandidate record = FakeCandidate.of(key, "{\"id\":\"42\"}")
+                .withHeader("internal", "true")
+                .withHeader("n", "10");
+
+        assertThat(compiled(expression).test(record)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+        value.items.exists(i, i.n == 19999)                      ; ACCEPTED
+        value.items.exists_one(i, i.n == value.last)             ; ACCEPTED
+        value.items.all(i, i.tags.exists(t, t == i.n))           ; ACCEPTED
+        value.items.exists(i, i == value)                        ; FAILED
+        value.items.all(i, !value_text.contains("x"))            ; FAILED
+        value.items.all(i, i in value.items)                     ; FAILED
+        """)
+    void loopsOverLongListUnlessEachIterationScansTheRecord(String expression, Verdict expected) {
+        String items = IntStream.range(0, 20_000)
+                .mapToObj(n -> "{\"n\":" + n + ",\"tags\":[" + n + "]}")
+                .collect(Collectors.joining(","));
+
+        assertThat(compiled(expression).test(FakeCandidate.of("k", "{\"last\":19999,\"items\":[" + items + "]}")))
+                .isEqualTo(expected);
     }
 }

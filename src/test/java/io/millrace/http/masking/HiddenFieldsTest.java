@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.millrace.common.text.FieldNames;
+import io.millrace.http.decoding.DecodedPayload;
 import io.millrace.log.record.RecordHeader;
 import io.millrace.testkit.Seeds;
 import io.vertx.core.json.JsonArray;
@@ -13,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.RepeatedTest;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HiddenFieldsTest {
     private static final String SECRET = "4111-secret";
@@ -30,7 +33,7 @@ class HiddenFieldsTest {
     }
 
     private static String value(String setting, String value) {
-        ByteBuffer shown = hidden(setting).value(ByteBuffer.wrap(value.getBytes(StandardCharsets.UTF_8)));
+        ByteBuffer shown = hidden(setting).value(plain(ByteBuffer.wrap(value.getBytes(StandardCharsets.UTF_8))));
         return StandardCharsets.UTF_8.decode(Objects.requireNonNull(shown)).toString();
     }
 
@@ -52,6 +55,11 @@ class HiddenFieldsTest {
             value.card                | {"n":1,"card":4111                     | ***
             value                     | {"n":4111}                             | ***
             value.a.b,value.a.c       | {"a":{"b":1,"c":2,"d":3}}              | {"a":{"b":"***","c":"***","d":3}}
+            value.card?               | {"card":1,"card.no":2}                 | {"card":"***","card.no":"***"}
+            value except value.id     | {"id":"a","ID":2,"p":{"id":3}}         | {"id":"a","ID":"***","p":"***"}
+            value except value.p.id   | {"p":[{"id":1,"x":2},4111]}            | {"p":[{"id":1,"x":"***"},"***"]}
+            value,value.p.x except value.p | {"p":{"id":1,"x":2},"q":1}        | {"p":{"id":1,"x":"***"},"q":"***"}
+            value except value.id     | 4111                                   | ***
             key,headers.card          | {"card":1}                             | {"card":1}
             """)
     void hidesInWhateverFormItComes(String setting, String value, String shown) {
@@ -64,10 +72,36 @@ class HiddenFieldsTest {
         List<RecordHeader> headers = hidden.headers(List.of(
                 new RecordHeader("x-token", bytes()), new RecordHeader("x", bytes()), new RecordHeader("y", null)));
 
-        assertEquals("***", text(hidden.key(bytes())));
+        assertEquals("***", text(hidden.key(plain(bytes()))));
         assertEquals("***", text(headers.get(0).value()));
         assertEquals(SECRET, text(headers.get(1).value()));
-        assertEquals(null, hidden.key(null));
+        assertEquals(null, hidden.key(plain(null)));
+    }
+
+    @Test
+    void anExceptionDoesNotRevealWhatAnotherMaskHides() {
+        HiddenFields both = hidden("value except value.a, value.b").plus(hidden("value except value.b, value.c"));
+
+        ByteBuffer shown = both.value(plain(StandardCharsets.UTF_8.encode("{\"a\":1,\"b\":2,\"c\":3}")));
+
+        assertEquals("{\"a\":\"***\",\"b\":2,\"c\":\"***\"}", text(shown));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "except value.a",
+                "value except value",
+                "value.a except value.b",
+                "value except value.a except value.b",
+                "value excpt value.a"
+            })
+    void rejectsMalformedAllowList(String setting) {
+        assertEquals(Optional.empty(), FieldNames.read(setting));
+    }
+
+    private static DecodedPayload plain(@Nullable ByteBuffer payload) {
+        return new DecodedPayload(payload, Optional.empty());
     }
 
     private static ByteBuffer bytes() {
@@ -112,5 +146,21 @@ class HiddenFieldsTest {
 
         assertFalse(shown.contains(SECRET), () -> setting + " leaves " + shown);
         assertTrue(shown.contains("in sight"), shown);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        value except value.a          | value.b                       | true
+        value except value.a          | value.a.card                  | false
+        value except value.a          | value except value.a, value.b | true
+        value except value.a, value.b | value except value.a          | false
+        value.a?                      | value.a                       | true
+        """)
+    void knowsWhetherOneMaskHidesAllThatAnotherDoes(String outer, String inner, boolean covers) {
+        assertEquals(
+                covers,
+                FieldNames.read(outer)
+                        .orElseThrow()
+                        .covers(FieldNames.read(inner).orElseThrow()));
     }
 }

@@ -389,7 +389,13 @@ final class TopicKeys {
                         BOOLEAN,
                         "true",
                         any(),
-                        "Whether a view also masks the masked.fields of its topic."));
+                        "Whether a view also masks the masked.fields of its topic."),
+                topic(
+                        "view.tombstones.enable",
+                        BOOLEAN,
+                        "false",
+                        any(),
+                        "Whether a view returns a tombstone in place of each record that does not match, so that a table built from it has no stale keys. This reveals the keys of those records."));
     }
 
     private static List<ConfigKey> tables() {

@@ -130,7 +130,7 @@ public record ValueRule(String validValues, Predicate<Object> predicate) {
     /** A list of record fields in filter syntax. */
     static ValueRule fields() {
         return new ValueRule(
-                "a list of fields such as value.card, value[\"first name\"], headers.token or key",
+                "a list of fields such as value.card, value[\"first name\"], headers.token or key, or an allow list such as value except value.id, value.total",
                 value -> FieldNames.read((String) value).isPresent());
     }
 

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * Validates the filters of the views that a plan creates or changes, which the controller cannot. That reads records, and
+ * Validates the filters and masks that a plan creates or changes, which the controller cannot. That reads records, and
  * one apply plans several times, so the accepted filters are remembered. Confined to the {@link ResourceWorker}.
  */
 final class ViewChecks {
@@ -69,18 +69,20 @@ final class ViewChecks {
     private static Optional<TopicRegistration> viewDefinedBy(Change change, ClusterImage after) {
         String name = change.target().name();
         return change.verb() != Verb.DELETE && change.target().equals(TopicPlanner.target(name))
-                ? after.topic(name).filter(TopicRegistration::isView)
+                ? after.topic(name).filter(ViewValidator::covers)
                 : Optional.empty();
     }
 
     /** A topic that the plan creates has a new ID in every preview, so only that of an existing topic counts. */
     private static long digest(TopicRegistration view, ClusterImage before) {
-        String topic = view.overrides().getOrDefault(ViewRegistration.OF, "");
+        String topic = view.overrides().getOrDefault(ViewRegistration.OF, view.name());
         String definition = String.join(
                 " ",
                 view.name(),
                 before.topic(topic).map(found -> found.id().toString()).orElse(""),
-                view.overrides().getOrDefault(ViewRegistration.FILTER, ""));
+                view.overrides().getOrDefault(ViewRegistration.FILTER, ""),
+                view.overrides().getOrDefault(ViewRegistration.MASK, ""),
+                view.overrides().getOrDefault(ViewRegistration.TOPIC_MASK, ""));
         return ByteBuffer.wrap(PasswordChecks.sha256(definition)).getLong();
     }
 

@@ -43,6 +43,11 @@ final class AvroJsonReader {
         return output.toByteArray();
     }
 
+    byte[] readDefault(Schema.Field field) throws SchemaMismatchException {
+        writeMissing(field);
+        return output.toByteArray();
+    }
+
     private void write(Schema schema, JsonNode value) throws SchemaMismatchException {
         switch (schema.getType()) {
             case NULL -> expect(value.isNull(), schema, value);

@@ -13,6 +13,7 @@ import io.millrace.feature.schemas.type.RowFormat;
 import io.millrace.feature.schemas.type.SchemaMismatchException;
 import io.millrace.feature.schemas.type.SchemaReference;
 import io.millrace.feature.schemas.type.SchemaType;
+import io.millrace.filter.DeclaredType;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -119,6 +120,11 @@ final class AvroSchema implements ParsedSchema {
     @Override
     public RowFormat rowFormat(FramedPayload payload) {
         return rowFormat;
+    }
+
+    @Override
+    public List<DeclaredType> rootTypes() {
+        return AvroRecordType.in(schema);
     }
 
     private String describe() {

@@ -12,6 +12,7 @@ import io.millrace.feature.schemas.type.RowFormat;
 import io.millrace.feature.schemas.type.SchemaMismatchException;
 import io.millrace.feature.schemas.type.SchemaReference;
 import io.millrace.feature.schemas.type.SchemaType;
+import io.millrace.filter.DeclaredType;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -107,6 +108,15 @@ final class JsonSchema implements ParsedSchema {
                     "The value does not match the JSON schema"
                             + name().map(title -> " " + title).orElse("") + ": "
                             + EmbeddedMessage.asSentence(misfit.getMessage()));
+        }
+    }
+
+    @Override
+    public List<DeclaredType> rootTypes() {
+        try {
+            return DeclaredObject.in(rowFormat.shape());
+        } catch (SchemaMismatchException noFixedFields) {
+            return List.of();
         }
     }
 }

@@ -1,11 +1,9 @@
 package io.millrace.feature.schemas.payload;
 
+import io.millrace.feature.schemas.coordinator.SubjectName;
 import io.millrace.feature.schemas.service.SchemaLookup;
-import io.millrace.feature.schemas.type.FramedPayload;
 import io.millrace.feature.schemas.type.JsonForm;
-import io.millrace.feature.schemas.type.SchemaMismatchException;
-import io.millrace.feature.schemas.type.Shape;
-import io.millrace.feature.schemas.type.WireFormat;
+import io.millrace.filter.FieldHistory;
 import io.millrace.http.decoding.EncodedRecords;
 import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.http.decoding.PayloadDecoder;
@@ -16,7 +14,6 @@ import io.millrace.http.records.IncomingRecord;
 import io.millrace.log.record.SchemaTag;
 import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -55,8 +52,8 @@ public final class RegistryCodec implements PayloadCodec {
     }
 
     @Override
-    public Future<PayloadDecoder> displayDecoder(Map<String, String> topicConfigs) {
-        return TopicSchemas.of(schemas, topicConfigs)
+    public Future<PayloadDecoder> displayDecoder(String topic, Map<String, String> topicConfigs) {
+        return TopicSchemas.of(schemas, topic, topicConfigs)
                 .map(defaults -> new RegistryDecoder(schemas, JsonForm.PLAIN, defaults));
     }
 
@@ -66,22 +63,13 @@ public final class RegistryCodec implements PayloadCodec {
     }
 
     @Override
-    public Future<List<String>> fieldNames(String topic, Map<String, String> topicConfigs, PayloadRole role) {
-        String part = role == PayloadRole.KEY ? "key" : "value";
-        String subject = topicConfigs.getOrDefault(part + ".schema.subject", "");
-        return schemas.latest(subject.isEmpty() ? topic + "-" + part : subject)
-                .map(found -> found.map(RegistryCodec::fieldNames).orElse(List.of()));
-    }
-
-    private static List<String> fieldNames(SchemaLookup.Latest latest) {
-        FramedPayload firstType = WireFormat.unprefixed(new SchemaTag.Id(latest.id()), ByteBuffer.allocate(0));
-        try {
-            return latest.schema().rowFormat(firstType).shape() instanceof Shape.Fields struct
-                    ? struct.fields().stream().map(Shape.Field::name).toList()
-                    : List.of();
-        } catch (SchemaMismatchException noFixedFields) {
-            return List.of();
-        }
+    public Future<FieldHistory> declaredFields(String topic, Map<String, String> topicConfigs, PayloadRole role) {
+        String subject = TopicSchemas.subject(topic, topicConfigs, role);
+        return schemas.latest(subject)
+                .compose(found -> found.map(latest -> schemas.versionsOf(
+                                        new SchemaTag.Id(latest.id()), SubjectName.of(subject)::equals)
+                                .map(versions -> SchemaHistories.of(latest.schema(), versions)))
+                        .orElse(Future.succeededFuture(FieldHistory.NONE)));
     }
 
     @Override

@@ -7,7 +7,9 @@ import io.millrace.feature.schemas.service.SchemaLookup;
 import io.millrace.feature.schemas.type.FramedPayload;
 import io.millrace.feature.schemas.type.JsonForm;
 import io.millrace.feature.schemas.type.ParsedSchema;
+import io.millrace.feature.schemas.type.SchemaType;
 import io.millrace.feature.schemas.type.WireFormat;
+import io.millrace.filter.FieldHistory;
 import io.millrace.http.decoding.DecodedPayload;
 import io.millrace.http.decoding.PayloadDecoder;
 import io.millrace.http.decoding.PayloadRole;
@@ -28,10 +30,14 @@ final class RegistryDecoder implements PayloadDecoder {
     /** The maximum number of schema lookups cached per reader. */
     private static final int MAX_CACHED_LOOKUPS = 1_000;
 
+    /** IDs are assigned in sequence, so one that is this far ahead was not registered a moment ago. */
+    private static final long MAX_NEW_IDS = 100_000;
+
     private final SchemaLookup schemas;
     private final JsonForm form;
     private final TopicSchemas ofTopic;
     private boolean hasFailedFetch;
+    private boolean hasCaughtUp;
     private final Map<SchemaTag, LookupResult> lookups = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
@@ -41,8 +47,20 @@ final class RegistryDecoder implements PayloadDecoder {
         }
     };
 
-    /** A lookup result: the schema, or the reason why there is none. */
-    private record LookupResult(Optional<ParsedSchema> schema, String problem) {}
+    /**
+     * A lookup result: the schema, or the reason why there is none.
+     *
+     * @param revision the revision of the registry that the history is from
+     */
+    private record LookupResult(Optional<ParsedSchema> schema, FieldHistory history, long revision, String problem) {
+        static LookupResult failed(String problem) {
+            return new LookupResult(Optional.empty(), FieldHistory.NONE, 0, problem);
+        }
+
+        static LookupResult notFound(SchemaTag tag) {
+            return failed("The schema with " + tag + " was not found in the registry.");
+        }
+    }
 
     /** Creates a decoder with the topic's default schemas, for payloads that name none. */
     RegistryDecoder(SchemaLookup schemas, JsonForm form, TopicSchemas ofTopic) {
@@ -53,15 +71,58 @@ final class RegistryDecoder implements PayloadDecoder {
 
     @Override
     public Optional<SchemaTag> missing(@Nullable ByteBuffer payload, List<RecordHeader> headers, PayloadRole role) {
-        return framed(payload, headers, role)
-                .map(FramedPayload::tag)
-                .filter(tag -> !lookups.containsKey(tag))
-                .filter(tag -> {
-                    Optional<ParsedSchema> known =
-                            tag instanceof SchemaTag.Id named ? schemas.cached(named.id()) : Optional.empty();
-                    known.ifPresent(schema -> lookups.put(tag, new LookupResult(known, "")));
-                    return known.isEmpty();
-                });
+        return framed(payload, headers, role).map(FramedPayload::tag).filter(tag -> !resolveLocally(tag));
+    }
+
+    /** Returns whether a payload with this tag can be decoded without waiting for the registry. */
+    private boolean resolveLocally(SchemaTag tag) {
+        LookupResult known = lookups.get(tag);
+        long revision = schemas.revision();
+        if (known != null && (known.schema().isEmpty() || known.revision() == revision)) {
+            return true;
+        }
+        if (isImplausible(tag)) {
+            return true;
+        }
+        Optional<ParsedSchema> schema = Optional.ofNullable(known)
+                .flatMap(LookupResult::schema)
+                .or(() -> tag instanceof SchemaTag.Id named ? schemas.cached(named.id()) : Optional.empty());
+        Optional<LookupResult> result = schema.flatMap(writer -> needsVersions(writer)
+                ? schemas.cachedVersionsOf(tag, ofTopic.subjects())
+                        .map(versions -> withHistory(writer, versions, revision))
+                : Optional.of(withoutHistory(writer, revision)));
+        result.ifPresent(found -> lookups.put(tag, found));
+        return result.isPresent();
+    }
+
+    /** One in 256 random keys starts like a schema ID. Only the first of them costs a request to the registry. */
+    private boolean isImplausible(SchemaTag tag) {
+        return hasCaughtUp && tag instanceof SchemaTag.Id named && named.id() > schemas.highestId() + MAX_NEW_IDS;
+    }
+
+    /** Only filters and masks use other versions, and those of a JSON schema do not affect them. */
+    private boolean needsVersions(ParsedSchema writer) {
+        return form == JsonForm.PLAIN && writer.type() != SchemaType.JSON;
+    }
+
+    private static LookupResult withHistory(ParsedSchema writer, List<ParsedSchema> versions, long revision) {
+        return new LookupResult(Optional.of(writer), SchemaHistories.of(writer, versions), revision, "");
+    }
+
+    private static LookupResult withoutHistory(ParsedSchema writer, long revision) {
+        return new LookupResult(Optional.of(writer), FieldHistory.NONE, revision, "");
+    }
+
+    private Future<LookupResult> complete(SchemaTag tag, Optional<ParsedSchema> schema) {
+        if (schema.isEmpty()) {
+            hasCaughtUp |= tag instanceof SchemaTag.Id named && named.id() > schemas.highestId();
+            return Future.succeededFuture(LookupResult.notFound(tag));
+        }
+        long revision = schemas.revision();
+        return needsVersions(schema.get())
+                ? schemas.versionsOf(tag, ofTopic.subjects())
+                        .map(versions -> withHistory(schema.get(), versions, revision))
+                : Future.succeededFuture(withoutHistory(schema.get(), revision));
     }
 
     @Override
@@ -69,12 +130,10 @@ final class RegistryDecoder implements PayloadDecoder {
         Future<Optional<ParsedSchema>> found = tag instanceof SchemaTag.Id named
                 ? schemas.find(named.id())
                 : schemas.find(((SchemaTag.Guid) tag).guid());
-        return found.map(schema ->
-                        new LookupResult(schema, "The schema with " + tag + " was not found in the registry."))
+        return found.compose(schema -> complete(tag, schema))
                 .otherwise(failure -> {
                     hasFailedFetch = true;
-                    return new LookupResult(
-                            Optional.empty(), "Failed to read the schema with " + tag + ": " + failure.getMessage());
+                    return LookupResult.failed("Failed to read the schema with " + tag + ": " + failure.getMessage());
                 })
                 .map(lookup -> {
                     lookups.put(tag, lookup);
@@ -90,7 +149,9 @@ final class RegistryDecoder implements PayloadDecoder {
     @Override
     public DecodedPayload decode(@Nullable ByteBuffer payload, List<RecordHeader> headers, PayloadRole role) {
         Optional<FramedPayload> framed = framed(payload, headers, role);
-        LookupResult lookup = framed.map(FramedPayload::tag).map(lookups::get).orElse(null);
+        LookupResult lookup = framed.map(FramedPayload::tag)
+                .map(tag -> isImplausible(tag) ? LookupResult.notFound(tag) : lookups.get(tag))
+                .orElse(null);
         if (framed.isEmpty() || lookup == null) {
             return new DecodedPayload(payload, Optional.empty());
         }
@@ -104,7 +165,8 @@ final class RegistryDecoder implements PayloadDecoder {
         ParsedSchema schema = lookup.schema().get();
         Outcome<String> decoded = schema.decode(framed.get(), form);
         if (decoded instanceof Done<String> json) {
-            return new DecodedPayload(utf8(json.value()), Optional.of(describe(tag, schema, Optional.empty())));
+            return new DecodedPayload(
+                    utf8(json.value()), Optional.of(describe(tag, schema, Optional.empty())), lookup.history());
         }
         if (mayBeNumber) {
             return new DecodedPayload(payload, Optional.empty());

@@ -19,6 +19,7 @@ import io.millrace.feature.schemas.type.RowFormat;
 import io.millrace.feature.schemas.type.SchemaMismatchException;
 import io.millrace.feature.schemas.type.SchemaReference;
 import io.millrace.feature.schemas.type.SchemaType;
+import io.millrace.filter.DeclaredType;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Base64;
@@ -135,6 +136,19 @@ final class ProtobufSchema implements ParsedSchema {
             Descriptor first = linked.getMessageTypes().get(0);
             return rowsWithoutIndexes.computeIfAbsent(first, message -> new MessageRows(message, linked, false));
         }
+    }
+
+    @Override
+    public List<DeclaredType> rootTypes() {
+        return linked.getMessageTypes().stream()
+                .limit(1)
+                .<DeclaredType>map(DeclaredMessage::new)
+                .toList();
+    }
+
+    @Override
+    public Optional<DeclaredType> namedType(String fullName) {
+        return KnownMessages.find(linked, fullName).map(DeclaredMessage::new);
     }
 
     private String json(DynamicMessage message, JsonForm form) throws IOException {

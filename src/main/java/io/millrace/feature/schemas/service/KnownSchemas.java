@@ -1,15 +1,21 @@
 package io.millrace.feature.schemas.service;
 
 import io.millrace.common.Outcome;
+import io.millrace.feature.schemas.coordinator.SchemaCatalog;
 import io.millrace.feature.schemas.coordinator.SchemaVersion;
 import io.millrace.feature.schemas.coordinator.SubjectName;
 import io.millrace.feature.schemas.type.ParsedSchema;
+import io.millrace.log.record.SchemaTag;
 import io.vertx.core.Future;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -89,6 +95,57 @@ final class KnownSchemas implements SchemaLookup {
                 .map(Future::succeededFuture)
                 .orElseGet(() -> catchUp().map(caughtUp -> version.get().orElse(null)))
                 .compose(found -> found == null ? Future.succeededFuture(Optional.empty()) : parse(found));
+    }
+
+    @Override
+    public int highestId() {
+        return replica.catalog().highestId(SubjectName.DEFAULT_CONTEXT);
+    }
+
+    @Override
+    public Future<List<ParsedSchema>> versionsOf(SchemaTag schema, Predicate<SubjectName> preferred) {
+        return (replica.isLoaded() ? Future.succeededFuture(true) : replica.catchUp()).compose(loaded -> {
+            if (!loaded) {
+                return Future.failedFuture("the schema registry is unavailable");
+            }
+            List<Future<Outcome<ParsedSchema>>> versions =
+                    related(schema, preferred).stream().map(parsed::of).toList();
+            return Future.all(versions)
+                    .map(all -> versions.stream()
+                            .flatMap(version -> version.result() instanceof Outcome.Done<ParsedSchema> done
+                                    ? Stream.of(done.value())
+                                    : Stream.empty())
+                            .toList());
+        });
+    }
+
+    @Override
+    public Optional<List<ParsedSchema>> cachedVersionsOf(SchemaTag schema, Predicate<SubjectName> preferred) {
+        if (!replica.isLoaded()) {
+            return Optional.empty();
+        }
+        List<SchemaVersion> versions = related(schema, preferred);
+        return Optional.of(versions.stream()
+                        .flatMap(version -> parsed.cached(version).stream())
+                        .toList())
+                .filter(cached -> cached.size() == versions.size());
+    }
+
+    private List<SchemaVersion> related(SchemaTag schema, Predicate<SubjectName> preferred) {
+        SchemaCatalog catalog = replica.catalog();
+        List<SchemaVersion> uses = schema instanceof SchemaTag.Id named
+                ? catalog.versionsById(SubjectName.DEFAULT_CONTEXT, named.id())
+                : catalog.versionsByGuid(((SchemaTag.Guid) schema).guid());
+        boolean hasPreferred = uses.stream().map(SchemaVersion::subject).anyMatch(preferred);
+        Map<UUID, SchemaVersion> distinct = new LinkedHashMap<>();
+        uses.stream()
+                .map(SchemaVersion::subject)
+                .filter(subject -> !hasPreferred || preferred.test(subject))
+                .flatMap(subject -> catalog.versions(subject).all(true).stream())
+                .sorted(Comparator.comparing(SchemaVersion::deleted)
+                        .thenComparing(SchemaVersion::version, Comparator.reverseOrder()))
+                .forEach(version -> distinct.putIfAbsent(version.guid(), version));
+        return List.copyOf(distinct.values());
     }
 
     private Future<Optional<ParsedSchema>> parse(SchemaVersion version) {

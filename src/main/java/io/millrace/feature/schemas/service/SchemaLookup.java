@@ -2,7 +2,9 @@ package io.millrace.feature.schemas.service;
 
 import io.millrace.feature.schemas.coordinator.SubjectName;
 import io.millrace.feature.schemas.type.ParsedSchema;
+import io.millrace.log.record.SchemaTag;
 import io.vertx.core.Future;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
@@ -23,6 +25,19 @@ public interface SchemaLookup {
 
     /** Returns the latest version of a subject, for writers; empty if the subject does not exist. */
     Future<Optional<Latest>> latest(String subject);
+
+    /**
+     * Returns all versions of the subjects that have a schema, newest first and including soft-deleted ones. If one of the
+     * {@code preferred} subjects has the schema, other subjects are ignored. Masks depend on a complete result, so this fails if a
+     * version cannot be read, and {@link #restrictedTo} does not apply.
+     */
+    Future<List<ParsedSchema>> versionsOf(SchemaTag schema, Predicate<SubjectName> preferred);
+
+    /** Like {@link #versionsOf}, without waiting; empty if a version must be fetched first. */
+    Optional<List<ParsedSchema>> cachedVersionsOf(SchemaTag schema, Predicate<SubjectName> preferred);
+
+    /** Returns the highest schema ID that this broker knows. Does not wait. */
+    int highestId();
 
     /** Returns a lookup restricted to the given subjects. An ID that belongs only to other subjects is not found. */
     SchemaLookup restrictedTo(Predicate<SubjectName> subjects);

@@ -50,6 +50,8 @@ final class SchemaRegistryReplica {
     /** Read by any thread, written on the context after the catalog has changed. */
     private final AtomicLong revision = new AtomicLong();
 
+    private volatile boolean isLoaded;
+
     private long nextOffset;
     /** Incremented for each log that is followed, to detect responses for an earlier one. */
     private int generation;
@@ -88,6 +90,11 @@ final class SchemaRegistryReplica {
         return followedTopicId == null && topic() != null ? NOT_FOLLOWING : revision.get();
     }
 
+    /** Returns whether the catalog has caught up with the log at least once. */
+    boolean isLoaded() {
+        return isLoaded;
+    }
+
     /** Starts following the current topic, unless it is already followed. */
     private void follow() {
         TopicId topic = topic();
@@ -104,6 +111,7 @@ final class SchemaRegistryReplica {
 
     private void begin() {
         generation++;
+        isLoaded = false;
         nextOffset = 0;
         catalog = new SchemaCatalog();
         updateHeapUsage();
@@ -192,6 +200,7 @@ final class SchemaRegistryReplica {
         waiting.removeIf(waiter -> {
             boolean reached = waiter.offset <= nextOffset;
             if (reached) {
+                isLoaded = true;
                 waiter.caughtUp.tryComplete(true);
             }
             return reached || waiter.caughtUp.future().isComplete();

@@ -1,6 +1,7 @@
 package io.millrace.feature.schemas.type;
 
 import io.millrace.common.Outcome;
+import io.millrace.filter.DeclaredType;
 import java.util.List;
 import java.util.Optional;
 
@@ -41,6 +42,14 @@ public interface ParsedSchema {
      * bounded, and empty if the schemas are compatible.
      */
     List<String> incompatibilitiesWith(ParsedSchema writer);
+
+    /** Returns the possible types of a payload that does not name its type; none if it is a scalar. */
+    List<DeclaredType> rootTypes();
+
+    /** Returns the type that a decoded object names in its {@code @type} property. */
+    default Optional<DeclaredType> namedType(String fullName) {
+        return Optional.empty();
+    }
 
     /** Decodes a key or value that was written with this schema to JSON. */
     Outcome<String> decode(FramedPayload payload, JsonForm form);

@@ -91,7 +91,8 @@ public final class RecordLookup {
         RecordMask mask = RecordMask.of(request.permissions(), cluster, topic);
         boolean decodes = mask.hidesFields() || (request.queryFlag("decode") && !InternalTopics.contains(name));
         Future<Optional<RecordDecoding>> decoding = decodes
-                ? seen.displayDecoder(topic.overrides()).map(decoder -> Optional.of(new RecordDecoding(decoder, mask)))
+                ? seen.displayDecoder(name, topic.overrides())
+                        .map(decoder -> Optional.of(new RecordDecoding(decoder, mask)))
                 : Future.succeededFuture(Optional.empty());
         return decoding.compose(known -> find(read)
                 .compose(found ->

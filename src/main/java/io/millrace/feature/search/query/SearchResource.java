@@ -209,8 +209,8 @@ public final class SearchResource {
         SearchPermit place = acquirePermit();
         response.closeHandler(gone -> place.release());
         PayloadCodec seen = codec.visibleTo(StreamRoute.permissions(context));
-        Future<PayloadDecoder> decoder =
-                seen.displayDecoder(decodes ? request.topic().overrides() : Map.of());
+        Future<PayloadDecoder> decoder = seen.displayDecoder(
+                request.topic().name(), decodes ? request.topic().overrides() : Map.of());
         Future<RecordFilter> filter =
                 dependencies.workers().executeBlocking(() -> filter(request, first, last, mask), false);
         Future.all(filter, plans, decoder)

@@ -12,7 +12,6 @@ import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.ViewRegistration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,6 +31,7 @@ public record RemovedProtection(String topic, String key, String before, String 
             whenSetTo("false", "flush.before.ack"),
             whenSetTo("false", TableSettings.ENABLE_KEY),
             whenSetTo("false", ViewRegistration.INHERIT_MASK),
+            whenSetTo("true", ViewRegistration.TOMBSTONES),
             whenSetTo("true", "unclean.leader.election.enable"),
             Map.entry("acks.min", (before, after) -> ACKS.indexOf(after) < ACKS.indexOf(before)),
             Map.entry("min.insync.replicas", (before, after) -> Integer.parseInt(after) < Integer.parseInt(before)),
@@ -75,10 +75,9 @@ public record RemovedProtection(String topic, String key, String before, String 
         return Map.entry(key, (before, after) -> after.equals(value));
     }
 
-    /** Returns whether every field of {@code inner} is, or is inside, a field of {@code outer}. */
+    /** Returns whether the mask {@code outer} hides everything that {@code inner} does. */
     private static boolean covers(String outer, String inner) {
-        List<List<String>> parents = FieldNames.read(outer).orElse(List.of());
-        return FieldNames.read(inner).orElse(List.of()).stream()
-                .allMatch(field -> parents.stream().anyMatch(parent -> Collections.indexOfSubList(field, parent) == 0));
+        FieldNames none = new FieldNames(List.of(), List.of());
+        return FieldNames.read(outer).orElse(none).covers(FieldNames.read(inner).orElse(none));
     }
 }

@@ -74,6 +74,7 @@ class ConfigTableTest {
                         "view.filter",
                         "view.mask",
                         "view.mask.inherit",
+                        "view.tombstones.enable",
                         "acks.min",
                         "flush.before.ack",
                         "description",

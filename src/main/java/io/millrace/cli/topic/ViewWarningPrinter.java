@@ -1,0 +1,63 @@
+package io.millrace.cli.topic;
+
+import io.millrace.cli.client.Topics;
+import io.millrace.cli.terminal.Console;
+import io.millrace.metadata.ViewRegistration;
+import io.millrace.metadata.service.ViewWarnings;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.common.errors.AuthorizationException;
+
+/** Prints the {@link ViewWarnings} for a change, which Kafka's admin responses cannot carry. Confined to one command. */
+record ViewWarningPrinter(Console console, Topics topics) {
+    /** Does nothing for a topic that is not a view. */
+    void afterCreation(String name, Map<String, String> configs) throws InterruptedException, ExecutionException {
+        print(ofView(name, configs));
+    }
+
+    void afterChange(String name, Config previous, Map<String, String> set, List<String> deleted)
+            throws InterruptedException, ExecutionException {
+        Map<String, String> before = values(previous.entries().stream()
+                .filter(entry -> entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG));
+        Map<String, String> after = new HashMap<>(before);
+        after.putAll(set);
+        deleted.forEach(after::remove);
+        List<String> known = ofView(name, before);
+        print(ofView(name, after).stream()
+                .filter(warning -> !known.contains(warning))
+                .toList());
+        print(ViewWarnings.ofTopicMask(name, before, after));
+    }
+
+    private List<String> ofView(String name, Map<String, String> configs)
+            throws InterruptedException, ExecutionException {
+        String topic = configs.getOrDefault(ViewRegistration.OF, "").strip();
+        if (topic.isEmpty()) {
+            return List.of();
+        }
+        try {
+            return ViewWarnings.ofView(name, configs, values(topics.config(topic).entries().stream()));
+        } catch (ExecutionException failed) {
+            if (!(failed.getCause() instanceof AuthorizationException)) {
+                throw failed;
+            }
+            return ViewWarnings.ofView(
+                    name, configs, Map.of()); // The broker logs the warnings that depend on the topic.
+        }
+    }
+
+    private static Map<String, String> values(Stream<ConfigEntry> entries) {
+        return entries.filter(entry -> entry.value() != null)
+                .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value));
+    }
+
+    private void print(List<String> warnings) {
+        warnings.forEach(warning -> console.printErr("Warning: " + warning));
+    }
+}

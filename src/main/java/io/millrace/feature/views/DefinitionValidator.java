@@ -1,0 +1,155 @@
+package io.millrace.feature.views;
+
+import io.millrace.common.OperationError;
+import io.millrace.common.text.FieldNames;
+import io.millrace.filter.FieldHistory;
+import io.millrace.filter.FilterCompilation;
+import io.millrace.filter.RecordFilter;
+import io.millrace.filter.cel.CelFilters;
+import io.millrace.http.decoding.PayloadDecoder;
+import io.millrace.http.decoding.PayloadRole;
+import io.millrace.http.masking.HiddenFields;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.ViewRegistration;
+import io.millrace.metadata.service.ViewValidator;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Rejects a filter that does not compile, and a filter or mask that names a field which the topic does not have. Such a filter
+ * would skip every record, and such a mask would hide nothing. Only what a request changes is checked. Thread-safe because its only state,
+ * the last validation, is confined to one event loop. Validations run one at a time, because each holds a sample in memory.
+ */
+final class DefinitionValidator implements ViewValidator {
+    private static final Logger log = LoggerFactory.getLogger(DefinitionValidator.class);
+    private static final long SAMPLE_TIMEOUT_MS = 10_000;
+
+    private final ClusterView cluster;
+    private final ViewRuntime runtime;
+    private final Future<TopicSampler> sampler;
+    private final Context owner;
+    private final FilterScheduler.Queue queue = new FilterScheduler.Queue();
+    private Future<?> last = Future.succeededFuture();
+
+    DefinitionValidator(ClusterView cluster, ViewRuntime runtime, Future<TopicSampler> sampler) {
+        this.cluster = cluster;
+        this.runtime = runtime;
+        this.sampler = sampler;
+        this.owner = runtime.vertx().getOrCreateContext();
+    }
+
+    @Override
+    public Future<Optional<OperationError>> validate(TopicRegistration defined) {
+        String maskKey = defined.isView() ? ViewRegistration.MASK : ViewRegistration.TOPIC_MASK;
+        return validate(defined, ViewRegistration.FILTER, (before, after) -> checkFilter(defined, after))
+                .compose(error -> error.isPresent()
+                        ? Future.succeededFuture(error)
+                        : validate(defined, maskKey, (before, after) -> checkMask(defined, before, after)));
+    }
+
+    /** Queues the check of a config if it has a new value. */
+    private Future<Optional<OperationError>> validate(
+            TopicRegistration defined, String key, BiFunction<String, String, Future<Optional<String>>> check) {
+        String before = cluster.image()
+                .topic(defined.id())
+                .map(current -> current.overrides().get(key))
+                .orElse("")
+                .strip();
+        String after = defined.overrides().getOrDefault(key, "").strip();
+        if (after.isEmpty() || after.equals(before)) {
+            return Future.succeededFuture(Optional.empty());
+        }
+        Promise<Optional<String>> result = Promise.promise();
+        owner.runOnContext(unused ->
+                last = last.transform(previous -> check.apply(before, after)).onComplete(result));
+        return runtime.onCallerContext(result.future())
+                .map(error -> error.map(message -> new OperationError(
+                        OperationError.Reason.INVALID_CONFIG,
+                        "Invalid " + key + " for " + defined.name() + ": " + message)));
+    }
+
+    private Future<Optional<String>> checkFilter(TopicRegistration view, String expression) {
+        return runtime.scheduler()
+                .run(queue, () -> CelFilters.compile(expression))
+                .compose(compilation -> {
+                    if (compilation instanceof FilterCompilation.Invalid invalid) {
+                        return Future.succeededFuture(Optional.of("line %d, column %d: %s"
+                                .formatted(invalid.line(), invalid.column(), invalid.message())));
+                    }
+                    RecordFilter filter = ((FilterCompilation.Compiled) compilation).filter();
+                    if (filter.ambiguity().isPresent() || filter.fields().isEmpty()) {
+                        return Future.succeededFuture(filter.ambiguity());
+                    }
+                    return sample(view, record -> record.inputFor(filter))
+                            .compose(sample ->
+                                    runtime.scheduler().run(queue, () -> sample.filterError(filter, runtime.clock())))
+                            .otherwise(failure -> {
+                                log.warn(
+                                        "The fields in the filter of view {} were not checked: {}",
+                                        view.name(),
+                                        failure.toString());
+                                return Optional.empty();
+                            });
+                });
+    }
+
+    /** A mask is rejected if the check fails, because what it has revealed cannot be taken back. */
+    private Future<Optional<String>> checkMask(TopicRegistration defined, String before, String after) {
+        Set<FieldNames.Field> known = Set.copyOf(FieldNames.required(before));
+        List<FieldNames.Field> added = FieldNames.required(after).stream()
+                .filter(field -> !known.contains(field))
+                .toList();
+        if (added.isEmpty()) {
+            return Future.succeededFuture(Optional.empty());
+        }
+        HiddenFields mask = HiddenFields.parse(after);
+        return sample(defined, record -> record.retaining(mask.masksKey(), mask.masksValue()))
+                .compose(sample -> runtime.scheduler()
+                        .run(queue, () -> sample.maskError(added, defined.isView(), runtime.clock())))
+                .otherwise(failure -> Optional.of(
+                        "Its fields could not be checked (%s). Retry later, or skip the check of a field by writing it as '%s?'."
+                                .formatted(failure.getMessage(), added.get(0).text())));
+    }
+
+    /** Samples a topic, or the topic of a view, and fetches the schemas for the {@code decoded} part of each record. */
+    private Future<TopicSample> sample(TopicRegistration defined, UnaryOperator<ScannedRecord> decoded) {
+        String name = defined.isView() ? defined.overrides().getOrDefault(ViewRegistration.OF, "") : defined.name();
+        Optional<TopicRegistration> topic = cluster.image().topic(name); // The same request may create it.
+        Map<String, String> configs = (defined.isView() ? topic.orElse(defined) : defined).overrides();
+        return runtime.onCallerContext(runtime.codec())
+                .compose(codec -> {
+                    Future<FieldHistory> key = codec.declaredFields(name, configs, PayloadRole.KEY);
+                    Future<FieldHistory> value = codec.declaredFields(name, configs, PayloadRole.VALUE);
+                    Future<PayloadDecoder> decoder = codec.displayDecoder(name, configs);
+                    Future<List<ScannedRecord>> records =
+                            topic.map(this::records).orElse(Future.succeededFuture(List.of()));
+                    return Future.all(key, value, decoder, records)
+                            .compose(all -> decoder.result()
+                                    .fetchFor(records.result().stream()
+                                            .map(decoded)
+                                            .toList()))
+                            .compose(fetched -> decoder.result().hasFailedFetch()
+                                    ? Future.failedFuture("the schema registry is unavailable")
+                                    : Future.succeededFuture(new TopicSample(
+                                            name, records.result(), decoder.result(), key.result(), value.result())));
+                })
+                .timeout(SAMPLE_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+    }
+
+    private Future<List<ScannedRecord>> records(TopicRegistration topic) {
+        return runtime.onCallerContext(sampler)
+                .compose(ready -> ready.batches(topic))
+                .compose(batches -> runtime.scheduler().run(queue, () -> TopicSampler.records(batches)));
+    }
+}

@@ -1,0 +1,73 @@
+package io.millrace.feature.views;
+
+import io.millrace.common.Clock;
+import io.millrace.common.text.Amounts;
+import io.millrace.common.text.FieldNames;
+import io.millrace.filter.FieldHistory;
+import io.millrace.filter.RecordFilter;
+import io.millrace.http.decoding.DecodedRecord;
+import io.millrace.http.decoding.PayloadDecoder;
+import io.millrace.http.masking.MaskedFieldCheck;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+
+/** What a topic's schemas declare, and some of its latest records. Confined to one validation. */
+record TopicSample(
+        String topic,
+        List<ScannedRecord> records,
+        PayloadDecoder decoder,
+        FieldHistory keyFields,
+        FieldHistory valueFields) {
+    private static final long MAX_EVALUATION_NANOS = 4_000 * Clock.NANOS_PER_MS;
+
+    /** Describes a field of a filter that the topic does not have. A filter that is too expensive to see all records passes. */
+    Optional<String> filterError(RecordFilter filter, Clock clock) {
+        long endNanos = clock.nowNanos() + MAX_EVALUATION_NANOS;
+        // A tombstone has no fields, whatever the other records have.
+        List<ScannedRecord> withValue =
+                records.stream().filter(record -> record.value() != null).toList();
+        for (ScannedRecord record : withValue) {
+            if (clock.nowNanos() > endNanos) {
+                return Optional.empty();
+            }
+            filter.test(new DecodedRecord(record.inputFor(filter), decoder));
+        }
+        return new UnknownFields(topic, withValue, List.copyOf(keyFields.names()), List.copyOf(valueFields.names()))
+                .errorFor(filter);
+    }
+
+    /**
+     * Describes a field of a mask that the topic does not have.
+     *
+     * @param mayQuoteRecords whether the caller is known to have READ on the topic
+     */
+    Optional<String> maskError(List<FieldNames.Field> fields, boolean mayQuoteRecords, Clock clock)
+            throws TimeoutException {
+        long endNanos = clock.nowNanos() + MAX_EVALUATION_NANOS;
+        for (FieldNames.Field field : fields) {
+            MaskedFieldCheck check = new MaskedFieldCheck(field);
+            check.observe(keyFields, valueFields);
+            Optional<String> declared = check.similarName();
+            for (ScannedRecord record : records) {
+                if (clock.nowNanos() > endNanos) {
+                    throw new TimeoutException("the check took too long");
+                }
+                check.observe(new DecodedRecord(record, decoder));
+            }
+            if (check.isMissing()) {
+                return Optional.of(
+                        "Topic %s has no field %s in its schemas or in a sample of %s.%s If the field is rare or will be added later, write it as '%s?'."
+                                .formatted(
+                                        topic,
+                                        field.text(),
+                                        Amounts.count(records.size(), "record"),
+                                        (mayQuoteRecords ? check.similarName() : declared)
+                                                .map(name -> " Did you mean " + name + "?")
+                                                .orElse(""),
+                                        field.text()));
+            }
+        }
+        return Optional.empty();
+    }
+}
