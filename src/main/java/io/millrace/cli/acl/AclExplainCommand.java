@@ -4,6 +4,7 @@ import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.JsonOption;
 import io.millrace.common.config.topic.ScheduleSettings;
 import io.millrace.security.access.AccessPolicy;
 import io.millrace.security.access.AclAccess;
@@ -71,6 +72,20 @@ final class AclExplainCommand implements Callable<Integer> {
                     + " Repeatable.")
     private Set<String> groups = Set.of();
 
+    @Mixin
+    private JsonOption json = new JsonOption();
+
+    private record Explanation(boolean allowed, String reason, List<ListedAcl> acls) {
+        static Explanation of(AuthorizationDecision decision) {
+            return new Explanation(
+                    decision.allowed(),
+                    decision.reason().name(),
+                    decision.acls().stream()
+                            .map(acl -> ListedAcl.of(AclConversions.of(acl)))
+                            .toList());
+        }
+    }
+
     AclExplainCommand(Console console) {
         this.console = console;
     }
@@ -93,7 +108,10 @@ final class AclExplainCommand implements Callable<Integer> {
                             Operation.of(subject.operation().code()).orElseThrow(),
                             ResourceKind.of(asked.resourceType().code()).orElseThrow(),
                             asked.name());
-            printDecision(authorizationDecision, asked, caller, index.roles());
+            json.print(
+                    console,
+                    Explanation.of(authorizationDecision),
+                    explanation -> printDecision(authorizationDecision, asked, caller, index.roles()));
         }
         return ExitCode.OK;
     }

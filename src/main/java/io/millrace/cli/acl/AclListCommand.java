@@ -3,6 +3,7 @@ package io.millrace.cli.acl;
 import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.JsonOption;
 import io.millrace.security.access.PrincipalParser;
 import java.util.Comparator;
 import java.util.List;
@@ -31,6 +32,9 @@ final class AclListCommand implements Callable<Integer> {
     @Parameters(paramLabel = "principal", arity = "0..1", description = "User name, or a principal as type:name.")
     private @Nullable String who;
 
+    @Mixin
+    private JsonOption json = new JsonOption();
+
     AclListCommand(Console console) {
         this.console = console;
     }
@@ -55,7 +59,11 @@ final class AclListCommand implements Callable<Integer> {
                                 : "No ACLs found for " + PrincipalParser.parse(who)
                                         + ". Principal names are case-sensitive. Run 'millrace acl list' to list all ACLs.");
             }
-            rules.forEach(rule -> console.println(AclSyntax.describe(rule)));
+            json.printList(
+                    console,
+                    "acls",
+                    rules.stream().map(ListedAcl::of).toList(),
+                    all -> rules.forEach(rule -> console.println(AclSyntax.describe(rule))));
         }
         return ExitCode.OK;
     }

@@ -8,6 +8,7 @@ import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DurationText;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.JsonOption;
 import io.millrace.common.Clock;
 import io.millrace.common.config.Quantity;
 import java.util.LinkedHashMap;
@@ -105,6 +106,9 @@ public final class BenchCommand implements Callable<Integer> {
             description = "Config for the topic created by --create. Repeatable.")
     private Map<String, String> configs = new LinkedHashMap<>();
 
+    @Mixin
+    private JsonOption json = new JsonOption();
+
     public BenchCommand(Console console, Clock clock) {
         this.console = console;
         this.clock = clock;
@@ -124,7 +128,12 @@ public final class BenchCommand implements Callable<Integer> {
                 case BOTH -> produceAndConsume(run);
             }
             run.awaitClients();
-            return run.summarize() ? ExitCode.OK : ExitCode.FAILED;
+            boolean succeeded = run.summarize(json);
+            if (mode == Mode.BOTH && run.records("consumed") < run.records("produced")) {
+                throw CommandFailure.failed(
+                        "The consumer did not read all produced records in time. Lower --rate or raise --timeout.");
+            }
+            return succeeded ? ExitCode.OK : ExitCode.FAILED;
         }
     }
 

@@ -2,6 +2,7 @@ package io.millrace.cli.bench;
 
 import io.millrace.cli.client.ClientErrors;
 import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.JsonOption;
 import io.millrace.common.Clock;
 import io.millrace.common.logging.ProducerErrorCapture;
 import java.util.ArrayList;
@@ -43,6 +44,13 @@ final class BenchRun implements AutoCloseable {
         meters.add(meter);
     }
 
+    long records(String verb) {
+        return meters.stream()
+                .filter(meter -> meter.verb().equals(verb))
+                .mapToLong(LoadMeter::records)
+                .sum();
+    }
+
     void start(Runnable client) {
         clients.add(threads.submit(client));
     }
@@ -75,9 +83,13 @@ final class BenchRun implements AutoCloseable {
     }
 
     /** Prints the summary and returns true if nothing failed. */
-    boolean summarize() {
+    boolean summarize(JsonOption json) {
         double seconds = (clock.nowNanos() - startNanos) / 1e9;
-        meters.forEach(meter -> console.printlnAndFlush(meter.summary(seconds)));
+        json.printList(
+                console,
+                "results",
+                meters.stream().map(meter -> meter.result(seconds)).toList(),
+                results -> meters.forEach(meter -> console.printlnAndFlush(meter.summary(seconds))));
         for (LoadMeter meter : meters) {
             meter.firstFailure()
                     .ifPresent(failure -> console.printErr("First failure: "

@@ -22,6 +22,18 @@ final class LoadMeter {
     private long recordsAtLastLine;
     private long bytesAtLastLine;
 
+    record Result(
+            String operation,
+            long records,
+            long bytes,
+            long failures,
+            double seconds,
+            double recordsPerSecond,
+            double bytesPerSecond,
+            @Nullable Latency latencyMs) {}
+
+    record Latency(double p50, double p95, double p99, double p999, double max) {}
+
     /** A meter for lines such as {@code produced ...}. */
     LoadMeter(String verb) {
         this.verb = verb;
@@ -43,6 +55,10 @@ final class LoadMeter {
         firstFailure.compareAndSet(null, failure);
     }
 
+    String verb() {
+        return verb;
+    }
+
     long records() {
         return records.sum();
     }
@@ -61,6 +77,25 @@ final class LoadMeter {
         recordsAtLastLine = nowRecords;
         bytesAtLastLine = nowBytes;
         return line;
+    }
+
+    Result result(double seconds) {
+        Latency latency = total.count() == 0
+                ? null
+                : new Latency(latencyMs(50), latencyMs(95), latencyMs(99), latencyMs(99.9), latencyMs(100));
+        return new Result(
+                verb,
+                records.sum(),
+                bytes.sum(),
+                failures.sum(),
+                seconds,
+                records.sum() / seconds,
+                bytes.sum() / seconds,
+                latency);
+    }
+
+    private double latencyMs(double percentile) {
+        return total.percentileNanos(percentile) / 1e6;
     }
 
     String summary(double seconds) {

@@ -1,5 +1,7 @@
 package io.millrace.cli.client;
 
+import io.millrace.cli.terminal.DurationText;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -55,6 +57,15 @@ public sealed interface StartPosition {
             return new Since(Long.parseLong(text.substring(1)));
         }
         return new Since(instant(text).toEpochMilli());
+    }
+
+    /** Like {@link #parse(String)}, and also reads a duration before {@code nowMs}, such as {@code 10m}. */
+    static StartPosition parse(String text, long nowMs) {
+        if (!text.matches("(?i)[\\d.]+ ?[a-z].*|PT?\\d[^-]*")) {
+            return parse(text);
+        }
+        Duration age = DurationText.parse(text);
+        return new Since(age.compareTo(Duration.ofMillis(nowMs)) > 0 ? 0 : nowMs - age.toMillis());
     }
 
     private static Instant instant(String text) {

@@ -22,6 +22,7 @@ import org.apache.kafka.clients.admin.ListOffsetsResult;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -118,6 +119,31 @@ public final class Topics implements AutoCloseable {
                     .ifPresentOrElse(offset -> offsets.put(partition, offset), () -> unresponsive.add(partition));
         }
         return offsets;
+    }
+
+    /** Fails the command if {@link #knownOffsets} left out a partition that has a leader. */
+    public void requireAllLeadersResponded() {
+        if (!unresponsive.isEmpty()) {
+            throw CommandFailure.failed("The offsets of "
+                    + DisplayFormat.names(unresponsive.stream()
+                            .map(TopicPartition::toString)
+                            .sorted()
+                            .toList())
+                    + " are unknown, because their leaders did not respond. See 'millrace cluster status'.");
+        }
+    }
+
+    /** Returns the partitions with these numbers, or all if there are none. Fails if one does not exist. */
+    public static List<TopicPartitionInfo> select(TopicDescription topic, List<Integer> numbers) {
+        for (int number : numbers) {
+            if (number < 0 || number >= topic.partitions().size()) {
+                throw unknownPartitionError(
+                        topic.name(), number, topic.partitions().size());
+            }
+        }
+        return topic.partitions().stream()
+                .filter(partition -> numbers.isEmpty() || numbers.contains(partition.partition()))
+                .toList();
     }
 
     /** The offset of one partition; empty if its leader is down or did not respond in time. */

@@ -1,11 +1,14 @@
 package io.millrace.cli.cluster;
 
+import io.millrace.cli.client.ClientErrors;
 import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.client.QuorumProbe;
 import io.millrace.cli.client.Topics;
+import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.JsonOption;
 import io.millrace.cli.terminal.Table;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,6 +16,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -20,11 +24,11 @@ import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
-import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -49,6 +53,41 @@ final class ClusterStatusCommand implements Callable<Integer> {
     @Mixin
     private ClientOptions client = new ClientOptions();
 
+    @Mixin
+    private JsonOption json = new JsonOption();
+
+    /** Without a quorum, the controller and all leaders are unknown. */
+    private record Status(
+            String clusterId,
+            @Nullable Integer controller,
+            List<Broker> brokers,
+            Quorum quorum,
+            Partitions partitions,
+            List<LogDir> logDirs) {}
+
+    private record Broker(
+            int id,
+            String host,
+            int port,
+            @Nullable String rack,
+            String state,
+            @Nullable Integer leaders,
+            int replicas) {}
+
+    private record Quorum(boolean lost, long highWatermark, int voters, long reachableVoters, int requiredVoters) {}
+
+    private record Partitions(
+            int count,
+            @Nullable List<String> offline,
+            @Nullable List<String> underReplicated) {}
+
+    private record LogDir(
+            int broker,
+            String path,
+            long totalBytes,
+            long freeBytes,
+            @Nullable String error) {}
+
     ClusterStatusCommand(Console console) {
         this.console = console;
     }
@@ -69,21 +108,52 @@ final class ClusterStatusCommand implements Callable<Integer> {
             QuorumInfo quorum = admin.describeMetadataQuorum().quorumInfo().get();
             Set<Integer> voting = QuorumProbe.withControllers(answering, nodes, quorum);
             boolean stale = QuorumProbe.isLost(voting, quorum);
-            if (stale) {
-                console.println(QuorumProbe.NO_QUORUM);
+            List<String> failures = new ArrayList<>();
+            Status status = new Status(
+                    cluster.clusterId().get(),
+                    stale ? null : cluster.controller().get().id(),
+                    brokers(nodes, answering, described, stale),
+                    new Quorum(
+                            stale,
+                            quorum.highWatermark(),
+                            quorum.voters().size(),
+                            QuorumProbe.reachableVoters(voting, quorum),
+                            QuorumProbe.majority(quorum)),
+                    partitions(described, stale),
+                    logDirs(admin, answering, failures));
+            json.print(console, status, this::print);
+            if (!failures.isEmpty()) {
+                throw CommandFailure.failed(String.join(" ", failures));
             }
-            console.println("Cluster " + cluster.clusterId().get() + ", " + DisplayFormat.count(nodes.size(), "broker")
-                    + ", controller "
-                    + (stale ? UNKNOWN : cluster.controller().get().idString()));
-            nodes(nodes, answering, described, stale).print(console);
-            console.println(quorumSummary(voting, quorum));
-            boolean available = partitions(described, stale);
-            disks(admin.describeLogDirs(answering).allDescriptions().get());
-            return check && !available ? ExitCode.FAILED : ExitCode.OK;
+            List<String> offline = status.partitions().offline();
+            return check && (offline == null || !offline.isEmpty()) ? ExitCode.FAILED : ExitCode.OK;
         }
     }
 
-    private static Table nodes(
+    private void print(Status status) {
+        if (status.quorum().lost()) {
+            console.println(QuorumProbe.NO_QUORUM);
+        }
+        console.println("Cluster " + status.clusterId() + ", "
+                + DisplayFormat.count(status.brokers().size(), "broker") + ", controller "
+                + Objects.toString(status.controller(), UNKNOWN));
+        Table table = new Table("broker", "address", "rack", "state", "leaders", "replicas");
+        for (Broker broker : status.brokers()) {
+            table.row(
+                    broker.id(),
+                    broker.host() + ":" + broker.port(),
+                    Objects.toString(broker.rack(), "-"),
+                    broker.state(),
+                    Objects.toString(broker.leaders(), UNKNOWN),
+                    broker.replicas());
+        }
+        table.print(console);
+        console.println(quorumSummary(status.quorum()));
+        printPartitions(status.partitions());
+        status.logDirs().forEach(this::printIfUnhealthy);
+    }
+
+    private static List<Broker> brokers(
             List<Node> nodes, Set<Integer> answering, Collection<TopicDescription> topics, boolean stale) {
         Map<Integer, Integer> leads = new HashMap<>();
         Map<Integer, Integer> holds = new HashMap<>();
@@ -95,49 +165,62 @@ final class ClusterStatusCommand implements Callable<Integer> {
                 partition.replicas().forEach(node -> holds.merge(node.id(), 1, Integer::sum));
             }
         }
-        Table table = new Table("broker", "address", "rack", "state", "leaders", "replicas");
-        for (Node node : nodes) {
-            table.row(
-                    node.id(),
-                    node.host() + ":" + node.port(),
-                    node.hasRack() ? node.rack() : "-",
-                    node.isFenced() ? "fenced" : answering.contains(node.id()) ? "active" : "unreachable",
-                    stale ? UNKNOWN : leads.getOrDefault(node.id(), 0),
-                    holds.getOrDefault(node.id(), 0));
-        }
-        return table;
+        return nodes.stream()
+                .map(node -> new Broker(
+                        node.id(),
+                        node.host(),
+                        node.port(),
+                        node.rack(),
+                        node.isFenced() ? "fenced" : answering.contains(node.id()) ? "active" : "unreachable",
+                        stale ? null : leads.getOrDefault(node.id(), 0),
+                        holds.getOrDefault(node.id(), 0)))
+                .toList();
     }
 
-    private static String quorumSummary(Set<Integer> answering, QuorumInfo quorum) {
-        long there = QuorumProbe.reachableVoters(answering, quorum);
-        int voters = quorum.voters().size();
-        int needed = QuorumProbe.majority(quorum);
+    private static String quorumSummary(Quorum quorum) {
         return "Metadata quorum: high watermark %d, %d of %d voters reachable, %d required%s"
                 .formatted(
                         quorum.highWatermark(),
-                        there,
-                        voters,
-                        needed,
-                        there < needed
+                        quorum.reachableVoters(),
+                        quorum.voters(),
+                        quorum.requiredVoters(),
+                        quorum.reachableVoters() < quorum.requiredVoters()
                                 ? ". If the other voters are down rather than only unreachable from this machine, metadata"
                                         + " cannot be changed and this output may be stale"
-                                : voterCountAdvice(voters));
+                                : voterCountAdvice(quorum.voters()));
     }
 
-    private void disks(Map<Integer, Map<String, LogDirDescription>> nodes) {
-        new TreeMap<>(nodes)
-                .forEach((node, directories) -> new TreeMap<>(directories).forEach((path, directory) -> {
+    private static List<LogDir> logDirs(Admin admin, Set<Integer> brokers, List<String> failures)
+            throws InterruptedException {
+        List<LogDir> found = new ArrayList<>();
+        for (var broker : new TreeMap<>(admin.describeLogDirs(brokers).descriptions()).entrySet()) {
+            try {
+                new TreeMap<>(broker.getValue().get()).forEach((path, directory) -> {
                     long total = directory.totalBytes().orElse(0);
-                    long free = directory.usableBytes().orElse(total);
-                    if (directory.error() != null) {
-                        console.println("Broker " + node + ": log directory " + path + " is offline: "
-                                + directory.error().getMessage());
-                    } else if (free < total / LOW_SPACE_DIVISOR) {
-                        console.println(
-                                "Broker " + node + " is low on disk space: " + DisplayFormat.bytes((double) free)
-                                        + " of " + DisplayFormat.bytes((double) total) + " free in " + path);
-                    }
-                }));
+                    found.add(new LogDir(
+                            broker.getKey(),
+                            path,
+                            total,
+                            directory.usableBytes().orElse(total),
+                            directory.error() == null ? null : directory.error().getMessage()));
+                });
+            } catch (ExecutionException failed) {
+                failures.add("Failed to describe the log directories of broker " + broker.getKey() + ". "
+                        + ClientErrors.explain(failed).message());
+            }
+        }
+        return found;
+    }
+
+    private void printIfUnhealthy(LogDir directory) {
+        if (directory.error() != null) {
+            console.println("Broker " + directory.broker() + ": log directory " + directory.path() + " is offline: "
+                    + directory.error());
+        } else if (directory.freeBytes() < directory.totalBytes() / LOW_SPACE_DIVISOR) {
+            console.println("Broker " + directory.broker() + " is low on disk space: "
+                    + DisplayFormat.bytes((double) directory.freeBytes()) + " of "
+                    + DisplayFormat.bytes((double) directory.totalBytes()) + " free in " + directory.path());
+        }
     }
 
     /**
@@ -155,8 +238,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
                                 voters / 2);
     }
 
-    /** Returns whether every partition is known to have a leader. */
-    private boolean partitions(Collection<TopicDescription> topics, boolean stale) {
+    private static Partitions partitions(Collection<TopicDescription> topics, boolean stale) {
         List<String> offline = new ArrayList<>();
         List<String> underReplicated = new ArrayList<>();
         int count = 0;
@@ -171,15 +253,22 @@ final class ClusterStatusCommand implements Callable<Integer> {
                 }
             }
         }
-        if (stale) {
-            console.println(DisplayFormat.count(count, "partition") + ", leader and ISR state unknown");
-            return false;
+        return stale ? new Partitions(count, null, null) : new Partitions(count, offline, underReplicated);
+    }
+
+    private void printPartitions(Partitions partitions) {
+        String count = DisplayFormat.count(partitions.count(), "partition");
+        if (partitions.offline() == null || partitions.underReplicated() == null) {
+            console.println(count + ", leader and ISR state unknown");
+            return;
         }
         console.println("%s, %d without a leader, %d under-replicated"
-                .formatted(DisplayFormat.count(count, "partition"), offline.size(), underReplicated.size()));
-        list("without a leader", offline);
-        list("under-replicated", underReplicated);
-        return offline.isEmpty();
+                .formatted(
+                        count,
+                        partitions.offline().size(),
+                        partitions.underReplicated().size()));
+        list("without a leader", partitions.offline());
+        list("under-replicated", partitions.underReplicated());
     }
 
     private void list(String what, List<String> names) {

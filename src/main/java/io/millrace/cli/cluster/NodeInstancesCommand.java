@@ -6,6 +6,7 @@ import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.JsonOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,6 +41,11 @@ final class NodeInstancesCommand implements Callable<Integer> {
     @Option(names = "--set", paramLabel = "n", description = "New number of partition threads.")
     private Optional<Integer> count = Optional.empty();
 
+    @Mixin
+    private JsonOption json = new JsonOption();
+
+    private record Instances(int broker, int count) {}
+
     NodeInstancesCommand(Console console) {
         this.console = console;
     }
@@ -55,8 +61,11 @@ final class NodeInstancesCommand implements Callable<Integer> {
                         .all()
                         .get();
             }
-            console.printlnAndFlush("Broker " + node + " uses "
-                    + DisplayFormat.count(instances(topics.admin(), resource), "partition thread") + ".");
+            json.print(
+                    console,
+                    new Instances(node, instances(topics.admin(), resource)),
+                    found -> console.println("Broker " + node + " uses "
+                            + DisplayFormat.count(found.count(), "partition thread") + "."));
         }
         return ExitCode.OK;
     }

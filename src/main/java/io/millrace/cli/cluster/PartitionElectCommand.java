@@ -2,6 +2,7 @@ package io.millrace.cli.cluster;
 
 import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.client.Topics;
+import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
@@ -64,6 +65,9 @@ final class PartitionElectCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, ExecutionException, IOException {
+        if (topic.isEmpty() && !only.isEmpty()) {
+            throw CommandFailure.usage("--partition requires a topic name.");
+        }
         try (Topics topics = Topics.connect(client)) {
             @Nullable Set<TopicPartition> chosen = selectedPartitions(topics);
             if (unclean) {
@@ -98,8 +102,7 @@ final class PartitionElectCommand implements Callable<Integer> {
         }
         TopicDescription described =
                 topics.describe(List.of(topic.get())).values().iterator().next();
-        return described.partitions().stream()
-                .filter(partition -> only.isEmpty() || only.contains(partition.partition()))
+        return Topics.select(described, only).stream()
                 .map(partition -> new TopicPartition(described.name(), partition.partition()))
                 .collect(Collectors.toSet());
     }

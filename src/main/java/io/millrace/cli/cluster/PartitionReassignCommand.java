@@ -8,6 +8,7 @@ import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.JsonOption;
 import io.millrace.cli.terminal.Table;
 import io.millrace.metadata.controller.replica.ReplicaRemoval;
 import java.io.IOException;
@@ -83,6 +84,11 @@ final class PartitionReassignCommand implements Callable<Integer> {
             description = "Skip the confirmation prompt.")
     private boolean yes;
 
+    @Mixin
+    private JsonOption json = new JsonOption();
+
+    private record Reassignment(int partition, List<Integer> replicas, List<Integer> adding, List<Integer> removing) {}
+
     PartitionReassignCommand(Console console) {
         this.console = console;
     }
@@ -98,9 +104,7 @@ final class PartitionReassignCommand implements Callable<Integer> {
         try (Topics topics = Topics.connect(client)) {
             TopicDescription topic =
                     Objects.requireNonNull(topics.describe(List.of(name)).get(name));
-            List<TopicPartitionInfo> chosen = topic.partitions().stream()
-                    .filter(partition -> only.isEmpty() || only.contains(partition.partition()))
-                    .toList();
+            List<TopicPartitionInfo> chosen = Topics.select(topic, only);
             Map<TopicPartition, PartitionReassignment> underWay = inProgress(topics, chosen);
             if (cancel) {
                 cancel(topics, underWay);
@@ -108,6 +112,13 @@ final class PartitionReassignCommand implements Callable<Integer> {
                 show(topics, underWay);
             } else {
                 reassign(topics, chosen, underWay);
+            }
+            if (json.enabled()) {
+                List<Reassignment> remaining = new ArrayList<>();
+                inProgress(topics, chosen)
+                        .forEach((key, move) -> remaining.add(new Reassignment(
+                                key.partition(), move.replicas(), move.addingReplicas(), move.removingReplicas())));
+                console.printJson(Map.of("reassignments", remaining));
             }
         }
         return ExitCode.OK;
@@ -139,7 +150,7 @@ final class PartitionReassignCommand implements Callable<Integer> {
         Table table = new Table("partition", "replicas", "adding", "removing");
         inProgress.forEach((partition, move) ->
                 table.row(partition.partition(), move.replicas(), move.addingReplicas(), move.removingReplicas()));
-        table.print(console);
+        table.print(json.messages(console));
     }
 
     private void cancel(Topics topics, Map<TopicPartition, PartitionReassignment> inProgress)
@@ -147,14 +158,15 @@ final class PartitionReassignCommand implements Callable<Integer> {
         Map<TopicPartition, Optional<NewPartitionReassignment>> changes = new HashMap<>();
         inProgress.keySet().forEach(partition -> changes.put(partition, Optional.empty()));
         topics.admin().alterPartitionReassignments(changes).all().get();
-        console.printlnAndFlush(
-                "Canceled " + DisplayFormat.count(changes.size(), "reassignment") + " of topic " + name + ".");
+        json.messages(console)
+                .printlnAndFlush(
+                        "Canceled " + DisplayFormat.count(changes.size(), "reassignment") + " of topic " + name + ".");
         removeThrottle(topics);
     }
 
     private void removeThrottle(Topics topics) throws InterruptedException, ExecutionException {
         if (only.isEmpty() && new ReassignmentThrottle(topics.admin(), name).remove()) {
-            console.printlnAndFlush("Removed the replication throttle of topic " + name + ".");
+            json.messages(console).printlnAndFlush("Removed the replication throttle of topic " + name + ".");
         }
     }
 
@@ -198,7 +210,8 @@ final class PartitionReassignCommand implements Callable<Integer> {
             changes.put(key, Optional.of(new NewPartitionReassignment(replicas)));
         }
         if (changes.isEmpty()) {
-            console.printlnAndFlush("Nothing to reassign: the partitions are already assigned to " + replicas + ".");
+            json.messages(console)
+                    .printlnAndFlush("Nothing to reassign: the partitions are already assigned to " + replicas + ".");
             return;
         }
         Set<Integer> running = topics.admin().describeCluster().nodes().get().stream()
@@ -229,7 +242,8 @@ final class PartitionReassignCommand implements Callable<Integer> {
             }
             throw refused;
         }
-        console.printlnAndFlush("Started reassigning " + DisplayFormat.count(changes.size(), "partition") + " of topic "
-                + name + ". Run 'millrace partition reassign " + name + "' to check progress.");
+        json.messages(console)
+                .printlnAndFlush("Started reassigning " + DisplayFormat.count(changes.size(), "partition")
+                        + " of topic " + name + ". Run 'millrace partition reassign " + name + "' to check progress.");
     }
 }

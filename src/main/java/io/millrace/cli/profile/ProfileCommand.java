@@ -5,14 +5,19 @@ import io.millrace.cli.client.ProfileStore;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.JsonOption;
 import io.millrace.cli.terminal.Table;
 import io.millrace.common.text.Redaction;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -54,6 +59,16 @@ public final class ProfileCommand implements Runnable {
         @Option(names = "--names", description = "Print only the names.")
         private boolean namesOnly;
 
+        @Mixin
+        private JsonOption json = new JsonOption();
+
+        private record Listed(
+                String name,
+                boolean inUse,
+                boolean readable,
+                @Nullable String kafka,
+                @Nullable String http) {}
+
         ListCommand(Console console, ProfileStore store) {
             this.console = console;
             this.store = store;
@@ -62,33 +77,46 @@ public final class ProfileCommand implements Runnable {
         @Override
         public Integer call() {
             List<String> names = store.names();
-            if (namesOnly) {
+            if (namesOnly && !json.enabled()) {
                 names.forEach(console::println);
                 return ExitCode.OK;
             }
-            if (names.isEmpty()) {
-                console.printErr("There are no profiles. Create one with 'millrace profile create'.");
-                return ExitCode.OK;
-            }
-            Table table = new Table("profile", "in use", "kafka", "http");
-            int exitCode = ExitCode.OK;
-            for (String name : names) {
-                String mark = selected(store).equals(Optional.of(name)) ? "*" : "";
-                try {
-                    Profile profile = store.load(name);
-                    table.row(name, mark, shown(profile.bootstrap()), shown(profile.http()));
-                } catch (CommandFailure unreadable) {
-                    table.row(name, mark, "?", "?");
-                    console.printErr("millrace: " + unreadable.message());
-                    exitCode = ExitCode.FAILED;
-                }
-            }
-            table.print(console);
-            return exitCode;
+            List<Listed> profiles = names.stream().map(this::load).toList();
+            json.printList(console, "profiles", profiles, this::print);
+            return profiles.stream().allMatch(Listed::readable) ? ExitCode.OK : ExitCode.FAILED;
         }
 
-        private static String shown(Optional<String> address) {
-            return address.map(Redaction::ofAddress).orElse("-");
+        private Listed load(String name) {
+            boolean inUse = selected(store).equals(Optional.of(name));
+            try {
+                Profile profile = store.load(name);
+                return new Listed(
+                        name,
+                        inUse,
+                        true,
+                        profile.bootstrap().map(Redaction::ofAddress).orElse(null),
+                        profile.http().map(Redaction::ofAddress).orElse(null));
+            } catch (CommandFailure unreadable) {
+                console.printErr("millrace: " + unreadable.message());
+                return new Listed(name, inUse, false, null, null);
+            }
+        }
+
+        private void print(List<Listed> profiles) {
+            if (profiles.isEmpty()) {
+                console.printErr("There are no profiles. Create one with 'millrace profile create'.");
+                return;
+            }
+            Table table = new Table("profile", "in use", "kafka", "http");
+            for (Listed profile : profiles) {
+                String absent = profile.readable() ? "-" : "?";
+                table.row(
+                        profile.name(),
+                        profile.inUse() ? "*" : "",
+                        Objects.toString(profile.kafka(), absent),
+                        Objects.toString(profile.http(), absent));
+            }
+            table.print(console);
         }
     }
 
@@ -103,6 +131,11 @@ public final class ProfileCommand implements Runnable {
                 description = "Name of the profile. Default: the one in use.")
         private Optional<String> name = Optional.empty();
 
+        @Mixin
+        private JsonOption json = new JsonOption();
+
+        private record Shown(String name, String file, Map<String, String> settings) {}
+
         ShowCommand(Console console, ProfileStore store) {
             this.console = console;
             this.store = store;
@@ -112,8 +145,11 @@ public final class ProfileCommand implements Runnable {
         public Integer call() {
             Profile profile = store.load(name.or(() -> selected(store))
                     .orElseThrow(() -> CommandFailure.usage("No profile is in use. Name the profile to show.")));
-            console.println("# Profile '" + profile.name() + "' in " + profile.file());
-            profile.withoutSecrets().forEach((key, value) -> console.println(key + "=" + value));
+            json.print(
+                    console, new Shown(profile.name(), profile.file().toString(), profile.withoutSecrets()), shown -> {
+                        console.println("# Profile '" + shown.name() + "' in " + shown.file());
+                        shown.settings().forEach((key, value) -> console.println(key + "=" + value));
+                    });
             return ExitCode.OK;
         }
     }

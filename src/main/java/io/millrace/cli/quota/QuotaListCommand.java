@@ -3,8 +3,10 @@ package io.millrace.cli.quota;
 import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.JsonOption;
 import io.millrace.cli.terminal.Table;
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -23,22 +25,31 @@ final class QuotaListCommand implements Callable<Integer> {
     @Mixin
     private ClientOptions client = new ClientOptions();
 
+    @Mixin
+    private JsonOption json = new JsonOption();
+
+    /** A null name in {@code entity} is the default entity. */
+    private record Quotas(Map<String, String> entity, Map<String, Double> quotas) {}
+
     QuotaListCommand(Console console) {
         this.console = console;
     }
 
     @Override
     public Integer call() throws InterruptedException, ExecutionException {
-        Map<String, Map<String, Double>> byOwner = new TreeMap<>();
+        Map<String, Quotas> byOwner = new TreeMap<>();
         try (Admin admin = client.admin()) {
             Map<ClientQuotaEntity, Map<String, Double>> all = admin.describeClientQuotas(ClientQuotaFilter.all())
                     .entities()
                     .get();
-            all.forEach((entity, quotas) -> byOwner.put(QuotaEntityOptions.describe(entity), new TreeMap<>(quotas)));
+            all.forEach((entity, quotas) -> byOwner.put(
+                    QuotaEntityOptions.describe(entity),
+                    new Quotas(new TreeMap<>(entity.entries()), new TreeMap<>(quotas))));
         }
         Table table = new Table("entity", "quota", "value");
-        byOwner.forEach((owner, quotas) -> quotas.forEach((name, rate) -> table.row(owner, name, plain(rate))));
-        table.print(console);
+        byOwner.forEach(
+                (owner, quotas) -> quotas.quotas().forEach((name, rate) -> table.row(owner, name, plain(rate))));
+        json.printList(console, "quotas", List.copyOf(byOwner.values()), all -> table.print(console));
         return ExitCode.OK;
     }
 

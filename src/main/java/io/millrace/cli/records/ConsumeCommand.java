@@ -28,6 +28,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
 
 /**
  * Consumes and prints the records of a topic. Without a group, it leaves no state on the broker. With a group, it joins
@@ -53,10 +54,14 @@ public final class ConsumeCommand implements Callable<Integer> {
     @Option(
             names = "--from",
             paramLabel = "position",
-            converter = StartPosition.Converter.class,
-            description = "Start position: beginning, end, an offset, @<epoch milliseconds>, or an ISO-8601 timestamp."
-                    + " Default: beginning, or end with --follow.")
-    private Optional<StartPosition> from = Optional.empty();
+            description = "Start position: beginning, end, an offset, a duration before now such as 10m, @<epoch"
+                    + " milliseconds>, or an ISO-8601 timestamp. Default: beginning, or end with --follow.")
+    private Optional<String> from = Optional.empty();
+
+    @Option(
+            names = "--from-beginning",
+            description = "Same as --from beginning. With --group, committed offsets take precedence, as in Kafka.")
+    private boolean fromBeginning;
 
     @Option(names = "--tail", paramLabel = "n", description = "Start n records before the end of each partition.")
     private Optional<Long> tail = Optional.empty();
@@ -122,6 +127,8 @@ public final class ConsumeCommand implements Callable<Integer> {
             description = "Use isolation.level=read_committed, which omits records of open and aborted transactions.")
     private boolean readCommitted;
 
+    private long decodeFailures;
+
     /** Creates the command. It asks for {@code serdes} only if {@code --decode} is given. */
     public ConsumeCommand(Console console, Clock clock, Supplier<RecordSerdes> serdes) {
         this.console = console;
@@ -136,7 +143,7 @@ public final class ConsumeCommand implements Callable<Integer> {
         if (group.isPresent()) {
             new GroupReader(client, console.records(), topic, group.get(), readCommitted)
                     .read(printer(), maxMessages.orElse(Long.MAX_VALUE), follow);
-            return ExitCode.OK;
+            return exitCode();
         }
         try (var consumer =
                 new KafkaConsumer<>(properties(), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
@@ -146,10 +153,20 @@ public final class ConsumeCommand implements Callable<Integer> {
             plan.starts().forEach(consumer::seek);
             read(consumer, plan, printer());
         }
+        return exitCode();
+    }
+
+    private int exitCode() {
+        if (decodeFailures > 0) {
+            throw CommandFailure.failed("Some keys or values could not be decoded: " + decodeFailures + ".");
+        }
         return ExitCode.OK;
     }
 
     StartPosition position() {
+        if (fromBeginning && (from.isPresent() || tail.isPresent())) {
+            throw CommandFailure.usage("--from-beginning cannot be used with --from or --tail.");
+        }
         if (from.isPresent() && tail.isPresent()) {
             throw CommandFailure.usage("--from and --tail cannot be used together.");
         }
@@ -164,7 +181,12 @@ public final class ConsumeCommand implements Callable<Integer> {
         if (tail.isPresent()) {
             return new StartPosition.Last(tail.get());
         }
-        return from.orElse(follow ? new StartPosition.End() : new StartPosition.Beginning());
+        try {
+            return from.map(text -> StartPosition.parse(text, clock.nowMs()))
+                    .orElse(follow && !fromBeginning ? new StartPosition.End() : new StartPosition.Beginning());
+        } catch (TypeConversionException invalid) {
+            throw CommandFailure.usage("Invalid value for option '--from': " + invalid.getMessage(), invalid);
+        }
     }
 
     private Map<String, Object> properties() {
@@ -212,7 +234,7 @@ public final class ConsumeCommand implements Callable<Integer> {
         if (!decode) {
             return printer;
         }
-        var decoder = serdes.get().decoder(client.http(http), console);
+        var decoder = serdes.get().decoder(client.http(http), console, () -> decodeFailures++);
         return record -> printer.print(decoder.apply(record));
     }
 

@@ -4,6 +4,7 @@ import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.JsonOption;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -32,6 +34,9 @@ public final class DumpLogCommand implements Callable<Integer> {
     @Option(names = "--deep", description = "Print individual records as well as batches.")
     private boolean deep;
 
+    @Mixin
+    private JsonOption json = new JsonOption();
+
     public DumpLogCommand(Console console) {
         this.console = console;
     }
@@ -41,15 +46,21 @@ public final class DumpLogCommand implements Callable<Integer> {
         int faults = 0;
         for (Path path : paths) {
             for (Path file : filesOf(path)) {
-                console.println(file.toString());
+                print(new DumpEntry.File(file.toString()));
                 faults += dump(file);
             }
         }
         if (faults > 0) {
-            throw CommandFailure.failed(
-                    "Found " + DisplayFormat.count(faults, "error") + ". See the lines marked CORRUPT above.");
+            throw CommandFailure.failed("Found " + DisplayFormat.count(faults, "error")
+                    + (json.enabled()
+                            ? ". See the entries of type corruption."
+                            : ". See the lines marked CORRUPT above."));
         }
         return ExitCode.OK;
+    }
+
+    private void print(DumpEntry entry) {
+        json.print(console, entry, text -> console.println(text.line()));
     }
 
     private static List<Path> filesOf(Path path) throws IOException {
@@ -66,17 +77,17 @@ public final class DumpLogCommand implements Callable<Integer> {
         String suffix =
                 SNAPSHOT_OF_METADATA.matcher(name).matches() ? "log" : name.substring(name.lastIndexOf('.') + 1);
         return switch (suffix) {
-            case "log", "cut" -> new SegmentDump(console, deep).print(file);
-            case "index", "timeindex", "txnindex", "snapshot" -> new IndexDump(console, suffix).print(file);
+            case "log", "cut" -> new SegmentDump(this::print, deep).print(file);
+            case "index", "timeindex", "txnindex", "snapshot" -> new IndexDump(this::print, suffix).print(file);
             default -> text(file, name);
         };
     }
 
     private int text(Path file, String name) throws IOException {
         if (name.endsWith("checkpoint") || name.endsWith(".metadata") || name.endsWith(".properties")) {
-            Files.readAllLines(file).forEach(line -> console.println("  " + line));
+            Files.readAllLines(file).forEach(line -> print(new DumpEntry.Text(line)));
         } else {
-            console.println("  (unrecognized file type; " + DisplayFormat.count(Files.size(file), "byte") + ")");
+            print(new DumpEntry.Unrecognized(Files.size(file)));
         }
         return 0;
     }

@@ -1,14 +1,13 @@
 package io.millrace.cli.records;
 
 import io.millrace.cli.terminal.CommandFailure;
-import io.millrace.cli.terminal.Console;
-import io.millrace.cli.terminal.DisplayFormat;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 
 /**
  * Prints the entries of an index or producer snapshot file, holding one entry in memory at a time.
@@ -26,12 +25,12 @@ import java.nio.file.Path;
 final class IndexDump {
     private static final int SNAPSHOT_HEADER_BYTES = 10;
 
-    private final Console console;
+    private final Consumer<DumpEntry> out;
     private final String kind;
     private long previousKey = Long.MIN_VALUE;
 
-    IndexDump(Console console, String kind) {
-        this.console = console;
+    IndexDump(Consumer<DumpEntry> out, String kind) {
+        this.out = out;
         this.kind = kind;
     }
 
@@ -43,14 +42,13 @@ final class IndexDump {
         try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
             if (kind.equals("snapshot") && left >= SNAPSHOT_HEADER_BYTES) {
                 ByteBuffer header = ByteBuffer.wrap(in.readNBytes(SNAPSHOT_HEADER_BYTES));
-                console.println(
-                        "  version " + header.getShort(0) + ", " + DisplayFormat.count(header.getInt(6), "producer"));
+                out.accept(new DumpEntry.Snapshot(header.getShort(0), header.getInt(6)));
                 left -= SNAPSHOT_HEADER_BYTES;
             }
             for (; left >= entryBytes; left -= entryBytes) {
                 ByteBuffer entry = ByteBuffer.wrap(in.readNBytes(entryBytes));
                 if (isPreallocated(entry)) {
-                    console.println("  (" + left + " preallocated bytes follow)");
+                    out.accept(new DumpEntry.Preallocated(left));
                     return 0;
                 }
                 if (!printEntry(entry, baseOffset)) {
@@ -59,7 +57,7 @@ final class IndexDump {
             }
         }
         if (left > 0) {
-            console.println("  CORRUPT: the last " + left + " bytes are not a complete entry");
+            out.accept(new DumpEntry.Corruption(null, "the last " + left + " bytes are not a complete entry"));
             return 1;
         }
         return 0;
@@ -85,20 +83,20 @@ final class IndexDump {
         boolean ascending = key >= previousKey || kind.equals("snapshot");
         previousKey = key;
         if (!ascending) {
-            console.println("  CORRUPT: this entry is lower than the previous entry");
+            out.accept(new DumpEntry.Corruption(null, "this entry is lower than the previous entry"));
         }
         return ascending;
     }
 
     private long offsetEntry(ByteBuffer entry, long baseOffset) {
         long offset = baseOffset + entry.getInt();
-        console.println("  offset " + offset + " position " + entry.getInt());
+        out.accept(new DumpEntry.OffsetIndex(offset, entry.getInt()));
         return offset;
     }
 
     private long timeEntry(ByteBuffer entry, long baseOffset) {
         long timestampMs = entry.getLong();
-        console.println("  timestamp " + timestampMs + " offset " + (baseOffset + entry.getInt()));
+        out.accept(new DumpEntry.TimeIndex(timestampMs, baseOffset + entry.getInt()));
         return timestampMs;
     }
 
@@ -107,17 +105,21 @@ final class IndexDump {
         long producerId = entry.getLong();
         long firstOffset = entry.getLong();
         long lastOffset = entry.getLong();
-        console.println("  aborted producer " + producerId + " offsets " + firstOffset + "-" + lastOffset
-                + " last stable offset " + entry.getLong());
+        out.accept(new DumpEntry.AbortedTransaction(producerId, firstOffset, lastOffset, entry.getLong()));
         return lastOffset;
     }
 
     private long producerEntry(ByteBuffer entry) {
         long producerId = entry.getLong();
-        console.println("  producer " + producerId + " epoch " + entry.getShort() + " last sequence " + entry.getInt()
-                + " last offset " + entry.getLong() + " offset delta " + entry.getInt() + " timestamp "
-                + entry.getLong() + " coordinator epoch " + entry.getInt() + " open transaction from "
-                + entry.getLong());
+        out.accept(new DumpEntry.Producer(
+                producerId,
+                entry.getShort(),
+                entry.getInt(),
+                entry.getLong(),
+                entry.getInt(),
+                entry.getLong(),
+                entry.getInt(),
+                entry.getLong()));
         return producerId;
     }
 

@@ -19,7 +19,8 @@ public interface RecordSerdes {
         }
 
         @Override
-        public UnaryOperator<ConsumerRecord<byte[], byte[]>> decoder(BrokerHttpClient registry, Console console) {
+        public UnaryOperator<ConsumerRecord<byte[], byte[]>> decoder(
+                BrokerHttpClient registry, Console console, Runnable onFailure) {
             throw unavailable("--decode");
         }
 
@@ -46,5 +47,6 @@ public interface RecordSerdes {
     Encoder encoder(BrokerHttpClient registry, String topic);
 
     /** Returns a function that converts a record's key and value to JSON, and prints its warnings to the console. */
-    UnaryOperator<ConsumerRecord<byte[], byte[]>> decoder(BrokerHttpClient registry, Console console);
+    UnaryOperator<ConsumerRecord<byte[], byte[]>> decoder(
+            BrokerHttpClient registry, Console console, Runnable onFailure);
 }

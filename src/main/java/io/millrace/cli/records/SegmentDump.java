@@ -1,6 +1,5 @@
 package io.millrace.cli.records;
 
-import io.millrace.cli.terminal.Console;
 import io.millrace.log.record.Compression;
 import io.millrace.log.record.ControlRecord;
 import io.millrace.log.record.CorruptRecordException;
@@ -19,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Prints the batches of a segment file and, in deep mode, their records. Holds one batch in memory at a time. */
@@ -27,14 +27,14 @@ final class SegmentDump {
     /** Preallocated space ends on a page boundary. */
     private static final int PAGE_BYTES = 4096;
 
-    private final Console console;
+    private final Consumer<DumpEntry> out;
     private final boolean deep;
     private final RecordBatch batch = new RecordBatch();
     private long expectedOffset = -1;
     private int errorCount;
 
-    SegmentDump(Console console, boolean deep) {
-        this.console = console;
+    SegmentDump(Consumer<DumpEntry> out, boolean deep) {
+        this.out = out;
         this.deep = deep;
     }
 
@@ -56,8 +56,7 @@ final class SegmentDump {
                 position += read;
             }
         }
-        console.println("  " + position + " of " + sizeBytes + " bytes are complete batches"
-                + (prepared == 0 ? "" : ", the rest is preallocated"));
+        out.accept(new DumpEntry.SegmentEnd(position, sizeBytes, prepared));
         return errorCount;
     }
 
@@ -126,29 +125,27 @@ final class SegmentDump {
 
     /** Prints an entry in a legacy message format: one record, or a compressed message set. */
     private int printLegacy(byte[] entry, long position) {
-        List<String> lines = new ArrayList<>();
+        List<DumpEntry> lines = new ArrayList<>();
         long first = -1;
         long last = -1;
         try (LegacyRecordReader records = LegacyRecordReader.open(ByteBuffer.wrap(entry))) {
             while (records.next()) {
                 first = lines.isEmpty() ? records.offset() : first;
                 last = records.offset();
-                lines.add("    " + last + " timestamp " + records.timestampMs() + " key " + text(records.key())
-                        + " value " + text(records.value()));
+                lines.add(new DumpEntry.LogRecord(
+                        last, records.timestampMs(), List.of(), text(records.key()), text(records.value())));
             }
-            console.println(String.format(
-                    Locale.ROOT,
-                    "  offsets %d-%d position %d size %d records %d format %d%s %s",
+            out.accept(new DumpEntry.LegacyBatch(
                     first,
                     last,
                     position,
                     entry.length,
                     lines.size(),
                     records.magic(),
-                    records.isLogAppendTime() ? " (append time)" : "",
+                    records.isLogAppendTime(),
                     records.compression().name().toLowerCase(Locale.ROOT)));
             if (deep) {
-                lines.forEach(console::println);
+                lines.forEach(out);
             }
         } catch (CorruptRecordException e) {
             reportCorruption(position, String.valueOf(e.getMessage()));
@@ -158,9 +155,7 @@ final class SegmentDump {
     }
 
     private void printHeader(long position) {
-        console.println(String.format(
-                Locale.ROOT,
-                "  offsets %d-%d position %d size %d records %d epoch %d timestamp %d%s %s producer %d epoch %d sequence %d%s%s",
+        out.accept(new DumpEntry.Batch(
                 batch.baseOffset(),
                 batch.lastOffset(),
                 position,
@@ -168,15 +163,15 @@ final class SegmentDump {
                 batch.recordCount(),
                 batch.leaderEpoch(),
                 batch.maxTimestampMs(),
-                batch.isLogAppendTime() ? " (append time)" : "",
+                batch.isLogAppendTime(),
                 Compression.ofId(batch.compressionId())
                         .map(codec -> codec.name().toLowerCase(Locale.ROOT))
                         .orElse("codec " + batch.compressionId()),
                 batch.producerId(),
                 batch.producerEpoch(),
                 batch.baseSequence(),
-                batch.isTransactional() ? " transactional" : "",
-                batch.isControl() ? " control" : ""));
+                batch.isTransactional(),
+                batch.isControl()));
     }
 
     private void check(long position) {
@@ -198,16 +193,19 @@ final class SegmentDump {
     private void printRecords(long position) {
         try (RecordReader records = RecordReader.open(batch)) {
             while (records.next()) {
-                String headers = headers(records);
-                console.println("    " + records.offset() + " timestamp " + records.timestampMs() + headers + " key "
-                        + text(records.key()) + " value " + value(records));
+                out.accept(new DumpEntry.LogRecord(
+                        records.offset(),
+                        records.timestampMs(),
+                        headers(records),
+                        text(records.key()),
+                        value(records)));
             }
         } catch (CorruptRecordException e) {
             reportCorruption(position, String.valueOf(e.getMessage()));
         }
     }
 
-    private String value(RecordReader records) {
+    private @Nullable String value(RecordReader records) {
         if (batch.isControl()) {
             return ControlRecord.parse(records.key(), records.value())
                     .map(control -> control.type() + " by coordinator epoch " + control.coordinatorEpoch())
@@ -216,24 +214,23 @@ final class SegmentDump {
         return text(records.value());
     }
 
-    private static String headers(RecordReader records) throws CorruptRecordException {
-        StringBuilder text = new StringBuilder();
+    private static List<DumpEntry.Header> headers(RecordReader records) throws CorruptRecordException {
+        List<DumpEntry.Header> headers = new ArrayList<>();
         for (RecordHeader header : records.headers()) {
-            text.append(text.length() == 0 ? " headers " : ",");
-            text.append(header.key()).append('=').append(text(header.value()));
+            headers.add(new DumpEntry.Header(header.key(), text(header.value())));
         }
-        return text.toString();
+        return headers;
     }
 
-    private static String text(@Nullable ByteBuffer bytes) {
+    private static @Nullable String text(@Nullable ByteBuffer bytes) {
         return bytes == null
-                ? "null"
+                ? null
                 : StandardCharsets.UTF_8.decode(bytes.duplicate()).toString();
     }
 
     private int reportCorruption(long position, String what) {
         errorCount++;
-        console.println("  CORRUPT at position " + position + ": " + what);
+        out.accept(new DumpEntry.Corruption(position, what));
         return 0;
     }
 }

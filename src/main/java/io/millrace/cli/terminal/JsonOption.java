@@ -1,5 +1,7 @@
 package io.millrace.cli.terminal;
 
+import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import picocli.CommandLine.Option;
 
@@ -22,6 +24,11 @@ public final class JsonOption {
         } else {
             asText.accept(result);
         }
+    }
+
+    /** Like {@link #print}, for a list. The JSON is an object with one field, so that others can be added. */
+    public <T> void printList(Console console, String field, List<T> items, Consumer<List<T>> asText) {
+        print(console, Map.of(field, items), result -> asText.accept(items));
     }
 
     /** Returns the console for progress and advice. With the option, it prints everything to standard error. */

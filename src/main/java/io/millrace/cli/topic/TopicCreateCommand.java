@@ -8,6 +8,7 @@ import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.common.config.Quantity;
 import io.millrace.common.config.topic.ScheduleSettings;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +71,17 @@ final class TopicCreateCommand implements Callable<Integer> {
                     .map(name -> new NewTopic(name, partitions, replicationFactor).configs(Quantity.normalize(configs)))
                     .toList();
             CreateTopicsResult result = topics.admin().createTopics(wanted);
+            // Report every topic that was created before the first failure ends the command.
+            List<String> rejected = new ArrayList<>();
             for (String name : names) {
+                try {
+                    result.numPartitions(name).get();
+                    report(name, result);
+                } catch (ExecutionException failed) {
+                    rejected.add(name);
+                }
+            }
+            for (String name : rejected) {
                 report(name, result);
             }
             for (String name : names) {

@@ -5,11 +5,16 @@ import io.millrace.cli.client.Topics;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.JsonOption;
 import io.millrace.cli.terminal.Table;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
@@ -18,6 +23,7 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -37,6 +43,24 @@ final class TopicDescribeCommand implements Callable<Integer> {
     @Option(names = "--all-configs", description = "Show all configs, not only topic-level overrides.")
     private boolean allConfigs;
 
+    @Mixin
+    private JsonOption json = new JsonOption();
+
+    private record Topic(String name, String id, boolean tiered, List<Setting> configs, List<Partition> partitions) {}
+
+    private record Setting(String name, @Nullable String value, boolean sensitive, String source) {}
+
+    private record Partition(
+            int partition,
+            @Nullable Integer leader,
+            List<Integer> replicas,
+            List<Integer> isr,
+            List<Integer> elr,
+            @Nullable Long startOffset,
+            @Nullable Long endOffset,
+            @Nullable Long lastRemoteOffset,
+            @Nullable Long localStartOffset) {}
+
     TopicDescribeCommand(Console console) {
         this.console = console;
     }
@@ -47,88 +71,103 @@ final class TopicDescribeCommand implements Callable<Integer> {
             var described = topics.describe(names);
             Map<TopicPartition, Long> starts = topics.knownOffsets(described.values(), OffsetSpec.earliest());
             Map<TopicPartition, Long> ends = topics.knownOffsets(described.values(), OffsetSpec.latest());
+            List<Topic> found = new ArrayList<>();
             for (TopicDescription topic : described.values()) {
-                heading(topic, topics.config(topic.name()));
-                partitions(topic, starts, ends).print(console);
-                printEligibleLeaders(topic);
-                if (Topics.isTiered(topics.config(topic.name()))) {
-                    tieredOffsetsTable(topics, topic).print(console);
-                }
+                found.add(describe(topics, topic, starts, ends));
             }
+            json.printList(console, "topics", found, all -> all.forEach(this::print));
+            topics.requireAllLeadersResponded();
         }
         return ExitCode.OK;
     }
 
-    private void heading(TopicDescription topic, Config config) {
-        int count = topic.partitions().size();
-        console.println(
-                "Topic " + topic.name() + ", ID " + topic.topicId() + ", " + DisplayFormat.count(count, "partition"));
-        config.entries().stream()
-                .filter(entry -> allConfigs || entry.source() == ConfigSource.DYNAMIC_TOPIC_CONFIG)
-                .map(TopicDescribeCommand::setting)
-                .sorted()
-                .forEach(line -> console.println("  " + line));
-    }
-
-    private void printEligibleLeaders(TopicDescription topic) {
+    private Topic describe(
+            Topics topics, TopicDescription topic, Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends)
+            throws InterruptedException, ExecutionException {
+        Config config = topics.config(topic.name());
+        boolean tiered = Topics.isTiered(config);
+        Map<TopicPartition, Long> local =
+                tiered ? topics.knownOffsets(List.of(topic), OffsetSpec.earliestLocal()) : starts;
+        Map<TopicPartition, Long> remote =
+                tiered ? topics.knownOffsets(List.of(topic), OffsetSpec.latestTiered()) : Map.of();
+        List<Partition> partitions = new ArrayList<>();
         for (TopicPartitionInfo partition : topic.partitions()) {
-            if (partition.elr() != null && !partition.elr().isEmpty()) {
-                console.println("Eligible leader replicas (ELR) of partition " + partition.partition() + ": "
-                        + ids(partition.elr()));
-            }
+            TopicPartition key = new TopicPartition(topic.name(), partition.partition());
+            Long lastRemote = remote.get(key);
+            partitions.add(new Partition(
+                    partition.partition(),
+                    partition.leader() == null ? null : partition.leader().id(),
+                    ids(partition.replicas()),
+                    ids(partition.isr()),
+                    partition.elr() == null ? List.of() : ids(partition.elr()),
+                    starts.get(key),
+                    ends.get(key),
+                    lastRemote == null || lastRemote < starts.getOrDefault(key, 0L) ? null : lastRemote,
+                    local.get(key)));
         }
-    }
-
-    private static String setting(ConfigEntry entry) {
-        String value = entry.isSensitive() ? "(hidden)" : entry.value();
-        String source = entry.source() == ConfigSource.DYNAMIC_TOPIC_CONFIG ? "" : "  (" + sourceOf(entry) + ")";
-        return entry.name() + "=" + value + source;
+        List<Setting> configs = config.entries().stream()
+                .filter(entry -> allConfigs || entry.source() == ConfigSource.DYNAMIC_TOPIC_CONFIG)
+                .sorted(Comparator.comparing(ConfigEntry::name))
+                .map(entry -> new Setting(
+                        entry.name(), entry.isSensitive() ? null : entry.value(), entry.isSensitive(), sourceOf(entry)))
+                .toList();
+        return new Topic(topic.name(), topic.topicId().toString(), tiered, configs, partitions);
     }
 
     private static String sourceOf(ConfigEntry entry) {
-        return entry.source() == ConfigSource.DEFAULT_CONFIG ? "default" : "broker";
+        return switch (entry.source()) {
+            case DYNAMIC_TOPIC_CONFIG -> "topic";
+            case DEFAULT_CONFIG -> "default";
+            default -> "broker";
+        };
     }
 
-    private static Table partitions(
-            TopicDescription topic, Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends) {
+    private void print(Topic topic) {
+        console.println("Topic " + topic.name() + ", ID " + topic.id() + ", "
+                + DisplayFormat.count(topic.partitions().size(), "partition"));
+        for (Setting config : topic.configs()) {
+            console.println("  " + config.name() + "=" + (config.sensitive() ? "(hidden)" : config.value())
+                    + (config.source().equals("topic") ? "" : "  (" + config.source() + ")"));
+        }
         Table table = new Table("partition", "leader", "replicas", "isr", "start", "end");
-        for (TopicPartitionInfo partition : topic.partitions()) {
-            TopicPartition key = new TopicPartition(topic.name(), partition.partition());
+        for (Partition partition : topic.partitions()) {
             table.row(
                     partition.partition(),
-                    partition.leader() == null ? "none" : partition.leader().idString(),
-                    ids(partition.replicas()),
-                    ids(partition.isr()),
-                    offset(starts, key),
-                    offset(ends, key));
+                    Objects.toString(partition.leader(), "none"),
+                    join(partition.replicas()),
+                    join(partition.isr()),
+                    Objects.toString(partition.startOffset(), "unknown"),
+                    Objects.toString(partition.endOffset(), "unknown"));
         }
-        return table;
+        table.print(console);
+        for (Partition partition : topic.partitions()) {
+            if (!partition.elr().isEmpty()) {
+                console.println("Eligible leader replicas (ELR) of partition " + partition.partition() + ": "
+                        + join(partition.elr()));
+            }
+        }
+        if (topic.tiered()) {
+            printTieredOffsets(topic);
+        }
     }
 
     /** Shows the remote and local offset ranges, which may overlap. */
-    private static Table tieredOffsetsTable(Topics topics, TopicDescription topic)
-            throws InterruptedException, ExecutionException {
-        Map<TopicPartition, Long> onDisk = topics.offsets(List.of(topic), OffsetSpec.earliestLocal());
-        Map<TopicPartition, Long> inStore = topics.offsets(List.of(topic), OffsetSpec.latestTiered());
-        Map<TopicPartition, Long> starts = topics.offsets(List.of(topic), OffsetSpec.earliest());
+    private void printTieredOffsets(Topic topic) {
         Table table = new Table("partition", "last remote offset", "local start offset");
-        for (TopicPartitionInfo partition : topic.partitions()) {
-            TopicPartition key = new TopicPartition(topic.name(), partition.partition());
-            Long last = inStore.get(key);
+        for (Partition partition : topic.partitions()) {
             table.row(
                     partition.partition(),
-                    last == null || last < starts.getOrDefault(key, 0L) ? "-" : last.toString(),
-                    offset(onDisk, key));
+                    Objects.toString(partition.lastRemoteOffset(), "-"),
+                    Objects.toString(partition.localStartOffset(), "unknown"));
         }
-        return table;
+        table.print(console);
     }
 
-    private static String offset(Map<TopicPartition, Long> offsets, TopicPartition partition) {
-        Long offset = offsets.get(partition);
-        return offset == null ? "unknown" : offset.toString();
+    private static List<Integer> ids(List<Node> nodes) {
+        return nodes.stream().map(Node::id).toList();
     }
 
-    private static String ids(List<Node> nodes) {
-        return String.join(",", nodes.stream().map(Node::idString).toList());
+    private static String join(List<Integer> ids) {
+        return ids.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 }

@@ -4,13 +4,19 @@ import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.client.Topics;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.JsonOption;
 import io.millrace.cli.terminal.Table;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -31,6 +37,17 @@ final class TopicListCommand implements Callable<Integer> {
     @Option(names = "--internal", description = "Include internal topics.")
     private boolean internal;
 
+    @Mixin
+    private JsonOption json = new JsonOption();
+
+    private record Name(String name) {}
+
+    private record Summary(
+            String name,
+            int partitions,
+            int replicationFactor,
+            @Nullable Long records) {}
+
     TopicListCommand(Console console) {
         this.console = console;
     }
@@ -42,23 +59,39 @@ final class TopicListCommand implements Callable<Integer> {
             Set<String> names =
                     new TreeSet<>(topics.admin().listTopics(options).names().get());
             if (detailed) {
-                table(topics, names).print(console);
+                json.printList(console, "topics", summaries(topics, names), this::print);
+                topics.requireAllLeadersResponded();
             } else {
-                names.forEach(console::println);
+                json.printList(
+                        console,
+                        "topics",
+                        names.stream().map(Name::new).toList(),
+                        all -> names.forEach(console::println));
             }
         }
         return ExitCode.OK;
     }
 
-    private static Table table(Topics topics, Set<String> names) throws InterruptedException, ExecutionException {
+    private static List<Summary> summaries(Topics topics, Set<String> names)
+            throws InterruptedException, ExecutionException {
+        Collection<TopicDescription> described = topics.describeExisting(names).values();
+        Map<String, Long> counts = topics.recordCounts(described);
+        return described.stream()
+                .map(topic -> new Summary(
+                        topic.name(),
+                        topic.partitions().size(),
+                        topic.partitions().get(0).replicas().size(),
+                        counts.get(topic.name())))
+                .toList();
+    }
+
+    private void print(List<Summary> topics) {
         Table table = new Table("topic", "partitions", "replication", "records");
-        var described = topics.describeExisting(names);
-        var counts = topics.recordCounts(described.values());
-        for (TopicDescription topic : described.values()) {
-            int replication = topic.partitions().get(0).replicas().size();
-            Long records = counts.get(topic.name());
-            table.row(topic.name(), topic.partitions().size(), replication, records == null ? "unknown" : records);
-        }
-        return table;
+        topics.forEach(topic -> table.row(
+                topic.name(),
+                topic.partitions(),
+                topic.replicationFactor(),
+                Objects.toString(topic.records(), "unknown")));
+        table.print(console);
     }
 }

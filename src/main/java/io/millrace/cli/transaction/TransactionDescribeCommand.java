@@ -4,13 +4,17 @@ import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.JsonOption;
 import io.millrace.cli.terminal.Table;
 import io.millrace.common.Clock;
 import io.millrace.common.text.Amounts;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
@@ -18,6 +22,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.TransactionDescription;
 import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -51,6 +56,23 @@ final class TransactionDescribeCommand implements Callable<Integer> {
             description = "HTTP address of any broker, used to look up the client ID and host.")
     private Optional<String> http = Optional.empty();
 
+    @Mixin
+    private JsonOption json = new JsonOption();
+
+    private record Transaction(
+            String transactionalId,
+            int coordinator,
+            long producerId,
+            int producerEpoch,
+            String state,
+            long timeoutMs,
+            @Nullable Long ageMs,
+            List<Partition> partitions,
+            @Nullable String clientId,
+            @Nullable String clientHost) {}
+
+    private record Partition(String topic, int partition) {}
+
     TransactionDescribeCommand(Console console, Clock clock) {
         this.console = console;
         this.clock = clock;
@@ -58,46 +80,60 @@ final class TransactionDescribeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, ExecutionException {
-        Table table = new Table(Stream.concat(COLUMNS.stream(), http.isPresent() ? Stream.of("owner") : Stream.empty())
-                .toArray(String[]::new));
         Optional<BrokerHttpClient> node = http.map(given -> client.http(http));
+        List<Transaction> transactions = new ArrayList<>();
         try (Admin admin = client.admin()) {
             for (var described : KnownTransactions.describe(admin, ids).entrySet()) {
-                addTo(table, described.getKey(), described.getValue(), node);
+                transactions.add(describe(described.getKey(), described.getValue(), node));
             }
         }
-        table.print(console);
+        json.printList(console, "transactions", transactions, this::print);
         return ExitCode.OK;
     }
 
-    private static String owner(String id, Optional<BrokerHttpClient> node) throws InterruptedException {
-        if (node.isEmpty()) {
-            return "";
-        }
-        JsonObject known = node.get().get("/admin/transactions/" + BrokerHttpClient.urlEncode(id));
-        String client = known.getString("client_id");
-        return client == null ? "unknown" : client + " (" + known.getString("client_host", "-") + ")";
-    }
-
-    private void addTo(Table table, String id, TransactionDescription transaction, Optional<BrokerHttpClient> node)
+    private Transaction describe(String id, TransactionDescription transaction, Optional<BrokerHttpClient> node)
             throws InterruptedException {
-        String age = transaction.transactionStartTimeMs().isPresent()
-                ? Amounts.duration(
-                        clock.nowMs() - transaction.transactionStartTimeMs().getAsLong())
-                : "-";
-        String partitions = transaction.topicPartitions().stream()
+        JsonObject owner = node.isEmpty()
+                ? new JsonObject()
+                : node.get().get("/admin/transactions/" + BrokerHttpClient.urlEncode(id));
+        OptionalLong startMs = transaction.transactionStartTimeMs();
+        List<Partition> partitions = transaction.topicPartitions().stream()
                 .sorted(Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition))
-                .map(TopicPartition::toString)
-                .collect(Collectors.joining(","));
-        table.row(
+                .map(partition -> new Partition(partition.topic(), partition.partition()))
+                .toList();
+        return new Transaction(
                 id,
                 transaction.coordinatorId(),
                 transaction.producerId(),
                 transaction.producerEpoch(),
-                transaction.state(),
-                Amounts.duration(transaction.transactionTimeoutMs()),
-                age,
-                partitions.isEmpty() ? "-" : partitions,
-                owner(id, node));
+                transaction.state().toString(),
+                transaction.transactionTimeoutMs(),
+                startMs.isPresent() ? clock.nowMs() - startMs.getAsLong() : null,
+                partitions,
+                owner.getString("client_id"),
+                owner.getString("client_host"));
+    }
+
+    private void print(List<Transaction> transactions) {
+        Table table = new Table(Stream.concat(COLUMNS.stream(), http.isPresent() ? Stream.of("owner") : Stream.empty())
+                .toArray(String[]::new));
+        for (Transaction each : transactions) {
+            String partitions = each.partitions().stream()
+                    .map(partition -> partition.topic() + "-" + partition.partition())
+                    .collect(Collectors.joining(","));
+            table.row(
+                    each.transactionalId(),
+                    each.coordinator(),
+                    each.producerId(),
+                    each.producerEpoch(),
+                    each.state(),
+                    Amounts.duration(each.timeoutMs()),
+                    each.ageMs() == null ? "-" : Amounts.duration(each.ageMs()),
+                    partitions.isEmpty() ? "-" : partitions,
+                    each.clientId() == null
+                            ? "unknown"
+                            : each.clientId() + " (" + Objects.toString(each.clientHost(), "-") + ")");
+        }
+        table.print(console);
     }
 }

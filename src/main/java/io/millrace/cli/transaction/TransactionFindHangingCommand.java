@@ -3,6 +3,7 @@ package io.millrace.cli.transaction;
 import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.JsonOption;
 import io.millrace.cli.terminal.Table;
 import io.millrace.common.Clock;
 import io.millrace.common.text.Amounts;
@@ -42,6 +43,12 @@ final class TransactionFindHangingCommand implements Callable<Integer> {
                     + " of a healthy transaction. Default: 15m.")
     private Duration olderThan = Duration.ofMinutes(15);
 
+    @Mixin
+    private JsonOption json = new JsonOption();
+
+    private record Hanging(
+            String topic, int partition, long producerId, int producerEpoch, long startOffset, long idleMs) {}
+
     TransactionFindHangingCommand(Console console, Clock clock) {
         this.console = console;
         this.clock = clock;
@@ -55,23 +62,35 @@ final class TransactionFindHangingCommand implements Callable<Integer> {
             List<OpenTransaction> old = transactions.find(transactions.partitions(topics)).stream()
                     .filter(open -> open.producer().lastTimestamp() <= before)
                     .toList();
-            List<OpenTransaction> hanging = transactions.findHanging(old);
-            if (hanging.isEmpty()) {
-                console.printlnAndFlush("No hanging transactions found.");
-                return ExitCode.OK;
-            }
-            Table table = new Table("partition", "producer id", "epoch", "start offset", "idle for");
-            for (OpenTransaction open : hanging) {
-                table.row(
-                        open.partition(),
-                        open.producer().producerId(),
-                        open.producer().producerEpoch(),
-                        open.startOffset(),
-                        Amounts.duration(clock.nowMs() - open.producer().lastTimestamp()));
-            }
-            table.print(console);
-            console.printErr("To abort one, run 'millrace transaction abort --hanging PARTITION --producer-id ID'.");
+            List<Hanging> hanging = transactions.findHanging(old).stream()
+                    .map(open -> new Hanging(
+                            open.partition().topic(),
+                            open.partition().partition(),
+                            open.producer().producerId(),
+                            open.producer().producerEpoch(),
+                            open.startOffset(),
+                            clock.nowMs() - open.producer().lastTimestamp()))
+                    .toList();
+            json.printList(console, "transactions", hanging, this::print);
         }
         return ExitCode.OK;
+    }
+
+    private void print(List<Hanging> hanging) {
+        if (hanging.isEmpty()) {
+            console.printlnAndFlush("No hanging transactions found.");
+            return;
+        }
+        Table table = new Table("partition", "producer id", "epoch", "start offset", "idle for");
+        for (Hanging open : hanging) {
+            table.row(
+                    open.topic() + "-" + open.partition(),
+                    open.producerId(),
+                    open.producerEpoch(),
+                    open.startOffset(),
+                    Amounts.duration(open.idleMs()));
+        }
+        table.print(console);
+        console.printErr("To abort one, run 'millrace transaction abort --hanging PARTITION --producer-id ID'.");
     }
 }

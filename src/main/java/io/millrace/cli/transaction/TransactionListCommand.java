@@ -4,10 +4,13 @@ import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.JsonOption;
 import io.millrace.cli.terminal.Table;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -52,6 +55,11 @@ final class TransactionListCommand implements Callable<Integer> {
             description = "List only transactional IDs that fully match this regular expression.")
     private Optional<String> pattern = Optional.empty();
 
+    @Mixin
+    private JsonOption json = new JsonOption();
+
+    private record Listed(String transactionalId, int coordinator, long producerId, String state) {}
+
     TransactionListCommand(Console console) {
         this.console = console;
     }
@@ -65,11 +73,15 @@ final class TransactionListCommand implements Callable<Integer> {
         try (Admin admin = client.admin()) {
             Map<Integer, Collection<TransactionListing>> listed = new TreeMap<>(
                     admin.listTransactions(options).allByBrokerId().get());
-            Table table = new Table("transactional id", "coordinator", "producer id", "state");
+            List<Listed> found = new ArrayList<>();
             listed.forEach((node, transactions) -> transactions.stream()
                     .sorted((one, other) -> one.transactionalId().compareTo(other.transactionalId()))
-                    .forEach(each -> table.row(each.transactionalId(), node, each.producerId(), each.state())));
-            table.print(console);
+                    .forEach(each -> found.add(new Listed(
+                            each.transactionalId(),
+                            node,
+                            each.producerId(),
+                            each.state().toString()))));
+            json.printList(console, "transactions", found, this::print);
         } catch (ExecutionException failed) {
             if (failed.getCause() instanceof PolicyViolationException) {
                 throw CommandFailure.failed(
@@ -79,6 +91,13 @@ final class TransactionListCommand implements Callable<Integer> {
             throw failed;
         }
         return ExitCode.OK;
+    }
+
+    private void print(List<Listed> transactions) {
+        Table table = new Table("transactional id", "coordinator", "producer id", "state");
+        transactions.forEach(
+                each -> table.row(each.transactionalId(), each.coordinator(), each.producerId(), each.state()));
+        table.print(console);
     }
 
     private static TransactionState state(String text) {

@@ -2,11 +2,14 @@ package io.millrace.cli.user;
 
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.JsonOption;
 import io.millrace.security.login.PasswordGenerator;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The source of a new password: generated unless the user supplies one. Confined to its command. */
@@ -16,6 +19,12 @@ final class PasswordOption {
             description =
                     "Read the password from standard input. By default, a password is generated and printed once.")
     private boolean given;
+
+    @Mixin
+    private JsonOption json = new JsonOption();
+
+    /** The password is null unless it was generated. */
+    private record Account(String name, @Nullable String password) {}
 
     /** Returns the first line of standard input or a generated password. */
     String password(Console console) throws IOException {
@@ -32,7 +41,9 @@ final class PasswordOption {
 
     /** Prints a generated password on its own line, for scripts. It cannot be retrieved later. */
     void show(Console console, String user, String password) {
-        if (!given) {
+        if (json.enabled()) {
+            console.printJson(new Account(user, given ? null : password));
+        } else if (!given) {
             console.printErr("Password for " + user + " (it will not be shown again):");
             console.printlnAndFlush(password);
         }

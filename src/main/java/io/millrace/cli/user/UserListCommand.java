@@ -3,8 +3,11 @@ package io.millrace.cli.user;
 import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.JsonOption;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.UserScramCredentialsDescription;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -16,6 +19,19 @@ final class UserListCommand implements Callable<Integer> {
     @Mixin
     private ClientOptions client = new ClientOptions();
 
+    @Mixin
+    private JsonOption json = new JsonOption();
+
+    private record User(String name, List<String> mechanisms) {
+        static User of(UserScramCredentialsDescription user) {
+            return new User(
+                    user.name(),
+                    user.credentialInfos().stream()
+                            .map(credential -> credential.mechanism().mechanismName())
+                            .toList());
+        }
+    }
+
     UserListCommand(Console console) {
         this.console = console;
     }
@@ -23,7 +39,11 @@ final class UserListCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException, ExecutionException {
         try (UserAccounts users = UserAccounts.connect(client)) {
-            users.all().keySet().forEach(console::println);
+            json.printList(
+                    console,
+                    "users",
+                    users.all().values().stream().map(User::of).toList(),
+                    all -> all.forEach(user -> console.println(user.name())));
         }
         return ExitCode.OK;
     }

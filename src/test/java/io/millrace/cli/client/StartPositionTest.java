@@ -43,6 +43,16 @@ class StartPositionTest {
         assertThatThrownBy(() -> start(new StartPosition.At(101))).isInstanceOf(CommandFailure.class);
     }
 
+    @Test
+    void readsADurationAsATimeBeforeNow() {
+        assertThat(StartPosition.parse("10m", 700_000)).isEqualTo(new StartPosition.Since(100_000));
+        assertThat(StartPosition.parse("PT1S", 700_000)).isEqualTo(new StartPosition.Since(699_000));
+        assertThat(StartPosition.parse("7d", 700_000)).isEqualTo(new StartPosition.Since(0));
+        assertThat(StartPosition.parse("10", 700_000)).isEqualTo(new StartPosition.At(10));
+        assertThat(StartPosition.parse("1970-01-01T00:00:01Z", 700_000)).isEqualTo(new StartPosition.Since(1_000));
+        assertThatThrownBy(() -> StartPosition.parse("10x", 0)).isInstanceOf(TypeConversionException.class);
+    }
+
     private static long start(StartPosition position) {
         return ReadPlan.start(position, PARTITION, 10, 100, 55);
     }

@@ -15,7 +15,8 @@ public final class RegistrySerdes implements RecordSerdes {
     }
 
     @Override
-    public UnaryOperator<ConsumerRecord<byte[], byte[]>> decoder(BrokerHttpClient registry, Console console) {
-        return new SchemaDecoder(new SchemaClient(registry), console)::decoded;
+    public UnaryOperator<ConsumerRecord<byte[], byte[]>> decoder(
+            BrokerHttpClient registry, Console console, Runnable onFailure) {
+        return new SchemaDecoder(new SchemaClient(registry), console, onFailure)::decoded;
     }
 }

@@ -27,12 +27,14 @@ import org.jspecify.annotations.Nullable;
 final class SchemaDecoder {
     private final SchemaClient registry;
     private final Console console;
+    private final Runnable onFailure;
     private final Map<SchemaTag, Optional<ParsedSchema>> schemaCache = new HashMap<>();
     private final Set<String> warned = new HashSet<>();
 
-    SchemaDecoder(SchemaClient registry, Console console) {
+    SchemaDecoder(SchemaClient registry, Console console, Runnable onFailure) {
         this.registry = registry;
         this.console = console;
+        this.onFailure = onFailure;
     }
 
     /** Returns the record with its key and value converted to JSON, if they have schemas. */
@@ -63,6 +65,9 @@ final class SchemaDecoder {
         boolean mayBeNumber = WireFormat.mayBeNumber(payload, framed.get());
         Optional<ParsedSchema> schema = schemaCache.computeIfAbsent(framed.get().tag(), this::find);
         if (schema.isEmpty()) {
+            if (!mayBeNumber) {
+                onFailure.run();
+            }
             return mayBeNumber
                     ? bytes
                     : SchemaFormats.decodeWithoutSchema(framed.get())
@@ -76,6 +81,7 @@ final class SchemaDecoder {
         if (mayBeNumber) {
             return bytes;
         }
+        onFailure.run();
         warnOnce(
                 what + framed.get().tag(),
                 "Cannot decode the " + what + " of " + record.topic() + "-" + record.partition() + " at offset "
