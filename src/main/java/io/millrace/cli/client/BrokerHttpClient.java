@@ -115,7 +115,7 @@ public final class BrokerHttpClient {
             return json instanceof JsonObject object ? object.getInteger("error_code", 0) : 0;
         }
 
-        private String errorMessage() {
+        public String errorMessage() {
             return json instanceof JsonObject object
                     ? object.getString("detail", object.getString("message", object.encode()))
                     : String.valueOf(json);

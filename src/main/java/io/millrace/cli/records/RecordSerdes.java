@@ -46,7 +46,10 @@ public interface RecordSerdes {
     /** Returns an encoder of JSON lines. Fails the command if the topic has no value schema. */
     Encoder encoder(BrokerHttpClient registry, String topic);
 
-    /** Returns a function that converts a record's key and value to JSON, and prints its warnings to the console. */
+    /**
+     * Returns a function that converts a record's key and value to JSON, and prints its warnings to the console.
+     * It calls {@code onFailure} for each key or value that it cannot decode.
+     */
     UnaryOperator<ConsumerRecord<byte[], byte[]>> decoder(
             BrokerHttpClient registry, Console console, Runnable onFailure);
 }

@@ -30,6 +30,16 @@ public final class CommandFailure extends RuntimeException {
         return failure;
     }
 
+    /** Fails a command that has printed a result without the parts of these brokers. */
+    public static void requireAllResponded(List<Integer> unresponsiveBrokers) {
+        if (!unresponsiveBrokers.isEmpty()) {
+            throw failed("The result may be incomplete: no response from "
+                    + DisplayFormat.names(unresponsiveBrokers.stream()
+                            .map(id -> "broker " + id)
+                            .toList()) + ". See 'millrace cluster status'.");
+        }
+    }
+
     /** Creates a usage error (exit code 2). */
     public static CommandFailure usage(String sentence) {
         return new CommandFailure(ExitCode.USAGE, sentence);

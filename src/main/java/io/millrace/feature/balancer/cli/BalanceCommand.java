@@ -7,12 +7,15 @@ import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.JsonOption;
 import io.millrace.cli.terminal.Table;
+import io.millrace.feature.balancer.http.BalanceReport;
+import io.millrace.feature.balancer.http.BalanceReport.Move;
+import io.millrace.feature.balancer.http.BalanceReport.Moves;
+import io.millrace.feature.balancer.http.BalanceReport.WaitReason;
 import io.millrace.metadata.move.MoveImage;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -49,77 +52,73 @@ public final class BalanceCommand implements Callable<Integer> {
         if (limit < 0 || limit > MoveImage.MAX_HISTORY) {
             throw CommandFailure.usage("--limit must be between 0 and " + MoveImage.MAX_HISTORY + ".");
         }
-        JsonObject status = node.httpClient().get("/admin/balance?limit=" + limit);
+        BalanceReport status = node.httpClient().get("/admin/balance?limit=" + limit, BalanceReport.class);
         json.print(console, status, this::print);
         return ExitCode.OK;
     }
 
-    private void print(JsonObject status) {
-        console.println(status.getString("message"));
-        if (status.getString("state").equals("standalone")) {
+    private void print(BalanceReport status) {
+        console.println(status.message());
+        if (status.state().equals("standalone")) {
             return;
         }
-        console.println("balance=" + status.getString("mode") + ", at most "
-                + DisplayFormat.bytes(status.getDouble("bytes_per_second")) + "/s per broker");
-        objects(status.getJsonArray("underloaded")).forEach(broker -> console.println(broker.getString("message")));
+        console.println("balance=" + status.mode() + ", at most "
+                + DisplayFormat.bytes((double) status.bytesPerSecond()) + "/s per broker");
+        status.underloaded().forEach(broker -> console.println(broker.message()));
 
-        moves("In flight", status.getJsonObject("in_flight"), "lag", BalanceCommand::lag);
-        JsonObject plan = status.getJsonObject("plan");
-        boolean preview = plan.getBoolean("preview");
+        moves("In flight", status.inFlight(), "lag", BalanceCommand::lag);
+        Moves plan = status.plan();
+        boolean preview = Boolean.TRUE.equals(plan.preview());
         String title = preview ? "Preview of the first round with balance=on" : "Deferred";
-        if (preview && plan.getInteger("total") == 0) {
+        if (preview && plan.total() == 0) {
             console.println("");
             console.println(title + ": no moves");
         }
         moves(title, plan, "", move -> "");
-        for (JsonObject wait : objects(status.getJsonArray("waits"))) {
-            String example = wait.getString("example");
-            console.println("  " + wait.getString("explanation") + (example == null ? "" : " Example: " + example));
+        for (WaitReason wait : status.waits()) {
+            String example = wait.example();
+            console.println("  " + wait.explanation() + (example == null ? "" : " Example: " + example));
         }
-        moves("History, newest first", status.getJsonObject("history"), "result", BalanceCommand::result);
+        moves("History, newest first", status.history(), "result", BalanceCommand::result);
     }
 
-    private void moves(String title, JsonObject list, String heading, Function<JsonObject, String> detail) {
-        int total = list.getInteger("total");
+    private void moves(String title, Moves list, String heading, Function<Move, String> detail) {
+        int total = list.total();
         if (total == 0) {
             return;
         }
-        List<JsonObject> moves = objects(list.getJsonArray("moves"));
+        List<Move> moves = list.moves();
         console.println("");
         console.println(title + ": " + DisplayFormat.count(total, "move")
                 + (moves.size() < total ? ", " + moves.size() + " shown (see --limit)" : ""));
         Table table = new Table("partition", "move", "replicas", "size", heading, "reason");
-        for (JsonObject move : moves) {
-            boolean leader = move.getString("kind").equals("leader");
-            String message = move.getString("message");
+        for (Move move : moves) {
+            boolean leader = move.kind().equals("leader");
+            String message = move.message();
             table.row(
-                    move.getString("topic") + "-" + move.getInteger("partition"),
-                    move.getString("kind"),
-                    brokers(move.getJsonArray("from")) + " -> " + brokers(move.getJsonArray("to")),
-                    leader ? "-" : DisplayFormat.bytes(move.getDouble("size_bytes")),
+                    move.topic() + "-" + move.partition(),
+                    move.kind(),
+                    brokers(move.from()) + " -> " + brokers(move.to()),
+                    leader ? "-" : DisplayFormat.bytes((double) move.sizeBytes()),
                     detail.apply(move),
-                    move.getString("explanation") + (message == null ? "" : " " + message));
+                    move.explanation() + (message == null ? "" : " " + message));
         }
         if (!moves.isEmpty()) {
             table.print(console);
         }
     }
 
-    private static String lag(JsonObject move) {
-        Long lag = move.getLong("lag");
+    private static String lag(Move move) {
+        Long lag = move.lag();
         return lag == null ? "unknown" : DisplayFormat.count(lag, "record");
     }
 
-    private static String result(JsonObject move) {
-        Instant ended = Instant.ofEpochMilli(move.getLong("ended_ms"));
-        return move.getString("result") + " " + ended.truncatedTo(ChronoUnit.SECONDS);
+    private static String result(Move move) {
+        Instant ended = Instant.ofEpochMilli(Objects.requireNonNull(move.endedMs()));
+        return move.result() + " " + ended.truncatedTo(ChronoUnit.SECONDS);
     }
 
-    private static String brokers(JsonArray ids) {
+    private static String brokers(List<Integer> ids) {
         return ids.stream().map(String::valueOf).collect(Collectors.joining(","));
-    }
-
-    private static List<JsonObject> objects(JsonArray array) {
-        return array.stream().map(JsonObject.class::cast).toList();
     }
 }

@@ -8,6 +8,7 @@ import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
+import io.millrace.http.spec.Param;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.move.MoveImage;
 import io.vertx.core.Future;
@@ -30,12 +31,17 @@ public final class BalanceResource {
     }
 
     public void addTo(RouteTable.Builder routes) {
-        forwarded.register(HANDLER, this::here);
-        routes.get("/admin/balance", onCluster(DESCRIBE), this::fromController, "limit");
+        forwarded.register(HANDLER, request -> here(request).map(ApiReply::ok));
+        routes.get(
+                        "/admin/balance",
+                        onCluster(DESCRIBE),
+                        "Returns the balancer's state, its moves in flight, its plan and its history")
+                .query(Param.number("limit", "Maximum number of moves in each list"))
+                .handle(BalanceReport.class, this::fromController);
     }
 
     /** If the controller is down or runs an older version, this broker reports that, and the moves in its metadata. */
-    private Future<ApiReply> fromController(ApiRequest request) {
+    private Future<BalanceReport> fromController(ApiRequest request) {
         int controller = cluster.image().controllerId();
         if (controller == forwarded.nodeId() || !cluster.image().brokers().containsKey(controller)) {
             return here(request);
@@ -43,13 +49,13 @@ public final class BalanceResource {
         return forwarded
                 .onNode(controller, HANDLER, request, TIMEOUT_MS)
                 .transform(reply -> reply.succeeded() && reply.result().status() == OK
-                        ? Future.succeededFuture(reply.result())
+                        ? Future.succeededFuture(reply.result().bodyAs(BalanceReport.class))
                         : here(request));
     }
 
-    private Future<ApiReply> here(ApiRequest request) {
+    private Future<BalanceReport> here(ApiRequest request) {
         int limit = (int) request.queryNumber("limit", DEFAULT_LIMIT, 0, MoveImage.MAX_HISTORY);
         BalanceJson json = new BalanceJson(request.permissions()::canSeeTopic, limit);
-        return balancer.status().map(status -> ApiReply.json(json.of(status).put("answered_by", forwarded.nodeId())));
+        return balancer.status().map(status -> json.of(status, forwarded.nodeId()));
     }
 }

@@ -4,12 +4,11 @@ import io.millrace.cli.client.NodeOptions;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.JsonOption;
 import io.millrace.cli.terminal.Table;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
-import java.util.List;
+import io.millrace.feature.iceberg.http.TableDetails;
+import io.millrace.feature.iceberg.http.TableSummary;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -27,77 +26,73 @@ final class TableDescribeCommand implements Callable<Integer> {
     @Mixin
     private NodeOptions options = new NodeOptions();
 
+    @Mixin
+    private JsonOption json = new JsonOption();
+
     TableDescribeCommand(Console console) {
         this.console = console;
     }
 
     @Override
     public Integer call() throws InterruptedException {
-        JsonObject table = options.httpClient().get(TableCommand.path(name));
-        console.printlnAndFlush(name + ": " + DisplayFormat.count(table.getLong("rows"), "row") + " in "
-                + DisplayFormat.count(table.getLong("files"), "file") + " of "
-                + DisplayFormat.bytes(table.getLong("bytes")) + formatLag(table));
-        if (!table.getString("trouble").isEmpty()) {
-            console.printlnAndFlush("The table is stalled: " + table.getString("trouble"));
+        json.print(console, options.httpClient().get(TableCommand.path(name), TableDetails.class), this::print);
+        return ExitCode.OK;
+    }
+
+    private void print(TableDetails details) {
+        TableSummary table = details.summary();
+        console.printlnAndFlush(name + ": " + DisplayFormat.count(table.rows(), "row") + " in "
+                + DisplayFormat.count(table.files(), "file") + " of "
+                + DisplayFormat.bytes((double) table.bytes()) + formatLag(table));
+        if (!table.error().isEmpty()) {
+            console.printlnAndFlush("The table is stalled: " + table.error());
         }
-        if (table.getLong("lost_records") > 0) {
-            console.printlnAndFlush(
-                    "The table is missing " + DisplayFormat.count(table.getLong("lost_records"), "record")
-                            + " that the topic deleted before conversion.");
+        if (table.lostRecords() > 0) {
+            console.printlnAndFlush("The table is missing " + DisplayFormat.count(table.lostRecords(), "record")
+                    + " that the topic deleted before conversion.");
         }
         Table columns = new Table("column", "type", "source");
-        objects(table.getJsonArray("columns"))
-                .forEach(column -> columns.row(
-                        column.getString("name"),
-                        column.getString("type"),
-                        column.getJsonArray("from").stream()
-                                .map(String::valueOf)
-                                .collect(Collectors.joining(", "))));
-        if (table.getBoolean("columns_hidden", false)) {
+        details.columns()
+                .forEach(column -> columns.row(column.name(), column.type(), String.join(", ", column.from())));
+        if (details.columnsHidden()) {
             console.printlnAndFlush(
                     "The columns are hidden because you do not have DESCRIBE permission on the subject of their"
                             + " schema.");
         } else {
             columns.print(console);
         }
-        if (!table.getString("note", "").isEmpty()) {
-            console.printlnAndFlush(table.getString("note"));
+        if (!details.note().isEmpty()) {
+            console.printlnAndFlush(details.note());
         }
-        printRejected(table);
-        return ExitCode.OK;
+        printRejected(details);
     }
 
     /** The lag of a stalled table may be unknown. */
-    private static String formatLag(JsonObject table) {
-        long records = table.getLong("lag_records");
-        boolean known = table.getBoolean("lag_known", table.getString("trouble").isEmpty());
+    private static String formatLag(TableSummary table) {
+        long records = table.lagRecords();
+        boolean known = table.lagKnown();
         return records == 0 && !known
                 ? "."
                 : (known ? "; " : "; at least ") + DisplayFormat.count(records, "record") + " behind the topic.";
     }
 
-    private void printRejected(JsonObject table) {
-        if (table.getLong("rejected") == 0) {
+    private void printRejected(TableDetails details) {
+        TableSummary table = details.summary();
+        if (table.rejected() == 0) {
             return;
         }
-        boolean isLatest = table.getString("mode").equals("latest"); // Newer records may exist for the same keys.
-        console.printlnAndFlush(DisplayFormat.count(table.getLong("rejected"), "record")
+        boolean isLatest = table.mode().equals("latest"); // Newer records may exist for the same keys.
+        console.printlnAndFlush(DisplayFormat.count(table.rejected(), "record")
                 + " could not be converted. See the table rejected."
                 + name + ". Run 'millrace table " + (isLatest ? "drop " : "retry ") + name + "' "
                 + (isLatest ? "to rebuild the table." : "to convert them again."));
-        if (table.getBoolean("reasons_hidden", false)) {
+        if (details.reasonsHidden()) {
             console.printlnAndFlush(
                     "The reasons are hidden because they quote records and schemas. You need READ permission on"
                             + " the topic and DESCRIBE permission on its subjects.");
         }
-        table.getJsonArray("reasons").stream()
+        details.reasons().stream()
                 .limit(MAX_REASONS)
-                .map(JsonObject.class::cast)
-                .forEach(reason ->
-                        console.printlnAndFlush("  " + reason.getLong("records") + ": " + reason.getString("reason")));
-    }
-
-    private static List<JsonObject> objects(JsonArray array) {
-        return array.stream().map(JsonObject.class::cast).toList();
+                .forEach(reason -> console.printlnAndFlush("  " + reason.records() + ": " + reason.reason()));
     }
 }

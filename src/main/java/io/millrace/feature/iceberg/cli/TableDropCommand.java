@@ -6,7 +6,7 @@ import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
-import io.vertx.core.json.JsonObject;
+import io.millrace.feature.iceberg.http.DroppedTable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,14 +39,14 @@ final class TableDropCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException, IOException {
         BrokerHttpClient node = options.httpClient();
-        JsonObject plan = node.delete(TableCommand.path(name) + "?dry_run=true");
+        DroppedTable plan = node.delete(TableCommand.path(name) + "?dry_run=true", DroppedTable.class);
         List<String> lines = new ArrayList<>(List.of("Table " + name + " with "
-                + DisplayFormat.count(plan.getLong("rows"), "row") + " will be permanently deleted."));
-        if (plan.getBoolean("begins_again")) {
+                + DisplayFormat.count(plan.summary().rows(), "row") + " will be permanently deleted."));
+        if (plan.recreated()) {
             lines.add("The topic still has table.enable=true, so a new table will be built from its current records.");
         }
         Confirmation.require(console, lines, yes);
-        node.delete(TableCommand.path(name));
+        node.delete(TableCommand.path(name), DroppedTable.class);
         console.printlnAndFlush("Dropped table " + name + ".");
         return ExitCode.OK;
     }

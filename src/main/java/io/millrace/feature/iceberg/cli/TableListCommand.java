@@ -5,8 +5,10 @@ import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.JsonOption;
 import io.millrace.cli.terminal.Table;
-import io.vertx.core.json.JsonObject;
+import io.millrace.feature.iceberg.http.TableList;
+import io.millrace.feature.iceberg.http.TableSummary;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -20,41 +22,39 @@ final class TableListCommand implements Callable<Integer> {
     @Mixin
     private NodeOptions options = new NodeOptions();
 
+    @Mixin
+    private JsonOption json = new JsonOption();
+
     TableListCommand(Console console) {
         this.console = console;
     }
 
     @Override
     public Integer call() throws InterruptedException {
-        Table table = new Table("table", "rows", "size", "files", "rejected", "lag");
-        JsonObject response = options.httpClient().get("/admin/tables");
-        List<JsonObject> found = response.getJsonArray("tables").stream()
-                .map(JsonObject.class::cast)
-                .toList();
-        found.forEach(one -> table.row(
-                one.getString("name"),
-                one.getLong("rows"),
-                DisplayFormat.bytes(one.getLong("bytes")),
-                one.getLong("files"),
-                one.getLong("rejected"),
-                lagRecords(one)));
-        table.print(console);
-        found.stream()
-                .filter(one -> !one.getString("trouble").isEmpty())
-                .forEach(one -> console.printErr(one.getString("name") + " is stalled: " + one.getString("trouble")));
-        if (!response.getJsonArray("unanswered").isEmpty()) {
-            throw CommandFailure.failed("The list may be incomplete: no response from "
-                    + DisplayFormat.names(response.getJsonArray("unanswered").stream()
-                            .map(id -> "broker " + id)
-                            .toList())
-                    + ". See 'millrace cluster status'.");
-        }
+        TableList response = options.httpClient().get("/admin/tables", TableList.class);
+        json.print(console, response, list -> print(list.tables()));
+        CommandFailure.requireAllResponded(response.unresponsiveBrokers());
         return ExitCode.OK;
     }
 
-    private static Object lagRecords(JsonObject table) {
-        long records = table.getLong("lag_records");
-        if (table.getBoolean("lag_known", true)) {
+    private void print(List<TableSummary> found) {
+        Table table = new Table("table", "rows", "size", "files", "rejected", "lag");
+        found.forEach(one -> table.row(
+                one.name(),
+                one.rows(),
+                DisplayFormat.bytes((double) one.bytes()),
+                one.files(),
+                one.rejected(),
+                lagRecords(one)));
+        table.print(console);
+        found.stream()
+                .filter(one -> !one.error().isEmpty())
+                .forEach(one -> console.printErr(one.name() + " is stalled: " + one.error()));
+    }
+
+    private static Object lagRecords(TableSummary table) {
+        long records = table.lagRecords();
+        if (table.lagKnown()) {
             return records;
         }
         return records == 0 ? "unknown" : "at least " + records;

@@ -1,5 +1,8 @@
 package io.millrace.feature.iceberg.http;
 
+import static io.millrace.http.RequiredPermissions.CHECKED_BY_RESOURCE;
+import static io.millrace.http.RequiredPermissions.NONE;
+
 import io.millrace.common.Outcome;
 import io.millrace.feature.iceberg.coordinator.TopicTable;
 import io.millrace.feature.iceberg.http.FileKeys.FileKey;
@@ -11,16 +14,14 @@ import io.millrace.http.ApiRequest;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
-import io.millrace.http.RequiredPermissions;
 import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.ScatterGather;
+import io.millrace.http.spec.Param;
 import io.millrace.metadata.ClusterView;
 import io.millrace.security.access.Operation;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -74,6 +75,16 @@ public final class CatalogResource {
      */
     private record Handlers(ApiHandler rows, ApiHandler rejected) {}
 
+    private record IcebergConfig(Map<String, String> defaults, Map<String, String> overrides, List<String> endpoints) {}
+
+    private record IcebergNamespaces(List<List<String>> namespaces) {}
+
+    private record IcebergNamespace(List<String> namespace, Map<String, String> properties) {}
+
+    private record IcebergTables(List<Identifier> identifiers) {
+        private record Identifier(List<String> namespace, String name) {}
+    }
+
     public CatalogResource(
             Tables tables,
             ClusterView cluster,
@@ -93,98 +104,87 @@ public final class CatalogResource {
                 forwarded.byOwner(RENEW, this::coordinator, TIMEOUT_MS, request -> renewLocally(request, false)),
                 forwarded.byOwner(
                         RENEW_REJECTED, this::coordinator, TIMEOUT_MS, request -> renewLocally(request, true)));
-        nodes.register(
+        nodes.serve(
                 LIST,
                 request -> tables.all()
-                        .map(all -> new JsonArray(
-                                all.stream().flatMap(TableNames::of).toList()))
-                        .map(ApiReply::json));
+                        .map(all -> all.stream().flatMap(TableNames::of).toList()));
     }
 
     public void addTo(RouteTable.Builder routes) {
-        routes.get("/iceberg/v1/config", RequiredPermissions.NONE, request -> config(), "warehouse")
+        String namespace = "/iceberg/v1/namespaces/{namespace}";
+        List<Param> paging =
+                List.of(ignored("pageToken"), Param.number("pageSize", "Ignored. Responses are not paginated"));
+        routes.get("/iceberg/v1/config", NONE, "Returns the Iceberg catalog configuration and the supported endpoints")
                 .inCatalog()
-                .get(
-                        "/iceberg/v1/namespaces",
-                        RequiredPermissions.NONE,
-                        this::namespaces,
-                        "parent",
-                        "pageToken",
-                        "pageSize")
+                .query(ignored("warehouse"))
+                .handleSync(IcebergConfig.class, request -> new IcebergConfig(Map.of(), Map.of(), ENDPOINTS));
+        routes.get("/iceberg/v1/namespaces", NONE, "Lists Iceberg namespaces")
                 .inCatalog()
-                .get("/iceberg/v1/namespaces/{namespace}", RequiredPermissions.NONE, this::namespace)
+                .query(paging)
+                .query(Param.text("parent", "Parent namespace. Namespaces are not nested, so it has no children"))
+                .handleSync(IcebergNamespaces.class, CatalogResource::namespaces);
+        routes.get(namespace, NONE, "Describes an Iceberg namespace")
                 .inCatalog()
-                .head("/iceberg/v1/namespaces/{namespace}", RequiredPermissions.NONE, this::namespace)
+                .handleSync(IcebergNamespace.class, CatalogResource::namespace);
+        routes.head(namespace, NONE, "Checks whether a namespace exists")
                 .inCatalog()
-                .get(
-                        "/iceberg/v1/namespaces/{namespace}/tables",
-                        RequiredPermissions.CHECKED_BY_RESOURCE,
-                        this::list,
-                        "pageToken",
-                        "pageSize")
+                .handleSync(IcebergNamespace.class, CatalogResource::namespace);
+        routes.get(namespace + "/tables", CHECKED_BY_RESOURCE, "Lists the Iceberg tables in a namespace")
                 .inCatalog()
-                .get(
+                .query(paging)
+                .handle(IcebergTables.class, this::list);
+        routes.get(
                         TABLE,
-                        RequiredPermissions.CHECKED_BY_RESOURCE,
-                        request -> dispatch(request, Operation.READ, load),
-                        "snapshots",
-                        "referenced-by")
+                        CHECKED_BY_RESOURCE,
+                        "Loads a table, including all records acknowledged before the request, and returns an access key for its files")
                 .inCatalog()
-                .get(
+                .query(ignored("snapshots"), ignored("referenced-by"))
+                .returns(LoadTableResponses.IcebergTable.class)
+                .handleRaw(request -> dispatch(request, Operation.READ, load));
+        routes.get(
                         KEY,
-                        RequiredPermissions.CHECKED_BY_RESOURCE,
-                        request -> dispatch(request, Operation.READ, renew),
-                        "planId",
-                        "referenced-by")
+                        CHECKED_BY_RESOURCE,
+                        "Returns a new access key for a table's files, to replace a key that is about to expire")
                 .inCatalog()
-                .head(
-                        TABLE,
-                        RequiredPermissions.CHECKED_BY_RESOURCE,
-                        request -> dispatch(request, Operation.DESCRIBE, load))
-                .inCatalog();
+                .query(ignored("planId"), ignored("referenced-by"))
+                .returns(LoadTableResponses.IcebergCredentials.class)
+                .handleRaw(request -> dispatch(request, Operation.READ, renew));
+        routes.head(TABLE, CHECKED_BY_RESOURCE, "Checks whether a table exists")
+                .inCatalog()
+                .returns(Void.class)
+                .handleRaw(request -> dispatch(request, Operation.DESCRIBE, load));
     }
 
-    private static Future<ApiReply> config() {
-        return Future.succeededFuture(ApiReply.json(new JsonObject()
-                .put("defaults", new JsonObject())
-                .put("overrides", new JsonObject())
-                .put("endpoints", new JsonArray(ENDPOINTS))));
+    private static Param ignored(String name) {
+        return Param.text(name, "Sent by Iceberg clients and ignored");
     }
 
-    private Future<ApiReply> namespaces(ApiRequest request) {
-        JsonArray found = new JsonArray();
-        if (request.queryParameter("parent").filter(parent -> !parent.isEmpty()).isEmpty()) {
-            TableNames.NAMESPACES.forEach(name -> found.add(new JsonArray().add(name)));
-        }
-        return Future.succeededFuture(ApiReply.json(new JsonObject().put("namespaces", found)));
+    private static IcebergNamespaces namespaces(ApiRequest request) {
+        boolean isRoot = request.queryParameter("parent").orElse("").isEmpty();
+        return new IcebergNamespaces(
+                isRoot ? TableNames.NAMESPACES.stream().map(List::of).toList() : List.of());
     }
 
-    private Future<ApiReply> namespace(ApiRequest request) {
-        String name = TableNames.namespace(request, ProblemCode.NAMESPACE_NOT_FOUND);
-        return Future.succeededFuture(ApiReply.json(
-                new JsonObject().put("namespace", new JsonArray().add(name)).put("properties", new JsonObject())));
+    private static IcebergNamespace namespace(ApiRequest request) {
+        return new IcebergNamespace(List.of(TableNames.namespace(request, ProblemCode.NAMESPACE_NOT_FOUND)), Map.of());
     }
 
-    // ---- tables
-
-    private Future<ApiReply> list(ApiRequest request) {
-        return names.listTables(request).map(found -> {
-            JsonArray identifiers = new JsonArray();
-            JsonArray namespace = new JsonArray().add(TableNames.namespace(request, ProblemCode.NAMESPACE_NOT_FOUND));
-            found.forEach(name ->
-                    identifiers.add(new JsonObject().put("namespace", namespace).put("name", name)));
-            return ApiReply.json(new JsonObject().put("identifiers", identifiers));
-        });
+    private Future<IcebergTables> list(ApiRequest request) {
+        List<String> namespace = namespace(request).namespace();
+        return names.listTables(request)
+                .map(found -> new IcebergTables(found.stream()
+                        .map(name -> new IcebergTables.Identifier(namespace, name))
+                        .toList()));
     }
 
-    private Future<ApiReply> dispatch(ApiRequest request, Operation operation, Handlers answerers) {
+    private Future<ApiReply> dispatch(ApiRequest request, Operation operation, Handlers handlers) {
         return names.resolve(request).compose(meant -> {
             String topic = meant.topic();
             if (!request.permissions().canSeeTopic(topic)) {
                 throw new RequestRejectedException(notFound(request, meant));
             }
             request.permissions().require(RoutePermission.onTopic(operation, topic));
-            ApiHandler handler = meant.isRejected() ? answerers.rejected() : answerers.rows();
+            ApiHandler handler = meant.isRejected() ? handlers.rejected() : handlers.rows();
             ApiRequest exact = request.withPath(Map.of("table", topic));
             if (tables.leader(topic).isPresent()) {
                 return handler.handle(exact);

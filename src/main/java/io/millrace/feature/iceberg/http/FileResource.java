@@ -14,6 +14,7 @@ import io.millrace.http.RequiredPermissions;
 import io.millrace.http.RouteTable;
 import io.millrace.http.access.CallerHeaders;
 import io.millrace.http.cluster.ForwardedRequests;
+import io.millrace.http.spec.Param;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -33,7 +34,7 @@ public final class FileResource {
     private static final String METADATA = "iceberg-metadata";
     private static final long TIMEOUT_MS = 10_000;
     /** A parameter in which some clients repeat the operation name. It is ignored. */
-    private static final String OPERATION = "x-id";
+    private static final Param OPERATION = Param.text("x-id", "Operation name, sent by S3 clients");
 
     private final Tables tables;
     private final DataFiles files;
@@ -58,8 +59,26 @@ public final class FileResource {
     }
 
     public void addTo(RouteTable.Builder routes) {
-        routes.stream(HttpMethod.GET, PATH, RequiredPermissions.CHECKED_BY_RESOURCE, this::serve, OPERATION).stream(
-                HttpMethod.HEAD, PATH, RequiredPermissions.CHECKED_BY_RESOURCE, this::serve, OPERATION);
+        routes
+                .get(
+                        PATH,
+                        RequiredPermissions.CHECKED_BY_RESOURCE,
+                        "Returns a table file or a byte range of it, like S3 GetObject")
+                .query(OPERATION)
+                .produces("application/octet-stream")
+                .returns(String.class)
+                .status(206)
+                .returns(String.class)
+                .stream(this::serve);
+        routes
+                .head(
+                        PATH,
+                        RequiredPermissions.CHECKED_BY_RESOURCE,
+                        "Returns the size of a table file, like S3 HeadObject")
+                .query(OPERATION)
+                .returnsEmpty(200)
+                .returnsEmpty(206)
+                .stream(this::serve);
     }
 
     private void serve(RoutingContext context) {

@@ -9,7 +9,6 @@ import io.millrace.http.cluster.ScatterGather;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -81,13 +80,16 @@ final class TableNames {
         return name;
     }
 
+    /** A table as its coordinator reports it. */
+    record Listed(String topic, String name) {}
+
     /** Returns both tables of a topic. The table of rejected records is visible once it has rows. */
-    static Stream<JsonObject> of(TopicTable table) {
+    static Stream<Listed> of(TopicTable table) {
         String topic = table.head().name();
-        JsonObject rows = new JsonObject().put("topic", topic).put("name", topic);
+        Listed rows = new Listed(topic, topic);
         return table.rejected().snapshots().isEmpty()
                 ? Stream.of(rows)
-                : Stream.of(rows, new JsonObject().put("topic", topic).put("name", topic + TopicTable.REJECTED_SUFFIX));
+                : Stream.of(rows, new Listed(topic, topic + TopicTable.REJECTED_SUFFIX));
     }
 
     /** Resolves the table named in a request. */
@@ -104,7 +106,7 @@ final class TableNames {
             return Future.succeededFuture(new ResolvedName(name, isRejected));
         }
         return all(request)
-                .map(answers -> own(answers.results()).contains(name)
+                .map(responses -> own(responses.as(Listed.class)).contains(name)
                         ? new ResolvedName(name, false)
                         : new ResolvedName(
                                 name.substring(0, name.length() - TopicTable.REJECTED_SUFFIX.length()), true));
@@ -138,13 +140,12 @@ final class TableNames {
     /** Returns the names in one namespace that are visible to the caller. */
     Future<List<String>> listTables(ApiRequest request) {
         boolean isRejected = namespace(request, ProblemCode.NAMESPACE_NOT_FOUND).equals(REJECTED);
-        return all(request).map(answers -> {
-            Set<String> own = own(answers.results());
-            return answers.results().stream()
-                    .filter(table -> request.permissions().canSeeTopic(table.getString("topic")))
-                    .filter(table ->
-                            isRejected ? !isOwn(table) : isOwn(table) || !own.contains(table.getString("name")))
-                    .map(table -> table.getString(isRejected ? "topic" : "name"))
+        return all(request).map(responses -> {
+            Set<String> own = own(responses.as(Listed.class));
+            return responses.as(Listed.class).stream()
+                    .filter(table -> request.permissions().canSeeTopic(table.topic()))
+                    .filter(table -> isRejected ? !isOwn(table) : isOwn(table) || !own.contains(table.name()))
+                    .map(table -> isRejected ? table.topic() : table.name())
                     .sorted()
                     .toList();
         });
@@ -153,11 +154,11 @@ final class TableNames {
     /** The Iceberg protocol has no partial lists, and engines treat an unlisted table as dropped. */
     private Future<ScatterGather.Responses> all(ApiRequest request) {
         return nodes.query(list, request)
-                .compose(answers -> cluster.image()
+                .compose(responses -> cluster.image()
                                 .topic(InternalTopics.TABLES)
-                                .map(answers::coversAllLeaders)
+                                .map(responses::coversAllLeaders)
                                 .orElse(true)
-                        ? Future.succeededFuture(answers)
+                        ? Future.succeededFuture(responses)
                         : Future.failedFuture(noCoordinator()));
     }
 
@@ -167,14 +168,11 @@ final class TableNames {
                 "A table coordinator is down or did not respond. See 'millrace cluster status'.");
     }
 
-    private static Set<String> own(List<JsonObject> tables) {
-        return tables.stream()
-                .filter(TableNames::isOwn)
-                .map(table -> table.getString("name"))
-                .collect(Collectors.toSet());
+    private static Set<String> own(List<Listed> tables) {
+        return tables.stream().filter(TableNames::isOwn).map(Listed::name).collect(Collectors.toSet());
     }
 
-    private static boolean isOwn(JsonObject table) {
-        return table.getString("name").equals(table.getString("topic"));
+    private static boolean isOwn(Listed table) {
+        return table.name().equals(table.topic());
     }
 }

@@ -6,12 +6,12 @@ import io.millrace.feature.iceberg.replication.MissingFileMonitor;
 import io.millrace.feature.iceberg.runtime.TableLag;
 import io.millrace.feature.iceberg.runtime.Tables;
 import io.millrace.http.ApiHandler;
-import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RequiredPermissions;
+import io.millrace.http.RouteDeclaration;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.ScatterGather;
@@ -22,10 +22,9 @@ import io.millrace.security.access.Operation;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /** The admin API for the tables of topics. Any broker accepts requests, and the table's coordinator does the work. */
 public final class TableResource {
@@ -59,31 +58,49 @@ public final class TableResource {
         this.cluster = cluster;
         this.forwarded = forwarded;
         this.nodes = nodes;
-        nodes.register(
+        nodes.serve(
                 LIST,
-                request -> tables.all().map(all -> {
-                    JsonArray lines = new JsonArray();
-                    all.forEach(table -> lines.add(TableView.summary(table, lag(table))));
-                    return ApiReply.json(lines);
-                }));
+                request -> tables.all()
+                        .map(all -> all.stream()
+                                .map(table -> TableView.summary(table, lag(table)))
+                                .toList()));
     }
 
     public void addTo(RouteTable.Builder routes) {
         String table = "/admin/tables/{topic}";
-        routes.get("/admin/tables", RequiredPermissions.CHECKED_BY_RESOURCE, this::list)
-                .get(
+        routes.get(
+                        "/admin/tables",
+                        RequiredPermissions.CHECKED_BY_RESOURCE,
+                        "Lists Iceberg tables with their size and lag")
+                .handle(TableList.class, this::list);
+        onCoordinator(
+                routes.get(
                         table,
                         RequiredPermissions.onTopic(Operation.DESCRIBE),
-                        onCoordinator("table-view", TIMEOUT_MS, this::view))
-                .post(
+                        "Describes a topic's table: its columns, its snapshots and the reasons for rejected records"),
+                "table-view",
+                TIMEOUT_MS,
+                TableDetails.class,
+                this::view);
+        onCoordinator(
+                routes.post(
                         table + "/retry",
                         RequiredPermissions.onTopic(Operation.ALTER),
-                        onCoordinator("table-retry", RETRY_TIMEOUT_MS, this::retry))
-                .delete(
-                        table,
-                        RequiredPermissions.onTopic(Operation.DELETE),
-                        onCoordinator("table-drop", TIMEOUT_MS, this::drop),
-                        "dry_run");
+                        "Retries the records that the table rejected"),
+                "table-retry",
+                RETRY_TIMEOUT_MS,
+                TableRetry.class,
+                this::retry);
+        onCoordinator(
+                routes.delete(
+                                table,
+                                RequiredPermissions.onTopic(Operation.DELETE),
+                                "Drops a topic's table without deleting the topic")
+                        .destructive(),
+                "table-drop",
+                TIMEOUT_MS,
+                DroppedTable.class,
+                this::drop);
     }
 
     private TableLag lag(TopicTable table) {
@@ -107,32 +124,38 @@ public final class TableResource {
         return new TableLag(table.head().name(), 0, false, 0, 0, why);
     }
 
-    private Future<ApiReply> list(ApiRequest request) {
-        return nodes.queryLeaders(LIST, request, InternalTopics.TABLES).map(answers -> {
-            JsonArray lines = new JsonArray();
-            answers.results().stream()
-                    .filter(line -> request.permissions().canSeeTopic(line.getString("name")))
-                    .sorted(Comparator.comparing(line -> line.getString("name")))
-                    .forEach(lines::add);
-            return ApiReply.json(new JsonObject().put("tables", lines).put("unanswered", answers.unresponsive()));
-        });
+    private Future<TableList> list(ApiRequest request) {
+        return nodes.queryLeaders(LIST, request, InternalTopics.TABLES)
+                .map(responses -> new TableList(
+                        responses.as(TableSummary.class).stream()
+                                .filter(table -> request.permissions().canSeeTopic(table.name()))
+                                .sorted(Comparator.comparing(TableSummary::name))
+                                .toList(),
+                        responses.unresponsive()));
     }
 
-    /** An operation that runs on the table's coordinator. */
-    @FunctionalInterface
-    private interface TableAction {
-        Future<ApiReply> run(TopicTable table, ApiRequest request);
+    /** Completes a route whose action runs on the table's coordinator. */
+    private <R> void onCoordinator(
+            RouteDeclaration route,
+            String name,
+            long timeoutMs,
+            Class<R> response,
+            BiFunction<TopicTable, ApiRequest, Future<R>> action) {
+        route.via(this::requireCoordinator)
+                .via(forwarded.toOwner(
+                        name,
+                        request -> Future.succeededFuture(
+                                tables.leader(request.pathParameter("topic")).orElse(forwarded.nodeId())),
+                        timeoutMs,
+                        response))
+                .handle(
+                        response,
+                        request -> tables.find(request.pathParameter("topic"))
+                                .map(Problems::valueOf)
+                                .compose(found -> action.apply(found.orElseThrow(() -> notFound(request)), request)));
     }
 
-    private ApiHandler onCoordinator(String name, long timeoutMs, TableAction deed) {
-        ApiHandler handler = forwarded.byOwner(
-                name,
-                request -> Future.succeededFuture(
-                        tables.leader(request.pathParameter("topic")).orElse(forwarded.nodeId())),
-                timeoutMs,
-                request -> tables.find(request.pathParameter("topic"))
-                        .map(Problems::valueOf)
-                        .compose(found -> deed.run(found.orElseThrow(() -> notFound(request)), request)));
+    private ApiHandler requireCoordinator(ApiHandler handler) {
         return request -> tables.leader(request.pathParameter("topic")).isEmpty()
                 ? Future.failedFuture(
                         cluster.image().topic(InternalTopics.TABLES).isPresent()
@@ -151,38 +174,35 @@ public final class TableResource {
                         : "Table '" + name + "' does not exist.");
     }
 
-    private Future<ApiReply> view(TopicTable table, ApiRequest request) {
+    private Future<TableDetails> view(TopicTable table, ApiRequest request) {
         boolean mayRead = request.permissions().mayRead(table.head().name());
         return schemas.allows(request.permissions(), table)
-                .map(seesSchemas -> ApiReply.json(TableView.details(
-                        table, lag(table), tables.load(table, false).metadataLocation(), seesSchemas, mayRead)));
+                .map(seesSchemas -> TableView.details(
+                        table, lag(table), tables.load(table, false).metadataLocation(), seesSchemas, mayRead));
     }
 
-    private Future<ApiReply> retry(TopicTable table, ApiRequest request) {
+    private Future<TableRetry> retry(TopicTable table, ApiRequest request) {
         TopicRegistration topic = cluster.image()
                 .topic(table.topic())
                 .orElseThrow(() -> new RequestRejectedException(
                         ProblemCode.TOPIC_NOT_FOUND,
                         "Topic " + table.head().name() + " and its records have been deleted."));
         long before = rejected(table);
-        Promise<ApiReply> answer = Promise.promise();
-        JsonObject reply = new JsonObject().put("rejected_before", before);
-        long timer = vertx.setTimer(
-                RETRY_WAIT_MS,
-                late -> answer.tryComplete(ApiReply.json(reply.copy().put("state", "running"))));
+        Promise<TableRetry> result = Promise.promise();
+        long timer = vertx.setTimer(RETRY_WAIT_MS, late -> result.tryComplete(new TableRetry(before, "running", null)));
         tables.retry(topic, table)
-                .map(after -> ApiReply.json(reply.put("state", "done").put("rejected", rejected(after))))
+                .map(after -> new TableRetry(before, "done", rejected(after)))
                 .onComplete(done -> {
                     vertx.cancelTimer(timer);
                     if (done.succeeded()) {
-                        answer.tryComplete(done.result());
+                        result.tryComplete(done.result());
                     } else {
-                        answer.tryFail(new RequestRejectedException(
+                        result.tryFail(new RequestRejectedException(
                                 ProblemCode.ILLEGAL_STATE,
                                 String.valueOf(done.cause().getMessage())));
                     }
                 });
-        return answer.future();
+        return result.future();
     }
 
     private static long rejected(TopicTable table) {
@@ -191,13 +211,12 @@ public final class TableResource {
                 .sum();
     }
 
-    private Future<ApiReply> drop(TopicTable table, ApiRequest request) {
-        JsonObject dropped = TableView.summary(table, lag(table))
-                .put("dry_run", request.queryFlag("dry_run"))
-                .put("begins_again", isStillEnabled(table));
-        return request.queryFlag("dry_run")
-                ? Future.succeededFuture(ApiReply.json(dropped))
-                : tables.drop(table).map(Problems::valueOf).map(gone -> ApiReply.json(dropped));
+    private Future<DroppedTable> drop(TopicTable table, ApiRequest request) {
+        DroppedTable dropped =
+                new DroppedTable(TableView.summary(table, lag(table)), request.dryRun(), isStillEnabled(table));
+        return request.dryRun()
+                ? Future.succeededFuture(dropped)
+                : tables.drop(table).map(Problems::valueOf).map(gone -> dropped);
     }
 
     /** Returns whether the topic is still table-enabled and will therefore get a new table. */

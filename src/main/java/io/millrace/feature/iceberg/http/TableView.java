@@ -2,6 +2,10 @@ package io.millrace.feature.iceberg.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.millrace.feature.iceberg.coordinator.TopicTable;
+import io.millrace.feature.iceberg.http.TableDetails.Field;
+import io.millrace.feature.iceberg.http.TableDetails.Partition;
+import io.millrace.feature.iceberg.http.TableDetails.Rejection;
+import io.millrace.feature.iceberg.http.TableDetails.Snapshot;
 import io.millrace.feature.iceberg.runtime.TableLag;
 import io.millrace.feature.iceberg.table.Column;
 import io.millrace.feature.iceberg.table.ColumnsJson;
@@ -10,15 +14,14 @@ import io.millrace.feature.iceberg.table.TableColumns;
 import io.millrace.feature.iceberg.table.metadata.TableFile;
 import io.millrace.feature.iceberg.table.metadata.TableSnapshot;
 import io.millrace.feature.iceberg.table.metadata.TableVersion;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 
-/** Renders tables as JSON for the admin API and the console. Stateless. */
+/** Describes tables for the admin API and the console. Stateless. */
 final class TableView {
     private static final int MAX_SNAPSHOTS = 50;
     private static final int MAX_REASONS = 20;
@@ -26,21 +29,21 @@ final class TableView {
     private TableView() {}
 
     /** Renders one row of the table list. */
-    static JsonObject summary(TopicTable table, TableLag standing) {
-        return new JsonObject()
-                .put("name", table.head().name())
-                .put("mode", table.head().isUpsert() ? "latest" : "all")
-                .put("rows", TableFile.liveRows(table.rows().currentFiles()))
-                .put("bytes", sum(table.rows(), DataFile::sizeBytes))
-                .put("files", table.rows().currentFiles().size())
-                .put("rejected", sum(table.rejected(), DataFile::rowCount))
-                .put("lag_records", standing.lagRecords())
-                .put("lag_known", standing.lagKnown())
-                .put("lag_ms", standing.lagMs())
-                .put("lost_records", table.head().lostOffsets())
-                .put("trouble", standing.error())
-                .put("committed_ms", table.head().committedMs())
-                .put("created_ms", table.head().createdMs());
+    static TableSummary summary(TopicTable table, TableLag lag) {
+        return new TableSummary(
+                table.head().name(),
+                table.head().isUpsert() ? "latest" : "all",
+                TableFile.liveRows(table.rows().currentFiles()),
+                sum(table.rows(), DataFile::sizeBytes),
+                table.rows().currentFiles().size(),
+                sum(table.rejected(), DataFile::rowCount),
+                lag.lagRecords(),
+                lag.lagKnown(),
+                lag.lagMs(),
+                table.head().lostOffsets(),
+                lag.error(),
+                table.head().committedMs(),
+                table.head().createdMs());
     }
 
     private static long sum(TableVersion version, ToLongFunction<DataFile> figure) {
@@ -50,24 +53,22 @@ final class TableView {
     }
 
     /** The details of a table. Columns reveal schemas; rejection reasons reveal schemas and quote records. */
-    static JsonObject details(
-            TopicTable table, TableLag standing, String metadataAddress, boolean seesSchemas, boolean seesRecords) {
+    static TableDetails details(
+            TopicTable table, TableLag lag, String metadataAddress, boolean seesSchemas, boolean seesRecords) {
         boolean seesReasons = seesSchemas && seesRecords;
-        JsonArray partitions = new JsonArray();
-        table.head()
-                .endOffsets()
-                .forEach((partition, end) -> partitions.add(
-                        new JsonObject().put("partition", partition).put("end_offset", end.offset())));
-        return summary(table, standing)
-                .put("lost_ms", table.head().lostMs())
-                .put("metadata_location", metadataAddress)
-                .put("partitions", partitions)
-                .put("columns", seesSchemas ? columns(table.rows().columns()) : new JsonArray())
-                .put("columns_hidden", !seesSchemas)
-                .put("note", seesSchemas ? note(table.rows().columns()) : "")
-                .put("snapshots", snapshots(table.rows()))
-                .put("reasons", seesReasons ? reasons(table.rejected()) : new JsonArray())
-                .put("reasons_hidden", !seesReasons);
+        List<Partition> partitions = new ArrayList<>();
+        table.head().endOffsets().forEach((partition, end) -> partitions.add(new Partition(partition, end.offset())));
+        return new TableDetails(
+                summary(table, lag),
+                table.head().lostMs(),
+                metadataAddress,
+                partitions,
+                seesSchemas ? columns(table.rows().columns()) : List.of(),
+                !seesSchemas,
+                seesSchemas ? note(table.rows().columns()) : "",
+                snapshots(table.rows()),
+                seesReasons ? reasons(table.rejected()) : List.of(),
+                !seesReasons);
     }
 
     /** Explains the nulls in a table that has records both with and without a schema. */
@@ -85,28 +86,28 @@ final class TableView {
     }
 
     /** Returns the rejection reasons, most frequent first. */
-    private static JsonArray reasons(TableVersion rejected) {
+    private static List<Rejection> reasons(TableVersion rejected) {
         Map<String, Long> counts = new HashMap<>();
         rejected.currentFiles()
                 .forEach(file -> file.reasons().forEach((reason, count) -> counts.merge(reason, count, Long::sum)));
-        return new JsonArray(counts.entrySet().stream()
+        return counts.entrySet().stream()
                 .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
                 .limit(MAX_REASONS)
-                .map(reason -> new JsonObject().put("reason", reason.getKey()).put("records", reason.getValue()))
-                .toList());
+                .map(reason -> new Rejection(reason.getKey(), reason.getValue()))
+                .toList();
     }
 
-    private static JsonArray columns(TableColumns columns) {
-        JsonArray found = new JsonArray();
+    private static List<Field> columns(TableColumns columns) {
+        List<Field> found = new ArrayList<>();
         JsonNode fields = ColumnsJson.schema(columns).path("fields");
         for (int index = 0; index < columns.columns().size(); index++) {
             Column column = columns.columns().get(index);
-            found.add(new JsonObject()
-                    .put("id", column.id())
-                    .put("name", column.name())
-                    .put("type", type(fields.path(index).path("type")))
-                    .put("required", column.required())
-                    .put("from", new JsonArray(column.sources())));
+            found.add(new Field(
+                    column.id(),
+                    column.name(),
+                    type(fields.path(index).path("type")),
+                    column.required(),
+                    column.sources()));
         }
         return found;
     }
@@ -132,18 +133,16 @@ final class TableView {
     }
 
     /** Returns the snapshots, newest first. */
-    private static JsonArray snapshots(TableVersion version) {
+    private static List<Snapshot> snapshots(TableVersion version) {
         List<TableSnapshot> listed = version.listedSnapshots();
-        JsonArray found = new JsonArray();
+        List<Snapshot> found = new ArrayList<>();
         for (int index = listed.size() - 1; index >= Math.max(0, listed.size() - MAX_SNAPSHOTS); index--) {
             TableSnapshot snapshot = listed.get(index);
-            JsonObject summary = new JsonObject();
-            snapshot.summary().forEach(summary::put);
-            found.add(new JsonObject()
-                    .put("id", version.snapshotId(snapshot.sequence()))
-                    .put("time_ms", snapshot.timestampMs())
-                    .put("operation", snapshot.operation().name().toLowerCase(Locale.ROOT))
-                    .put("summary", summary));
+            found.add(new Snapshot(
+                    version.snapshotId(snapshot.sequence()),
+                    snapshot.timestampMs(),
+                    snapshot.operation().name().toLowerCase(Locale.ROOT),
+                    snapshot.summary()));
         }
         return found;
     }

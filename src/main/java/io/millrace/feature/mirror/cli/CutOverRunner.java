@@ -6,7 +6,7 @@ import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.common.Clock;
 import io.millrace.feature.mirror.compare.Difference.Check;
-import io.vertx.core.json.JsonObject;
+import io.millrace.feature.mirror.http.PromotedTopics;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -42,20 +42,22 @@ final class CutOverRunner {
     /** Returns the topics that can be written here now. It verifies before the promotion, and checks the source again after it. */
     List<String> finish(String link, List<String> topics, CutOverOptions options, Set<Check> skipped)
             throws InterruptedException {
-        JsonObject request = Verification.scope(topics, skipped);
-        options.quietPeriod().ifPresent(period -> request.put("quiet_ms", period.toMillis()));
-        JsonObject done = promote(link, request, options.timeout());
-        List<String> promoted =
-                done.getJsonArray("promoted").stream().map(String::valueOf).toList();
+        PromotedTopics.Request request = new PromotedTopics.Request(
+                topics,
+                false,
+                Verification.labels(skipped),
+                options.quietPeriod().map(Duration::toMillis).orElse(null));
+        PromotedTopics done = promote(link, request, options.timeout());
+        List<String> promoted = done.promoted();
         if (!promoted.isEmpty()) {
-            Verification before = Verification.parse(done.getJsonObject("verification"), skipped);
+            Verification before = Verification.parse(done.verification(), skipped);
             before.lines().forEach(console::printErr);
             console.printErr(before.summary());
             if (!skipped.contains(Check.OFFSETS)) {
-                printGroupCount(done.getInteger("groups"));
+                printGroupCount(done.groups());
             }
         }
-        if (!done.getBoolean("verified")) {
+        if (!done.verified()) {
             console.printErr("The source received records during the cut-over, or did not respond. Checking it again.");
         }
         Verification after = Verification.checkUnmirrored(linkClient, clock, link, topics);
@@ -69,18 +71,19 @@ final class CutOverRunner {
         return promoted;
     }
 
-    private JsonObject promote(String link, JsonObject request, Duration timeout) throws InterruptedException {
+    private PromotedTopics promote(String link, PromotedTopics.Request request, Duration timeout)
+            throws InterruptedException {
         long giveUpMs = clock.monotonicMs() + timeout.toMillis();
-        String said = "";
+        String reported = "";
         while (true) {
-            BrokerHttpClient.Response answer = linkClient.promote(link, request);
-            if (answer.status() != NOT_NOW) {
-                return linkClient.expect(answer);
+            BrokerHttpClient.Response response = linkClient.promote(link, request);
+            if (response.status() != NOT_NOW) {
+                return linkClient.expect(response);
             }
-            String why = ((JsonObject) answer.json()).getString("detail");
-            if (!why.equals(said)) {
+            String why = response.errorMessage();
+            if (!why.equals(reported)) {
                 why.lines().forEach(console::printErr);
-                said = why;
+                reported = why;
             }
             if (clock.monotonicMs() > giveUpMs) {
                 throw CommandFailure.failed("The cut-over timed out after " + CompactDurations.of(timeout.toSeconds())

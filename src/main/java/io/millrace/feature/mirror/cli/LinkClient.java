@@ -3,8 +3,16 @@ package io.millrace.feature.mirror.cli;
 import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.DisplayFormat;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import io.millrace.feature.mirror.http.LinkList;
+import io.millrace.feature.mirror.http.LinkPlan;
+import io.millrace.feature.mirror.http.LinkSettings;
+import io.millrace.feature.mirror.http.LinkStatus;
+import io.millrace.feature.mirror.http.LinkUpdate;
+import io.millrace.feature.mirror.http.LinkVerification;
+import io.millrace.feature.mirror.http.MirrorResource.DeletedLink;
+import io.millrace.feature.mirror.http.NewLink;
+import io.millrace.feature.mirror.http.PromotedTopics;
+import io.millrace.http.json.ApiJson;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,18 +29,18 @@ final class LinkClient {
         this.node = node;
     }
 
-    List<JsonObject> all() throws InterruptedException {
-        return objects(overview().getJsonArray("mirrors"));
+    List<LinkStatus> all() throws InterruptedException {
+        return overview().mirrors();
     }
 
     /** All links, and the brokers that did not report on them. */
-    JsonObject overview() throws InterruptedException {
-        return node.get(PATH);
+    LinkList overview() throws InterruptedException {
+        return node.get(PATH, LinkList.class);
     }
 
     /** Returns the given link name, or the name of the only link. */
     String name(Optional<String> wanted) throws InterruptedException {
-        List<String> names = all().stream().map(link -> link.getString("name")).toList();
+        List<String> names = all().stream().map(link -> link.settings().name()).toList();
         if (wanted.isPresent()) {
             if (!names.contains(wanted.get())) {
                 throw CommandFailure.failed(
@@ -49,12 +57,12 @@ final class LinkClient {
                         + DisplayFormat.names(names) + ". The promote and failover commands take it as --link.");
     }
 
-    JsonObject describe(String link) throws InterruptedException {
-        return node.get(PATH + "/" + BrokerHttpClient.urlEncode(link));
+    LinkStatus describe(String link) throws InterruptedException {
+        return node.get(path(link), LinkStatus.class);
     }
 
     /** Like {@link #describe}, for polling: retries if the broker is temporarily busy. */
-    JsonObject describeWithRetry(String link) throws InterruptedException {
+    LinkStatus describeWithRetry(String link) throws InterruptedException {
         for (int left = MAX_ATTEMPTS; ; left--) {
             try {
                 return describe(link);
@@ -67,36 +75,36 @@ final class LinkClient {
         }
     }
 
-    JsonObject plan(JsonObject link) throws InterruptedException {
-        return node.post(PATH + "?dry_run", link);
+    LinkPlan plan(NewLink link) throws InterruptedException {
+        return node.post(PATH + "?dry_run", link, LinkPlan.class);
     }
 
-    void create(JsonObject link) throws InterruptedException {
-        node.post(PATH, link);
+    void create(NewLink link) throws InterruptedException {
+        node.post(PATH, link, LinkPlan.class);
     }
 
     void delete(String link) throws InterruptedException {
-        node.delete(PATH + "/" + BrokerHttpClient.urlEncode(link));
+        node.delete(path(link), DeletedLink.class);
     }
 
-    JsonObject update(String link, JsonObject changes) throws InterruptedException {
-        return expect(node.send("PATCH", PATH + "/" + BrokerHttpClient.urlEncode(link), changes.encode()));
+    LinkSettings update(String link, LinkUpdate changes) throws InterruptedException {
+        return node.read(node.send("PATCH", path(link), ApiJson.text(changes)), LinkSettings.class);
     }
 
-    JsonObject verify(String link, JsonObject scope) throws InterruptedException {
-        return node.post(PATH + "/" + BrokerHttpClient.urlEncode(link) + "/verify", scope);
+    LinkVerification verify(String link, LinkVerification.Request scope) throws InterruptedException {
+        return node.post(path(link) + "/verify", scope, LinkVerification.class);
     }
 
-    /** Promotes topics. Rejected while the verification fails, unless the body has {@code now}. */
-    BrokerHttpClient.Response promote(String link, JsonObject body) throws InterruptedException {
-        return node.send("POST", PATH + "/" + BrokerHttpClient.urlEncode(link) + "/promote", body.encode());
+    /** Promotes topics. Rejected while the verification fails, unless it is a failover. */
+    BrokerHttpClient.Response promote(String link, PromotedTopics.Request request) throws InterruptedException {
+        return node.send("POST", path(link) + "/promote", ApiJson.text(request));
     }
 
-    JsonObject expect(BrokerHttpClient.Response answer) {
-        return (JsonObject) node.requireSuccess(answer);
+    PromotedTopics expect(BrokerHttpClient.Response response) {
+        return node.read(response, PromotedTopics.class);
     }
 
-    static List<JsonObject> objects(JsonArray array) {
-        return array.stream().map(JsonObject.class::cast).toList();
+    private static String path(String link) {
+        return PATH + "/" + BrokerHttpClient.urlEncode(link);
     }
 }

@@ -7,11 +7,16 @@ import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.JsonOption;
 import io.millrace.common.Clock;
 import io.millrace.feature.mirror.compare.Difference.Check;
-import io.vertx.core.json.JsonObject;
+import io.millrace.feature.mirror.http.LinkPlan;
+import io.millrace.feature.mirror.http.LinkStatus;
+import io.millrace.feature.mirror.http.LinkStatus.Topic;
+import io.millrace.feature.mirror.http.NewLink;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -72,6 +77,9 @@ public final class MigrateCommand implements Callable<Integer> {
     @Mixin
     private NodeOptions options = new NodeOptions();
 
+    @Mixin
+    private JsonOption json = new JsonOption();
+
     public MigrateCommand(Console console, Clock clock) {
         this.console = console;
         this.clock = clock;
@@ -89,7 +97,7 @@ public final class MigrateCommand implements Callable<Integer> {
         Set<Check> skipped = checks.skipped();
         LinkClient linkClient = new LinkClient(options.httpClient());
         boolean begun = linkClient.all().stream()
-                .anyMatch(link -> link.getString("name").equals(LINK));
+                .anyMatch(link -> link.settings().name().equals(LINK));
         if (cutOver || undo || verify || !source.isGiven()) {
             if (!begun) {
                 throw source.isGiven()
@@ -109,27 +117,31 @@ public final class MigrateCommand implements Callable<Integer> {
         }
         if (verify) {
             return MirrorVerifyCommand.report(
-                    console, Verification.run(linkClient, clock, LINK, List.of(), skipped, Verification.SETTLE));
+                    console, json, Verification.run(linkClient, clock, LINK, List.of(), skipped, Verification.SETTLE));
         }
         return undo ? undo(linkClient) : show(linkClient, skipped);
     }
 
     private int show(LinkClient linkClient, Set<Check> skipped) throws InterruptedException {
-        JsonObject link = new MigrationTable(console, clock, linkClient, LINK).awaitVerified(skipped);
+        LinkStatus link = new MigrationTable(console, clock, linkClient, LINK).awaitVerified(skipped);
         console.printErr(
-                link.getLong("following") == 0
-                        ? "The cut-over is complete: " + DisplayFormat.count(link.getLong("own"), "topic")
+                link.mirroringTopics() == 0
+                        ? "The cut-over is complete: " + DisplayFormat.count(link.promotedTopics(), "topic")
                                 + " promoted. Run 'millrace mirror delete " + LINK + "' to remove the link."
                         : "The mirror topics have caught up, and new records are mirrored continuously. Stop the"
                                 + " producers and consumers, then run: millrace migrate --cut-over");
+        if (json.enabled()) {
+            console.printJson(link);
+        }
         return ExitCode.OK;
     }
 
     private void begin(LinkClient linkClient) throws InterruptedException, IOException {
-        JsonObject link = source.link(LINK);
-        List<String> plan = SourcePlan.of(linkClient.plan(link)).lines(link);
+        NewLink link = source.link(LINK, false);
+        LinkPlan found = linkClient.plan(link);
+        List<String> plan = SourcePlan.of(found).lines(link);
         if (dryRun) {
-            plan.forEach(console::printErr);
+            json.print(console, found, result -> plan.forEach(console::printErr));
         } else {
             Confirmation.require(console, plan, yes);
             linkClient.create(link);
@@ -139,7 +151,7 @@ public final class MigrateCommand implements Callable<Integer> {
     private int cutOver(LinkClient linkClient, Set<Check> skipped) throws InterruptedException {
         List<String> promoted =
                 new CutOverRunner(console, clock, linkClient).finish(LINK, List.of("*"), cutOverOptions, skipped);
-        if (promoted.isEmpty() && linkClient.describe(LINK).getLong("own") == 0) {
+        if (promoted.isEmpty() && linkClient.describe(LINK).promotedTopics() == 0) {
             throw CommandFailure.failed(
                     "No topics were migrated. Run 'millrace mirror describe " + LINK + "' to see the errors.");
         }
@@ -149,20 +161,23 @@ public final class MigrateCommand implements Callable<Integer> {
                         : "The cut-over is complete: " + DisplayFormat.count(promoted.size(), "topic")
                                 + " now writable. Start producers and consumers with the bootstrap address of this cluster.");
         console.printErr("When you no longer need the source cluster, run: millrace mirror delete " + LINK);
+        if (json.enabled()) {
+            console.printJson(Map.of("promoted", promoted));
+        }
         return ExitCode.OK;
     }
 
     private int undo(LinkClient linkClient) throws InterruptedException, IOException {
-        JsonObject link = linkClient.describe(LINK);
-        if (link.getLong("own") > 0) {
+        LinkStatus link = linkClient.describe(LINK);
+        if (link.promotedTopics() > 0) {
             throw CommandFailure.failed("The migration cannot be undone after the cut-over: "
-                    + DisplayFormat.count(link.getLong("own"), "topic")
+                    + DisplayFormat.count(link.promotedTopics(), "topic")
                     + " may have records that exist only on this cluster. Use 'millrace mirror back' to replicate"
                     + " them to the source, and 'millrace mirror delete " + LINK + "' to remove the link.");
         }
-        List<String> copies = LinkClient.objects(link.getJsonArray("topics")).stream()
-                .filter(topic -> topic.getString("state").equals("follows"))
-                .map(topic -> topic.getString("topic"))
+        List<String> copies = link.topics().stream()
+                .filter(Topic::isMirroring)
+                .map(Topic::topic)
                 .toList();
         Confirmation.require(
                 console,
@@ -175,6 +190,9 @@ public final class MigrateCommand implements Callable<Integer> {
         linkClient.delete(LINK);
         console.printErr("Deleted the mirror topics and the link. Any ACLs, quotas and group configs that were"
                 + " mirrored remain on this cluster.");
+        if (json.enabled()) {
+            console.printJson(Map.of("deleted", copies));
+        }
         return ExitCode.OK;
     }
 }

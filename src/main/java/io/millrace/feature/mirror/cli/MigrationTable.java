@@ -6,7 +6,9 @@ import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.Table;
 import io.millrace.common.Clock;
 import io.millrace.feature.mirror.compare.Difference.Check;
-import io.vertx.core.json.JsonObject;
+import io.millrace.feature.mirror.http.LinkStatus;
+import io.millrace.feature.mirror.http.LinkStatus.Partition;
+import io.millrace.feature.mirror.http.LinkStatus.Topic;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -42,15 +44,15 @@ final class MigrationTable {
     }
 
     /** Shows the progress until the mirror has caught up, then verifies it. Returns the status of the link, or ends the command. */
-    JsonObject awaitVerified(Set<Check> skipped) throws InterruptedException {
+    LinkStatus awaitVerified(Set<Check> skipped) throws InterruptedException {
         long deadlineMs = clock.monotonicMs() + Verification.SETTLE.toMillis();
         while (true) {
-            JsonObject now = linkClient.describeWithRetry(link);
-            List<JsonObject> topics = LinkClient.objects(now.getJsonArray("topics"));
-            if (now.getLong("following") > 0 || topics.isEmpty()) {
+            LinkStatus now = linkClient.describeWithRetry(link);
+            List<Topic> topics = now.topics();
+            if (now.mirroringTopics() > 0 || topics.isEmpty()) {
                 print(now, topics);
             }
-            if (now.getBoolean("paused", false)) {
+            if (now.settings().paused()) {
                 throw CommandFailure.failed("The link is paused. Resume it with: millrace mirror resume " + link);
             }
             boolean expired = clock.monotonicMs() >= deadlineMs;
@@ -75,9 +77,12 @@ final class MigrationTable {
         }
     }
 
-    private void print(JsonObject now, List<JsonObject> topics) {
+    private void print(LinkStatus now, List<Topic> topics) {
         boolean terminal = Console.isTerminal();
-        samples.addLast(new Sample(clock.monotonicMs(), sum(topics, "end"), sum(topics, "bytes")));
+        samples.addLast(new Sample(
+                clock.monotonicMs(),
+                topics.stream().mapToLong(Topic::end).sum(),
+                topics.stream().mapToLong(Topic::bytes).sum()));
         if (samples.size() > MAX_SAMPLES) {
             samples.removeFirst();
         }
@@ -94,40 +99,35 @@ final class MigrationTable {
     }
 
     /** Returns whether each partition has caught up or has an error, so that waiting is pointless. */
-    private static boolean isSettled(JsonObject topic) {
-        List<JsonObject> partitions = LinkClient.objects(topic.getJsonArray("partitions"));
-        Predicate<JsonObject> failed = partition -> partition.getString("trouble") != null;
-        Predicate<JsonObject> caughtUp = partition ->
-                !partition.getBoolean("first_copy", false) && partition.getLong("ms_behind") < CAUGHT_UP_MS;
-        return (topic.getBoolean("lag_known", true) || partitions.stream().anyMatch(failed))
+    private static boolean isSettled(Topic topic) {
+        List<Partition> partitions = topic.partitions();
+        Predicate<Partition> failed = partition -> partition.error() != null;
+        Predicate<Partition> caughtUp = partition -> !partition.initialSync() && partition.lagMs() < CAUGHT_UP_MS;
+        return (topic.lagKnown() || partitions.stream().anyMatch(failed))
                 && partitions.stream().allMatch(caughtUp.or(failed));
     }
 
-    private static List<String> rows(List<JsonObject> topics) {
+    private static List<String> rows(List<Topic> topics) {
         Table table = new Table("topic", "mirrored records", "lag", "progress");
         topics.stream()
-                .sorted(Comparator.comparingLong((JsonObject topic) -> topic.getLong("records_behind"))
-                        .reversed())
+                .sorted(Comparator.comparingLong(Topic::lagRecords).reversed())
                 .limit(ROWS)
                 .forEach(topic -> table.row(
-                        topic.getString("topic"),
-                        topic.getLong("end"),
+                        topic.topic(),
+                        topic.end(),
                         MirrorDescribeCommand.formatRecordLag(topic),
-                        topic.getBoolean("lag_known", true)
-                                ? percent(topic.getLong("end"), topic.getLong("records_behind")) + " %"
-                                : "unknown"));
+                        topic.lagKnown() ? percent(topic.end(), topic.lagRecords()) + " %" : "unknown"));
         return table.lines();
     }
 
-    private String total(JsonObject now) {
-        if (LinkClient.objects(now.getJsonArray("topics")).stream()
-                .allMatch(topic -> topic.getLong("source_end") == 0)) {
+    private String total(LinkStatus now) {
+        if (now.topics().stream().allMatch(topic -> topic.sourceEnd() == 0)) {
             return "Waiting for end offsets from the source.";
         }
-        long missing = now.getLong("records_behind");
+        long missing = now.lagRecords();
         Sample first = samples.getFirst();
         Sample last = samples.getLast();
-        if (!now.getBoolean("lag_known", true)) {
+        if (!now.lagKnown()) {
             return DisplayFormat.count(last.records(), "record") + " mirrored, lag: "
                     + MirrorDescribeCommand.formatRecordLag(now);
         }
@@ -148,9 +148,5 @@ final class MigrationTable {
 
     private static long percent(long here, long missing) {
         return here + missing == 0 ? 100 : here * 100 / (here + missing);
-    }
-
-    private static long sum(List<JsonObject> topics, String field) {
-        return topics.stream().mapToLong(topic -> topic.getLong(field, 0L)).sum();
     }
 }

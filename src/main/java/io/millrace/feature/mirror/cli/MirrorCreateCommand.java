@@ -4,7 +4,9 @@ import io.millrace.cli.client.NodeOptions;
 import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
-import io.vertx.core.json.JsonObject;
+import io.millrace.cli.terminal.JsonOption;
+import io.millrace.feature.mirror.http.LinkPlan;
+import io.millrace.feature.mirror.http.NewLink;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -41,6 +43,9 @@ final class MirrorCreateCommand implements Callable<Integer> {
     @Mixin
     private NodeOptions options = new NodeOptions();
 
+    @Mixin
+    private JsonOption json = new JsonOption();
+
     MirrorCreateCommand(Console console) {
         this.console = console;
     }
@@ -48,15 +53,20 @@ final class MirrorCreateCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException, IOException {
         LinkClient linkClient = new LinkClient(options.httpClient());
-        JsonObject link = source.link(name);
-        List<String> plan = SourcePlan.of(linkClient.plan(link)).lines(link);
+        NewLink link = source.link(name, false);
+        LinkPlan found = linkClient.plan(link);
+        List<String> plan = SourcePlan.of(found).lines(link);
         if (dryRun) {
-            plan.forEach(console::printErr);
+            json.print(console, found, result -> plan.forEach(console::printErr));
             return ExitCode.OK;
         }
         Confirmation.require(console, plan, yes);
         linkClient.create(link);
-        console.printErr("Created link " + name + ". Run 'millrace mirror describe " + name + "' to see its progress.");
+        json.print(
+                console,
+                found,
+                result -> console.printErr(
+                        "Created link " + name + ". Run 'millrace mirror describe " + name + "' to see its progress."));
         return ExitCode.OK;
     }
 }

@@ -5,7 +5,7 @@ import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
-import io.vertx.core.json.JsonObject;
+import io.millrace.feature.mirror.http.LinkStatus;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,12 +41,11 @@ final class MirrorDeleteCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException, IOException {
         LinkClient linkClient = new LinkClient(options.httpClient());
-        JsonObject link = linkClient.describe(linkClient.name(Optional.of(name)));
-        if (link.getLong("following")
-                == 0) { // Otherwise the broker rejects the deletion, so there is nothing to confirm.
+        LinkStatus link = linkClient.describe(linkClient.name(Optional.of(name)));
+        if (link.mirroringTopics() == 0) { // Otherwise the broker rejects the deletion, so there is nothing to confirm.
             List<String> plan = new ArrayList<>(MirrorDescribeCommand.errors(link, "left_behind"));
-            plan.add("The address and credentials of " + link.getString("source") + " will be deleted. "
-                    + DisplayFormat.count(link.getLong("own"), "promoted topic") + " will be kept.");
+            plan.add("The address and credentials of " + link.settings().source() + " will be deleted. "
+                    + DisplayFormat.count(link.promotedTopics(), "promoted topic") + " will be kept.");
             plan.add("The source will no longer be checked for records that were written after the cut-over.");
             Confirmation.require(console, plan, yes);
         }

@@ -1,11 +1,18 @@
 package io.millrace.feature.mirror.cli;
 
 import io.millrace.cli.client.NodeOptions;
+import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.JsonOption;
 import io.millrace.cli.terminal.Table;
-import io.vertx.core.json.JsonObject;
+import io.millrace.feature.mirror.http.LinkSettings;
+import io.millrace.feature.mirror.http.LinkStatus;
+import io.millrace.feature.mirror.http.LinkStatus.Failure;
+import io.millrace.feature.mirror.http.LinkStatus.Partition;
+import io.millrace.feature.mirror.http.LinkStatus.Topic;
+import io.millrace.feature.mirror.http.MirrorLag;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -33,6 +40,9 @@ final class MirrorDescribeCommand implements Callable<Integer> {
     @Mixin
     private NodeOptions options = new NodeOptions();
 
+    @Mixin
+    private JsonOption json = new JsonOption();
+
     MirrorDescribeCommand(Console console) {
         this.console = console;
     }
@@ -40,25 +50,31 @@ final class MirrorDescribeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         LinkClient linkClient = new LinkClient(options.httpClient());
-        JsonObject link = linkClient.describe(linkClient.name(name));
-        settings(link).forEach(console::printlnAndFlush);
+        LinkStatus link = linkClient.describe(linkClient.name(name));
+        json.print(console, link, this::print);
+        CommandFailure.requireAllResponded(link.unresponsiveBrokers());
+        return ExitCode.OK;
+    }
+
+    private void print(LinkStatus link) {
+        settings(link.settings()).forEach(console::printlnAndFlush);
         Table table = partitions
                 ? new Table("topic", "partition", "end offset", "source end offset", "lag", "time lag")
                 : new Table("topic", "state", "lag", "time lag");
-        for (JsonObject topic : LinkClient.objects(link.getJsonArray("topics"))) {
+        for (Topic topic : link.topics()) {
             if (partitions) {
-                LinkClient.objects(topic.getJsonArray("partitions"))
+                topic.partitions()
                         .forEach(partition -> table.row(
-                                topic.getString("topic"),
-                                partition.getInteger("partition"),
-                                partition.getLong("end"),
-                                partition.getValue("source_end") == null ? "?" : partition.getLong("source_end"),
+                                topic.topic(),
+                                partition.partition(),
+                                partition.end(),
+                                partition.sourceEnd() == null ? "?" : partition.sourceEnd(),
                                 formatRecordLag(partition),
                                 formatTimeLag(partition)));
             } else {
-                boolean follows = topic.getString("state").equals("follows");
+                boolean follows = topic.isMirroring();
                 table.row(
-                        topic.getString("topic"),
+                        topic.topic(),
                         follows ? "mirroring" : "promoted",
                         follows ? formatRecordLag(topic) : "-",
                         follows ? formatTimeLag(topic) : "-");
@@ -66,48 +82,43 @@ final class MirrorDescribeCommand implements Callable<Integer> {
         }
         table.print(console);
         errors(link).forEach(console::printlnAndFlush);
-        missingBrokersWarning(link).ifPresent(console::printlnAndFlush);
-        if (link.getLong("following") > 0) {
+        if (link.mirroringTopics() > 0) {
             console.printlnAndFlush("A failover now would lose " + describeLoss(link)
                     + (offsetsStalled(link)
                             ? ". Groups whose committed offsets are not mirrored would lose their progress."
                             : ". Groups would also lose their most recent offset commits."));
         }
-        return ExitCode.OK;
     }
 
-    static List<String> settings(JsonObject link) {
+    static List<String> settings(LinkSettings link) {
         List<String> lines = new ArrayList<>();
-        lines.add("Link " + link.getString("name") + " mirrors from " + link.getString("source") + ".");
-        for (String kind : List.of("topics", "groups")) {
-            List<String> wanted = texts(link, kind + "_wanted");
-            List<String> unwanted = texts(link, kind + "_unwanted");
-            if (!wanted.equals(List.of("*")) || !unwanted.isEmpty()) {
-                lines.add("It mirrors the " + kind + " " + String.join(", ", wanted)
-                        + (unwanted.isEmpty() ? "" : ", except " + String.join(", ", unwanted)) + ".");
-            }
-        }
-        if (link.getBoolean("rules", false)) {
+        lines.add("Link " + link.name() + " mirrors from " + link.source() + ".");
+        describeFilter("topics", link.topicIncludes(), link.topicExcludes()).ifPresent(lines::add);
+        describeFilter("groups", link.groupIncludes(), link.groupExcludes()).ifPresent(lines::add);
+        if (link.rules()) {
             lines.add("It mirrors ACLs.");
         }
-        long throttle = link.getLong("max_bytes_per_second", 0L);
+        long throttle = link.maxBytesPerSecond();
         if (throttle > 0) {
             lines.add("It is throttled to " + DisplayFormat.bytes((double) throttle) + "/s.");
         }
-        if (link.getBoolean("paused", false)) {
+        if (link.paused()) {
             lines.add("It is paused.");
         }
         return lines;
     }
 
-    private static List<String> texts(JsonObject link, String field) {
-        return link.getJsonArray(field).stream().map(String::valueOf).toList();
+    private static Optional<String> describeFilter(String kind, List<String> includes, List<String> excludes) {
+        return includes.equals(List.of("*")) && excludes.isEmpty()
+                ? Optional.empty()
+                : Optional.of("It mirrors the " + kind + " " + String.join(", ", includes)
+                        + (excludes.isEmpty() ? "" : ", except " + String.join(", ", excludes)) + ".");
     }
 
     /** Formats the record lag of a link, topic or partition. */
-    static String formatRecordLag(JsonObject status) {
-        long records = status.getLong("records_behind");
-        if (status.getBoolean("lag_known", true)) {
+    static String formatRecordLag(MirrorLag status) {
+        long records = status.lagRecords();
+        if (status.lagKnown()) {
             return Long.toString(records);
         }
         return records == 0 ? "unknown" : "at least " + records;
@@ -117,47 +128,36 @@ final class MirrorDescribeCommand implements Callable<Integer> {
      * Formats the time lag of a link, topic or partition. Partitions without a report add nothing, so 0 proves nothing
      * while the lag is unknown.
      */
-    static String formatTimeLag(JsonObject status) {
-        long ms = status.getLong("ms_behind");
-        return ms < 1_000 && !status.getBoolean("lag_known", true) ? "unknown" : CompactDurations.formatLag(ms);
+    static String formatTimeLag(MirrorLag status) {
+        long ms = status.lagMs();
+        return ms < 1_000 && !status.lagKnown() ? "unknown" : CompactDurations.formatLag(ms);
     }
 
-    /** Each broker reports only its own errors, so a status without some brokers may look healthier than it is. */
-    static Optional<String> missingBrokersWarning(JsonObject status) {
-        List<String> brokers = texts(status, "unanswered");
-        return brokers.isEmpty()
-                ? Optional.empty()
-                : Optional.of("No response from " + (brokers.size() == 1 ? "broker " : "brokers ")
-                        + String.join(", ", brokers) + ". Lag and errors may be incomplete.");
-    }
-
-    static boolean offsetsStalled(JsonObject link) {
+    static boolean offsetsStalled(LinkStatus link) {
         return !errors(link, "offsets").isEmpty();
     }
 
     /** The errors of one kind. */
-    static List<String> errors(JsonObject link, String kind) {
-        return LinkClient.objects(link.getJsonArray("troubles")).stream()
-                .filter(trouble -> kind.equals(trouble.getString("kind")))
-                .map(trouble -> trouble.getString("trouble"))
+    static List<String> errors(LinkStatus link, String kind) {
+        return link.errors().stream()
+                .filter(failure -> kind.equals(failure.kind()))
+                .map(Failure::error)
                 .distinct()
                 .toList();
     }
 
     /** Describes the data that only the source has, for a link or a topic. */
-    static String describeLoss(JsonObject status) {
-        long records = status.getLong("records_behind");
-        long ms = status.getLong("ms_behind");
-        if (!status.getBoolean("lag_known", true)) {
+    static String describeLoss(MirrorLag status) {
+        long records = status.lagRecords();
+        long ms = status.lagMs();
+        if (!status.lagKnown()) {
             return "an unknown number of records" + (records == 0 ? "" : ", at least " + records);
         }
         if (records > 0 || ms >= 1_000) {
             return "at least " + DisplayFormat.count(records, "record") + ", from the last "
                     + CompactDurations.formatLag(ms) + " of writes";
         }
-        boolean troubled =
-                status.containsKey("troubles") && !errors(status, "sync").isEmpty();
-        if (troubled) {
+        if (status instanceof LinkStatus link && !errors(link, "sync").isEmpty()) {
             return "any data that is not mirrored because of the errors above";
         }
         return "no records, as of the last fetch from the source";
@@ -168,12 +168,11 @@ final class MirrorDescribeCommand implements Callable<Integer> {
      *
      * @param link the topic's link, which has the error for a topic that is not mirrored at all
      */
-    static String describeLoss(JsonObject link, JsonObject topic) {
-        Stream<String> ofTopic = LinkClient.objects(link.getJsonArray("troubles")).stream()
-                .filter(trouble -> topic.getString("topic").equals(trouble.getString("topic")))
-                .map(trouble -> trouble.getString("trouble"));
-        Stream<String> ofPartitions = LinkClient.objects(topic.getJsonArray("partitions")).stream()
-                .map(partition -> partition.getString("trouble"));
+    static String describeLoss(LinkStatus link, Topic topic) {
+        Stream<String> ofTopic = link.errors().stream()
+                .filter(failure -> topic.topic().equals(failure.topic()))
+                .map(Failure::error);
+        Stream<String> ofPartitions = topic.partitions().stream().map(Partition::error);
         return Stream.concat(ofTopic, ofPartitions)
                 .filter(Objects::nonNull)
                 .findFirst()
@@ -182,12 +181,11 @@ final class MirrorDescribeCommand implements Callable<Integer> {
     }
 
     /** Returns the distinct error messages. */
-    static List<String> errors(JsonObject link) {
-        Stream<String> ofTopics =
-                LinkClient.objects(link.getJsonArray("troubles")).stream().map(trouble -> trouble.getString("trouble"));
-        Stream<String> ofPartitions = LinkClient.objects(link.getJsonArray("topics")).stream()
-                .flatMap(topic -> LinkClient.objects(topic.getJsonArray("partitions")).stream())
-                .map(partition -> partition.getString("trouble"));
+    static List<String> errors(LinkStatus link) {
+        Stream<String> ofTopics = link.errors().stream().map(Failure::error);
+        Stream<String> ofPartitions = link.topics().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .map(Partition::error);
         return Stream.concat(ofTopics, ofPartitions)
                 .filter(Objects::nonNull)
                 .distinct()

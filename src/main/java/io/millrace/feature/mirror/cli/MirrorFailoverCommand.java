@@ -9,7 +9,10 @@ import io.millrace.cli.terminal.ExitCode;
 import io.millrace.common.Clock;
 import io.millrace.feature.mirror.compare.Difference.Check;
 import io.millrace.feature.mirror.compare.Difference.Severity;
-import io.vertx.core.json.JsonObject;
+import io.millrace.feature.mirror.http.LinkStatus;
+import io.millrace.feature.mirror.http.LinkStatus.Topic;
+import io.millrace.feature.mirror.http.LinkVerification;
+import io.millrace.feature.mirror.http.PromotedTopics;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,22 +62,21 @@ final class MirrorFailoverCommand implements Callable<Integer> {
         LinkClient linkClient = new LinkClient(options.httpClient());
         String link = linkClient.name(copies.link());
         Confirmation.require(console, plan(linkClient.describe(link), topics), yes);
-        JsonObject done = linkClient.expect(
-                linkClient.promote(link, Verification.scope(topics, skipped).put("now", true)));
-        List<String> promoted =
-                done.getJsonArray("promoted").stream().map(String::valueOf).toList();
+        PromotedTopics done = linkClient.expect(
+                linkClient.promote(link, new PromotedTopics.Request(topics, true, Verification.labels(skipped), null)));
+        List<String> promoted = done.promoted();
         if (promoted.isEmpty()) {
             throw CommandFailure.failed(
                     "No topic was changed, because the topics were promoted or deleted in the meantime.");
         }
         console.printErr("Now writable: " + DisplayFormat.names(promoted) + ".");
-        JsonObject report = done.getJsonObject("verification");
+        LinkVerification report = done.verification();
         if (report == null) {
             reportUnknown(link, "this broker's version does not verify a failover");
         } else {
             Verification before = Verification.parse(report, skipped);
             print("Before the failover:", before);
-            if (done.getBoolean("source_reachable")) {
+            if (Boolean.TRUE.equals(done.sourceReachable())) {
                 reportUnmirrored(linkClient, link, promoted, before);
             } else {
                 reportUnknown(link, "the source is unreachable");
@@ -121,13 +123,12 @@ final class MirrorFailoverCommand implements Callable<Integer> {
                 + "' to list the records that were left behind.");
     }
 
-    private static List<String> plan(JsonObject link, List<String> names) {
+    private static List<String> plan(LinkStatus link, List<String> names) {
         List<String> plan = new ArrayList<>();
         NamePatterns wanted = new NamePatterns(names);
-        for (JsonObject topic : LinkClient.objects(link.getJsonArray("topics"))) {
-            if (topic.getString("state").equals("follows") && wanted.matches(topic.getString("topic"))) {
-                plan.add("  " + topic.getString("topic") + " would lose "
-                        + MirrorDescribeCommand.describeLoss(link, topic));
+        for (Topic topic : link.topics()) {
+            if (topic.isMirroring() && wanted.matches(topic.topic())) {
+                plan.add("  " + topic.topic() + " would lose " + MirrorDescribeCommand.describeLoss(link, topic));
             }
         }
         if (plan.isEmpty()) {
@@ -138,11 +139,12 @@ final class MirrorFailoverCommand implements Callable<Integer> {
         plan.add(
                 0,
                 DisplayFormat.count(plan.size(), "topic")
-                        + " will become writable, without any records that exist only at " + link.getString("source")
+                        + " will become writable, without any records that exist only at "
+                        + link.settings().source()
                         + ":");
         plan.addAll(MirrorDescribeCommand.errors(link, "offsets"));
         plan.addAll(MirrorDescribeCommand.errors(link, "sync"));
-        if (link.getBoolean("paused", false)) {
+        if (link.settings().paused()) {
             plan.add("The link is paused, so offsets that were committed since the pause are not mirrored.");
         }
         plan.add("Groups will resume from offsets that were committed up to five seconds before mirroring"

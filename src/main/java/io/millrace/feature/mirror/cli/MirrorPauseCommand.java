@@ -3,7 +3,7 @@ package io.millrace.feature.mirror.cli;
 import io.millrace.cli.client.NodeOptions;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
-import io.vertx.core.json.JsonObject;
+import io.millrace.feature.mirror.http.LinkUpdate;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -32,7 +32,7 @@ final class MirrorPauseCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         LinkClient linkClient = new LinkClient(options.httpClient());
         String link = linkClient.name(name);
-        linkClient.update(link, new JsonObject().put("paused", true));
+        linkClient.update(link, LinkUpdate.pause(true));
         console.printErr("Paused link " + link
                 + ". Resume it before retention at the source deletes records that are not yet mirrored.");
         return ExitCode.OK;

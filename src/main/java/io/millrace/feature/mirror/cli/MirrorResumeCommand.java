@@ -3,7 +3,7 @@ package io.millrace.feature.mirror.cli;
 import io.millrace.cli.client.NodeOptions;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
-import io.vertx.core.json.JsonObject;
+import io.millrace.feature.mirror.http.LinkUpdate;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -29,7 +29,7 @@ final class MirrorResumeCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         LinkClient linkClient = new LinkClient(options.httpClient());
         String link = linkClient.name(name);
-        linkClient.update(link, new JsonObject().put("paused", false));
+        linkClient.update(link, LinkUpdate.pause(false));
         console.printErr("Resumed link " + link + ". Run 'millrace mirror describe " + link + "' to see its lag.");
         return ExitCode.OK;
     }

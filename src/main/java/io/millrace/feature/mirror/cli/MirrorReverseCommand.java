@@ -7,7 +7,7 @@ import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.common.Clock;
 import io.millrace.feature.mirror.compare.Difference.Check;
-import io.vertx.core.json.JsonObject;
+import io.millrace.feature.mirror.http.NewLink;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +58,7 @@ final class MirrorReverseCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException, IOException {
         LinkClient linkClient = new LinkClient(options.httpClient());
-        JsonObject link = source.link(name).put("existing", true);
+        NewLink link = source.link(name, true);
         SourcePlan found = SourcePlan.of(linkClient.plan(link));
         List<String> plan = new ArrayList<>();
         plan.add("Topics on this cluster will become read-only mirror topics.");

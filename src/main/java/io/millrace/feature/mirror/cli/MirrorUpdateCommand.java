@@ -6,14 +6,16 @@ import io.millrace.cli.client.NodeOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import io.millrace.feature.mirror.http.LinkSettings;
+import io.millrace.feature.mirror.http.LinkUpdate;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -94,43 +96,41 @@ final class MirrorUpdateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        JsonObject changes = changes();
+        LinkUpdate changes = changes();
         LinkClient linkClient = new LinkClient(options.httpClient());
-        JsonObject link = linkClient.update(linkClient.name(name), changes);
+        LinkSettings link = linkClient.update(linkClient.name(name), changes);
         MirrorDescribeCommand.settings(link).forEach(console::printErr);
         return ExitCode.OK;
     }
 
-    private JsonObject changes() {
+    private LinkUpdate changes() {
         if (withAcls && withoutAcls) {
             throw CommandFailure.usage("--with-acls and --without-acls are mutually exclusive.");
         }
-        JsonObject changes = new JsonObject();
-        JsonObject source = new JsonObject();
+        Map<String, @Nullable String> source = new HashMap<>();
         config.map(ClientOptions::load)
                 .orElse(Map.of())
                 .forEach((key, value) -> source.put(key, value.isEmpty() ? null : value));
         from.ifPresent(servers -> source.put("bootstrap.servers", servers));
-        if (!source.isEmpty()) {
-            changes.put("source", source);
-        }
-        Map.of("topics", topics, "without_topics", withoutTopics, "groups", groups, "without_groups", withoutGroups)
-                .forEach((field, patterns) -> {
-                    if (!patterns.isEmpty()) {
-                        changes.put(
-                                field,
-                                new JsonArray(patterns.stream()
-                                        .filter(pattern -> !pattern.isEmpty())
-                                        .toList()));
-                    }
-                });
-        if (withAcls || withoutAcls) {
-            changes.put("rules", withAcls);
-        }
-        throttle.ifPresent(rate -> changes.put("max_bytes_per_second", rate));
-        if (changes.isEmpty()) {
+        LinkUpdate changes = new LinkUpdate(
+                source,
+                patterns(topics),
+                patterns(withoutTopics),
+                patterns(groups),
+                patterns(withoutGroups),
+                (withAcls || withoutAcls) ? withAcls : null,
+                null,
+                throttle.orElse(null));
+        if (changes.equals(LinkUpdate.NONE)) {
             throw CommandFailure.usage("Specify at least one option to change. See 'millrace mirror update --help'.");
         }
         return changes;
+    }
+
+    /** Returns null if the option was omitted. An empty value clears the list. */
+    private static @Nullable List<String> patterns(List<String> values) {
+        return values.isEmpty()
+                ? null
+                : values.stream().filter(value -> !value.isEmpty()).toList();
     }
 }

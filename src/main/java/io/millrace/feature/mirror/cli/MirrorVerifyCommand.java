@@ -4,6 +4,7 @@ import io.millrace.cli.client.NodeOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.JsonOption;
 import io.millrace.common.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,6 +51,9 @@ final class MirrorVerifyCommand implements Callable<Integer> {
     @Mixin
     private NodeOptions options = new NodeOptions();
 
+    @Mixin
+    private JsonOption json = new JsonOption();
+
     MirrorVerifyCommand(Console console, Clock clock) {
         this.console = console;
         this.clock = clock;
@@ -59,12 +63,14 @@ final class MirrorVerifyCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         LinkClient linkClient = new LinkClient(options.httpClient());
         return report(
-                console, Verification.run(linkClient, clock, linkClient.name(name), topics, checks.skipped(), timeout));
+                console,
+                json,
+                Verification.run(linkClient, clock, linkClient.name(name), topics, checks.skipped(), timeout));
     }
 
     /** Here a warning fails the command too: the question is whether the clusters agree, and not whether a cut-over is safe. */
-    static int report(Console console, Verification result) {
-        result.lines().forEach(console::printlnAndFlush);
+    static int report(Console console, JsonOption json, Verification result) {
+        json.print(console, result.toResponse(), response -> result.lines().forEach(console::printlnAndFlush));
         if (!result.differences().isEmpty()) {
             throw CommandFailure.failed(
                     result.blocks()
@@ -74,7 +80,7 @@ final class MirrorVerifyCommand implements Callable<Integer> {
         if (result.partitions() == 0) {
             throw CommandFailure.failed("Nothing was compared, because the link has no matching topics.");
         }
-        console.printlnAndFlush(result.summary());
+        json.messages(console).printlnAndFlush(result.summary());
         return ExitCode.OK;
     }
 }

@@ -3,8 +3,7 @@ package io.millrace.feature.mirror.cli;
 import io.millrace.cli.client.ByteCount;
 import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.terminal.CommandFailure;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import io.millrace.feature.mirror.http.NewLink;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -81,23 +80,23 @@ final class SourceOptions {
     }
 
     /** Builds the request body for the link. */
-    JsonObject link(String name) {
+    NewLink link(String name, boolean existing) {
         Map<String, String> source =
                 new LinkedHashMap<>(config.map(ClientOptions::load).orElse(Map.of()));
         from.ifPresent(servers -> source.put(SERVERS, servers));
         if (!source.containsKey(SERVERS)) {
             throw CommandFailure.usage("Specify the source cluster with --from host:port.");
         }
-        JsonObject link = new JsonObject()
-                .put("name", name)
-                .put("source", new JsonObject(Map.copyOf(source)))
-                .put("topics", new JsonArray(topics))
-                .put("without_topics", new JsonArray(withoutTopics))
-                .put("groups", new JsonArray(groups))
-                .put("without_groups", new JsonArray(withoutGroups))
-                .put("rules", rules)
-                .put("quotas", quotas);
-        throttle.ifPresent(rate -> link.put("max_bytes_per_second", rate));
-        return link;
+        return new NewLink(
+                name,
+                source,
+                topics,
+                withoutTopics,
+                groups,
+                withoutGroups,
+                existing,
+                rules,
+                quotas,
+                throttle.orElse(null));
     }
 }

@@ -8,8 +8,7 @@ import io.millrace.feature.mirror.compare.Difference;
 import io.millrace.feature.mirror.compare.Difference.Check;
 import io.millrace.feature.mirror.compare.Difference.Severity;
 import io.millrace.feature.mirror.compare.Report;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import io.millrace.feature.mirror.http.LinkVerification;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,23 +38,16 @@ record Verification(int partitions, List<Difference> differences, int omitted, S
         return new Verification(report.partitions(), report.differences(), report.omitted(), skipped);
     }
 
-    static Verification parse(JsonObject report, Set<Check> skipped) {
-        return new Verification(
-                report.getInteger("partitions"),
-                LinkClient.objects(report.getJsonArray("differences")).stream()
-                        .map(found -> Difference.parse(
-                                found.getString("check"), found.getString("severity"), found.getString("message")))
-                        .toList(),
-                report.getInteger("omitted"),
-                skipped);
+    static Verification parse(LinkVerification report, Set<Check> skipped) {
+        return new Verification(report.partitions(), report.toDifferences(), report.omitted(), skipped);
     }
 
-    static JsonObject scope(List<String> topics, Set<Check> skipped) {
-        return new JsonObject()
-                .put("topics", new JsonArray(topics))
-                .put(
-                        "skip_checks",
-                        new JsonArray(skipped.stream().map(Check::label).toList()));
+    static List<String> labels(Set<Check> checks) {
+        return checks.stream().map(Check::label).toList();
+    }
+
+    LinkVerification toResponse() {
+        return LinkVerification.of(new Report(partitions, 0, differences, omitted));
     }
 
     /** Verifies a link repeatedly until nothing blocks or the timeout expires. */
@@ -89,7 +81,8 @@ record Verification(int partitions, List<Difference> differences, int omitted, S
             throws InterruptedException {
         long deadlineMs = clock.monotonicMs() + timeout.toMillis();
         while (true) {
-            Verification result = parse(linkClient.verify(link, scope(topics, skipped)), skipped);
+            Verification result =
+                    parse(linkClient.verify(link, new LinkVerification.Request(topics, labels(skipped))), skipped);
             if (!again.test(result) || clock.monotonicMs() >= deadlineMs) {
                 return result;
             }

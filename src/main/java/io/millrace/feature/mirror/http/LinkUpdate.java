@@ -1,63 +1,58 @@
 package io.millrace.feature.mirror.http;
 
-import io.millrace.http.JsonFields;
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+import static java.util.Objects.requireNonNullElse;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.millrace.http.json.Doc;
+import io.millrace.http.json.Range;
 import io.millrace.metadata.MirrorLink;
 import io.millrace.metadata.MirrorOptions;
 import io.millrace.metadata.NameFilter;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/**
- * The changes that a request makes to a link. Omitted fields are unchanged. Immutable.
- *
- * @param source client configs; an empty value removes one
- * @param filters pattern lists by field name
- */
-record LinkUpdate(
-        Map<String, Optional<String>> source,
-        Map<String, List<String>> filters,
-        Optional<Boolean> syncsAcls,
-        Optional<Boolean> paused,
-        Optional<Long> maxBytesPerSecond) {
+/** The changes that a request makes to a link. Omitted fields are unchanged. Immutable. */
+@JsonInclude(NON_NULL)
+public record LinkUpdate(
+        @Doc("Kafka client configs to change. A null value removes one")
+        Map<String, @Nullable String> source,
 
-    static LinkUpdate parse(JsonFields body) {
-        Map<String, List<String>> filters = new HashMap<>();
-        for (String field : List.of("topics", "without_topics", "groups", "without_groups")) {
-            List<String> patterns = body.texts(field);
-            if (body.isNonNull(field)) {
-                filters.put(field, patterns);
-            }
-        }
-        LinkUpdate update = new LinkUpdate(
-                body.stringMap("source"),
-                filters,
-                body.flag("rules"),
-                body.flag("paused"),
-                body.number("max_bytes_per_second", 0, Long.MAX_VALUE));
-        body.rejectUnknownFields();
-        return update;
+        @Nullable List<String> topics,
+        @Nullable List<String> withoutTopics,
+        @Nullable List<String> groups,
+        @Nullable List<String> withoutGroups,
+        @Doc("Whether to mirror ACLs") @Nullable Boolean rules,
+        @Nullable Boolean paused,
+        @Range(min = 0) @Nullable Long maxBytesPerSecond) {
+    public static final LinkUpdate NONE = new LinkUpdate(Map.of(), null, null, null, null, null, null, null);
+
+    public static LinkUpdate pause(boolean paused) {
+        return new LinkUpdate(Map.of(), null, null, null, null, null, paused, null);
     }
 
     MirrorLink apply(MirrorLink link) {
         Map<String, String> settings = new HashMap<>(link.source());
-        source.forEach((name, value) -> settings.compute(name, (key, before) -> value.orElse(null)));
+        source.forEach((name, value) -> settings.compute(name, (key, before) -> value));
         MirrorOptions before = link.options();
-        MirrorOptions options = before.withPaused(paused.orElse(before.paused()))
-                .withThrottle(maxBytesPerSecond.orElse(before.maxBytesPerSecond()));
+        MirrorOptions options = before.withPaused(requireNonNullElse(paused, before.paused()))
+                .withThrottle(requireNonNullElse(maxBytesPerSecond, before.maxBytesPerSecond()));
         return new MirrorLink(
                 link.name(),
                 settings,
-                filter("topics", link.topics()),
-                filter("groups", link.groups()),
+                filter(topics, withoutTopics, link.topics()),
+                filter(groups, withoutGroups, link.groups()),
                 link.firstProducerId(),
-                syncsAcls.orElse(before.syncsAcls()) ? options.withAcls(before.sourceAcls()) : options.withoutAcls());
+                requireNonNullElse(rules, before.syncsAcls())
+                        ? options.withAcls(before.sourceAcls())
+                        : options.withoutAcls());
     }
 
-    private NameFilter filter(String field, NameFilter before) {
+    private static NameFilter filter(
+            @Nullable List<String> includes, @Nullable List<String> excludes, NameFilter before) {
         return new NameFilter(
-                filters.getOrDefault(field, before.includes()),
-                filters.getOrDefault("without_" + field, before.excludes()));
+                requireNonNullElse(includes, before.includes()), requireNonNullElse(excludes, before.excludes()));
     }
 }

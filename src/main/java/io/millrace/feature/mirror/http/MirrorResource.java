@@ -1,11 +1,5 @@
 package io.millrace.feature.mirror.http;
 
-import static io.millrace.http.BodySchema.flag;
-import static io.millrace.http.BodySchema.listOf;
-import static io.millrace.http.BodySchema.number;
-import static io.millrace.http.BodySchema.object;
-import static io.millrace.http.BodySchema.stringMap;
-import static io.millrace.http.BodySchema.text;
 import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.ALTER;
 import static io.millrace.security.access.Operation.DESCRIBE;
@@ -17,7 +11,6 @@ import io.millrace.feature.mirror.runtime.MirrorSource;
 import io.millrace.feature.mirror.runtime.MirrorSourceException;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
-import io.millrace.http.JsonFields;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
@@ -25,15 +18,10 @@ import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.MirrorLink;
-import io.millrace.metadata.MirrorOptions;
-import io.millrace.metadata.NameFilter;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -50,6 +38,8 @@ public final class MirrorResource {
     private final Promotion promotion;
     private final MirrorStatus status;
     private final Optional<String> readOnly;
+
+    public record DeletedLink(String name, boolean dryRun) {}
 
     /**
      * Creates the resource.
@@ -69,54 +59,57 @@ public final class MirrorResource {
         this.promotion = new Promotion(mirrors, reports);
         this.readOnly = readOnly;
         this.status = new MirrorStatus(mirrors, cluster, nodes);
-        reports.register(VERIFY_SHARED, request -> mirrors.reversal().verifySharedRecords(requested(request.json())));
-        reports.register(REWIND_GROUPS, request -> mirrors.reversal().rewindGroups(requested(request.json())));
-        patient.register(
+        reports.register(
+                VERIFY_SHARED,
+                request -> mirrors.reversal()
+                        .verifySharedRecords(request.bodyAs(NewLink.class).toLink()));
+        reports.register(
+                REWIND_GROUPS,
+                request -> mirrors.reversal()
+                        .rewindGroups(request.bodyAs(NewLink.class).toLink()));
+        patient.serve(
                 POSITIONS,
-                request ->
-                        mirrors.syncOffsets(request.pathParameter("link")).map(done -> ApiReply.json(new JsonArray())));
+                request -> mirrors.syncOffsets(request.pathParameter("link")).map(done -> List.of()));
     }
 
     public void addTo(RouteTable.Builder routes) {
-        routes.get(
+        String link = "/admin/mirrors/{link}";
+        routes.get("/admin/mirrors", onCluster(DESCRIBE), "Lists mirror links and their replication lag")
+                .handle(LinkList.class, status::ofAll);
+        routes.get(link, onCluster(DESCRIBE), "Describes a mirror link, with the lag and any errors of each partition")
+                .handle(LinkStatus.class, request -> status.of(known(request), request));
+        routes.post(
                         "/admin/mirrors",
-                        onCluster(DESCRIBE),
-                        request -> status.ofAll(request).map(ApiReply::json))
-                .get(
-                        "/admin/mirrors/{link}",
-                        onCluster(DESCRIBE),
-                        request -> status.of(known(request), request).map(ApiReply::json))
-                .post("/admin/mirrors", onCluster(ALTER), this::create, "dry_run")
-                .body(object().withRequired("name", text())
-                        .withRequired("source", stringMap())
-                        .with("topics", listOf(text()))
-                        .with("without_topics", listOf(text()))
-                        .with("groups", listOf(text()))
-                        .with("without_groups", listOf(text()))
-                        .with("existing", flag())
-                        .with("rules", flag())
-                        .with("quotas", flag())
-                        .with("max_bytes_per_second", number()))
-                .patch("/admin/mirrors/{link}", onCluster(ALTER), this::update)
-                .body(object().with("source", stringMap())
-                        .with("topics", listOf(text()))
-                        .with("without_topics", listOf(text()))
-                        .with("groups", listOf(text()))
-                        .with("without_groups", listOf(text()))
-                        .with("rules", flag())
-                        .with("paused", flag())
-                        .with("max_bytes_per_second", number()))
-                .post(
-                        "/admin/mirrors/{link}/verify",
                         onCluster(ALTER),
-                        request -> promotion.verify(known(request), request))
-                .body(object().with("topics", listOf(text())).with("skip_checks", listOf(text())))
-                .post("/admin/mirrors/{link}/promote", onCluster(ALTER), this::promote, "dry_run")
-                .body(object().with("topics", listOf(text()))
-                        .with("now", flag())
-                        .with("skip_checks", listOf(text()))
-                        .with("quiet_ms", number()))
-                .delete("/admin/mirrors/{link}", onCluster(ALTER), this::delete);
+                        "Creates a link that mirrors topics and groups from another cluster. dry_run returns what can and cannot be mirrored")
+                .destructive()
+                .handle(NewLink.class, LinkPlan.class, this::create);
+        routes.patch(
+                        link,
+                        onCluster(ALTER),
+                        "Changes the source configs, filters or throttle of a link, or pauses or resumes it")
+                .dryRun()
+                .handle(LinkUpdate.class, LinkSettings.class, this::update);
+        routes.post(
+                        link + "/verify",
+                        onCluster(ALTER),
+                        "Compares topics, end offsets, the last records, configs, committed offsets and ACLs with the source of a link")
+                .handle(
+                        LinkVerification.Request.class,
+                        LinkVerification.class,
+                        (request, body) -> promotion.verify(known(request), request, body));
+        routes.post(
+                        link + "/promote",
+                        onCluster(ALTER),
+                        "Promotes mirror topics to regular, writable topics. dry_run reports the records that are not mirrored yet")
+                .destructive()
+                .accepts(PromotedTopics.Request.class)
+                .returns(PromotedTopics.class)
+                .returns(Promotion.PromotionPlan.class)
+                .handleRaw(this::promote);
+        routes.delete(link, onCluster(ALTER), "Deletes a link whose topics have been promoted")
+                .destructive()
+                .handle(DeletedLink.class, this::delete);
     }
 
     private String known(ApiRequest request) {
@@ -132,61 +125,35 @@ public final class MirrorResource {
         return link;
     }
 
-    private void rejectIfReadOnly() {
-        readOnly.ifPresent(why -> {
+    private void rejectIfReadOnly(ApiRequest request) {
+        readOnly.filter(why -> !request.dryRun()).ifPresent(why -> {
             throw new RequestRejectedException(ProblemCode.READ_ONLY, why);
         });
     }
 
-    /**
-     * Expects a body such as {@code {"name": "old", "source": {"bootstrap.servers": "kafka:9092"}, "topics":
-     * ["orders*"]}}.
-     */
-    private Future<ApiReply> create(ApiRequest request) {
-        JsonFields body = request.json();
-        MirrorLink wanted = requested(body);
-        boolean existing = body.flag("existing").orElse(false);
-        boolean rules = body.flag("rules").orElse(false);
-        boolean quotas = body.flag("quotas").orElse(false);
-        body.rejectUnknownFields();
+    private Future<LinkPlan> create(ApiRequest request, NewLink body) {
+        MirrorLink wanted = body.toLink();
+        boolean existing = body.existing();
         requireAddress(wanted);
         Future<LinkPlans.AclsAndQuotas> limits =
-                mapSourceErrors(() -> mirrors.plans().fetchAclsAndQuotas(wanted, rules, quotas));
-        Future<JsonObject> plan =
-                limits.compose(found -> mapSourceErrors(() -> mirrors.plans().plan(wanted, existing))
-                        .map(topics -> json(topics)
-                                .put("rules", found.acls().size())
-                                .put("quotas", found.quotas().size())));
-        if (request.queryFlag("dry_run")) {
-            return plan.map(ApiReply::json);
+                mapSourceErrors(() -> mirrors.plans().fetchAclsAndQuotas(wanted, body.rules(), body.quotas()));
+        Future<LinkPlan> plan = limits.compose(found ->
+                mapSourceErrors(() -> mirrors.plans().plan(wanted, existing)).map(topics -> describe(topics, found)));
+        if (request.dryRun()) {
+            return plan;
         }
-        rejectIfReadOnly();
+        rejectIfReadOnly(request);
         // The link is created last, so its existence implies that all other steps succeeded.
-        return plan.compose(json -> (existing ? prepareReverse(request) : Future.<Void>succeededFuture())
+        return plan.compose(planned -> (existing ? prepareReverse(request) : Future.<Void>succeededFuture())
                 .compose(prepared -> mirrors.importAclsAndQuotas(limits.result()))
                 .map(Problems::valueOf)
-                .map(brought -> rules
+                .map(imported -> body.rules()
                         ? wanted.with(wanted.options()
                                 .withAcls(Set.copyOf(limits.result().acls())))
                         : wanted)
                 .compose(link -> mapSourceErrors(() -> mirrors.link(link, existing)))
-                .map(outcome -> {
-                    Problems.valueOf(outcome);
-                    return ApiReply.json(json);
-                }));
-    }
-
-    private static MirrorLink requested(JsonFields body) {
-        Map<String, String> source = new HashMap<>();
-        body.stringMap("source").forEach((name, value) -> value.ifPresent(text -> source.put(name, text)));
-        long throttle = body.number("max_bytes_per_second", 0, Long.MAX_VALUE).orElse(MirrorOptions.UNTHROTTLED);
-        return new MirrorLink(
-                body.requiredText("name"),
-                source,
-                filter(body, "topics"),
-                filter(body, "groups"),
-                0,
-                MirrorOptions.DEFAULT.withThrottle(throttle));
+                .map(Problems::valueOf)
+                .map(planned));
     }
 
     private static void requireAddress(MirrorLink link) {
@@ -215,10 +182,9 @@ public final class MirrorResource {
     }
 
     /** The body contains the fields to change. New source configs are tested before they are stored. */
-    private Future<ApiReply> update(ApiRequest request) {
+    private Future<LinkSettings> update(ApiRequest request, LinkUpdate update) {
         MirrorLink before = link(request);
-        LinkUpdate update = LinkUpdate.parse(request.json());
-        rejectIfReadOnly();
+        rejectIfReadOnly(request);
         MirrorLink after = update.apply(before);
         requireAddress(after);
         Future<List<String>> foreign = after.source().equals(before.source())
@@ -238,13 +204,8 @@ public final class MirrorResource {
                                     .mapEmpty()
                             : Future.succeededFuture();
                 })
-                .compose(tried -> mirrors.update(before.name(), update::apply))
-                .map(outcome -> ApiReply.json(MirrorStatus.settings(Problems.valueOf(outcome))));
-    }
-
-    private static NameFilter filter(JsonFields body, String what) {
-        List<String> wanted = body.texts(what);
-        return new NameFilter(wanted.isEmpty() ? List.of("*") : wanted, body.texts("without_" + what));
+                .compose(tried -> mirrors.update(before.name(), update::apply, request.dryRun()))
+                .map(outcome -> LinkSettings.of(Problems.valueOf(outcome)));
     }
 
     /** Reports an error from the source cluster or in the link's config as an error of the request. */
@@ -261,49 +222,47 @@ public final class MirrorResource {
                                 : failed));
     }
 
-    private static JsonObject json(LinkPlans.Plan plan) {
-        JsonArray topics = new JsonArray();
+    private static LinkPlan describe(LinkPlans.Plan plan, LinkPlans.AclsAndQuotas limits) {
+        List<LinkPlan.Topic> topics = new ArrayList<>();
         for (int index = 0; index < plan.found().size(); index++) {
             MirrorSource.RemoteTopic topic = plan.found().get(index);
-            Outcome<String> outcome = plan.topics().get(index);
-            topics.add(new JsonObject()
-                    .put("topic", topic.name())
-                    .put("partitions", topic.partitions())
-                    .put("bytes", plan.sizes().get(topic.name()))
-                    .put("cut", plan.truncated().get(topic.name()))
-                    .put(
-                            "trouble",
-                            outcome instanceof Outcome.Refused<String> refused
-                                    ? refused.error().message()
-                                    : null));
+            topics.add(new LinkPlan.Topic(
+                    topic.name(),
+                    topic.partitions(),
+                    plan.sizes().get(topic.name()),
+                    plan.truncated().get(topic.name()),
+                    plan.topics().get(index) instanceof Outcome.Refused<String> refused
+                            ? refused.error().message()
+                            : null));
         }
-        JsonArray groups = new JsonArray();
-        plan.groups().stream()
+        List<LinkPlan.Group> groups = plan.groups().stream()
                 .sorted(Comparator.comparing(MirrorSource.RemoteGroup::id))
-                .forEach(group ->
-                        groups.add(new JsonObject().put("group", group.id()).put("kind", group.kind())));
-        return new JsonObject()
-                .put("topics", topics)
-                .put("groups", groups)
-                .put("users", new JsonArray(plan.users()))
-                .put("configured_groups", new JsonArray(plan.configuredGroups()))
-                .put("dropped_configs", new JsonArray(plan.droppedConfigs()));
+                .map(group -> new LinkPlan.Group(group.id(), group.kind()))
+                .toList();
+        return new LinkPlan(
+                topics,
+                groups,
+                plan.users(),
+                plan.configuredGroups(),
+                plan.droppedConfigs(),
+                limits.acls().size(),
+                limits.quotas().size());
     }
 
-    private Future<ApiReply> delete(ApiRequest request) {
+    private Future<DeletedLink> delete(ApiRequest request) {
         String link = known(request);
-        rejectIfReadOnly();
-        return mirrors.deleteLink(link).map(outcome -> {
-            Problems.valueOf(outcome);
-            return ApiReply.json(new JsonObject().put("name", link));
-        });
+        rejectIfReadOnly(request);
+        return mirrors.deleteLink(link, request.dryRun())
+                .map(Problems::valueOf)
+                .map(new DeletedLink(link, request.dryRun()));
     }
 
     private Future<ApiReply> promote(ApiRequest request) {
         MirrorLink link = link(request);
-        if (!request.queryFlag("dry_run")) {
-            rejectIfReadOnly();
-        }
-        return promotion.promote(link, request);
+        rejectIfReadOnly(request);
+        PromotedTopics.Request body = request.bodyAs(PromotedTopics.Request.class);
+        return request.dryRun()
+                ? promotion.plan(link, body).map(ApiReply::ok)
+                : promotion.promote(link, request, body).map(ApiReply::ok);
     }
 }

@@ -1,23 +1,32 @@
 package io.millrace.feature.mirror.http;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.millrace.feature.mirror.http.LinkStatus.Failure;
+import io.millrace.feature.mirror.http.LinkStatus.Partition;
+import io.millrace.feature.mirror.http.LinkStatus.Topic;
 import io.millrace.feature.mirror.runtime.LinkHealth;
 import io.millrace.feature.mirror.runtime.MirrorService;
 import io.millrace.feature.mirror.runtime.MirroredPartition;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.cluster.ScatterGather;
+import io.millrace.http.json.LegacyName;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.MirrorLink;
 import io.millrace.metadata.NameFilter;
+import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Aggregates mirror progress from all brokers, each of which reports the partitions it leads. Thread-safe because its
@@ -32,204 +41,156 @@ final class MirrorStatus {
     private final ClusterView cluster;
     private final ScatterGather nodes;
 
+    /** What a broker reports about one partition or, without a partition, one error. */
+    private record Row(
+            String link,
+            String topic,
+            @JsonInclude(NON_NULL) @Nullable String kind,
+            @JsonInclude(NON_NULL) @Nullable Integer partition,
+            long end,
+            long bytes,
+            @Nullable Long sourceEnd,
+            @LegacyName("records_behind") long lagRecords,
+            @LegacyName("ms_behind") long lagMs,
+            boolean lagKnown,
+            @LegacyName("first_copy") boolean initialSync,
+            @LegacyName("trouble") @Nullable String error) {
+        static Row failure(String link, String topic, String kind, String error) {
+            return new Row(link, topic, kind, null, 0, 0, null, 0, 0, false, false, error);
+        }
+
+        Partition toPartition(int number) {
+            return new Partition(number, end, bytes, sourceEnd, lagRecords, lagMs, lagKnown, initialSync, error);
+        }
+    }
+
     MirrorStatus(MirrorService mirrors, ClusterView cluster, ScatterGather nodes) {
         this.mirrors = mirrors;
         this.cluster = cluster;
         this.nodes = nodes;
-        nodes.registerSync(NAME, request -> ofThisNode());
+        nodes.serveSync(NAME, request -> ofThisNode());
     }
 
-    private JsonArray ofThisNode() {
-        JsonArray all = new JsonArray();
+    private List<Row> ofThisNode() {
+        List<Row> rows = new ArrayList<>();
         mirrors.links().forEach((name, link) -> {
-            link.error().ifPresent(why -> all.add(errorJson(name, "", why)));
-            mirrors.errors(name).forEach((topic, why) -> all.add(errorJson(name, topic, why)));
-            link.health()
-                    .offsetErrors()
-                    .forEach(error -> all.add(errorJson(name, "", error).put("kind", "offsets")));
-            link.health().settingsError().ifPresent(error -> all.add(errorJson(name, "", error)));
+            link.error().ifPresent(error -> rows.add(Row.failure(name, "", "sync", error)));
+            mirrors.errors(name).forEach((topic, error) -> rows.add(Row.failure(name, topic, "sync", error)));
+            link.health().offsetErrors().forEach(error -> rows.add(Row.failure(name, "", "offsets", error)));
+            link.health().settingsError().ifPresent(error -> rows.add(Row.failure(name, "", "sync", error)));
             link.health()
                     .unmirrored()
-                    .forEach((topic, offsets) ->
-                            all.add(errorJson(name, topic, LinkHealth.describeUnmirrored(topic, offsets))
-                                    .put("kind", "left_behind")));
+                    .forEach((topic, offsets) -> rows.add(
+                            Row.failure(name, topic, "left_behind", LinkHealth.describeUnmirrored(topic, offsets))));
             for (MirroredPartition partition : link.partitions().values()) {
-                all.add(new JsonObject()
-                        .put("link", name)
-                        .put("topic", partition.topicPartition().topic())
-                        .put("partition", partition.topicPartition().partition())
-                        .put("end", partition.end())
-                        .put("bytes", partition.bytes())
-                        .put(
-                                "source_end",
-                                partition.sourceEnd() == MirroredPartition.UNKNOWN ? null : partition.sourceEnd())
-                        .put("records_behind", partition.recordLag())
-                        .put("ms_behind", partition.timeLagMs())
-                        .put(
-                                "lag_known",
-                                partition.isCurrent() && !link.link().options().paused())
-                        .put("first_copy", !partition.wasComplete())
-                        .put("trouble", partition.error().orElse(null)));
+                rows.add(new Row(
+                        name,
+                        partition.topicPartition().topic(),
+                        null,
+                        partition.topicPartition().partition(),
+                        partition.end(),
+                        partition.bytes(),
+                        partition.sourceEnd() == MirroredPartition.UNKNOWN ? null : partition.sourceEnd(),
+                        partition.recordLag(),
+                        partition.timeLagMs(),
+                        partition.isCurrent() && !link.link().options().paused(),
+                        !partition.wasComplete(),
+                        partition.error().orElse(null)));
             }
         });
-        return all;
+        return rows;
     }
 
-    private static JsonObject errorJson(String link, String topic, String why) {
-        return new JsonObject().put("link", link).put("topic", topic).put("trouble", why);
-    }
-
-    /** All links, without their partitions. */
-    Future<JsonObject> ofAll(ApiRequest request) {
-        return nodes.query(NAME, request).map(answers -> {
-            JsonArray links = new JsonArray();
-            cluster.image().mirrors().links().keySet().stream()
-                    .sorted()
-                    .forEach(name -> links.add(of(name, answers, false)));
-            return new JsonObject().put("mirrors", links).put("unanswered", new JsonArray(answers.unresponsive()));
+    Future<LinkList> ofAll(ApiRequest request) {
+        return nodes.query(NAME, request).map(responses -> {
+            List<Row> rows = responses.as(Row.class);
+            return new LinkList(
+                    cluster.image().mirrors().links().keySet().stream()
+                            .sorted()
+                            .map(name -> combine(name, rows, responses.unresponsive(), false))
+                            .toList(),
+                    responses.unresponsive());
         });
     }
 
     /** One link with its topics and partitions. */
-    Future<JsonObject> of(String link, ApiRequest request) {
+    Future<LinkStatus> of(String link, ApiRequest request) {
         return nodes.query(NAME, request)
-                .map(answers -> of(link, answers, true).put("unanswered", new JsonArray(answers.unresponsive())));
+                .map(responses -> combine(link, responses.as(Row.class), responses.unresponsive(), true));
     }
 
-    private JsonObject of(String name, ScatterGather.Responses answers, boolean whole) {
+    private LinkStatus combine(String name, List<Row> rows, List<Integer> unresponsive, boolean withTopics) {
+        Map<String, List<Partition>> partitions = new HashMap<>();
+        List<Failure> errors = new ArrayList<>();
+        rows.stream().filter(row -> row.link().equals(name)).forEach(row -> {
+            if (row.partition() != null) {
+                partitions
+                        .computeIfAbsent(row.topic(), first -> new ArrayList<>())
+                        .add(row.toPartition(row.partition()));
+            } else {
+                errors.add(new Failure(
+                        row.topic(), Objects.toString(row.kind(), "sync"), Objects.requireNonNull(row.error())));
+            }
+        });
         ClusterImage image = cluster.image();
+        Map<String, Topic> byName = new TreeMap<>();
+        image.mirrors().topics().forEach((id, mirror) -> {
+            if (mirror.link().equals(name)) {
+                image.topic(id)
+                        .ifPresent(topic -> byName.put(
+                                topic.name(),
+                                mirror.mirroring()
+                                        ? mirroring(topic, partitions.getOrDefault(topic.name(), List.of()))
+                                        : new Topic(topic.name(), "own", 0, 0, true, 0, 0, 0, List.of())));
+            }
+        });
+        List<Topic> topics = List.copyOf(byName.values());
+        long mirroring = topics.stream().filter(Topic::isMirroring).count();
         MirrorLink link = image.mirrors().links().get(name);
-        Map<String, List<JsonObject>> found = new TreeMap<>();
-        JsonArray troubles = new JsonArray();
-        answers.results().stream()
-                .filter(element -> element.getString("link").equals(name))
-                .forEach(element -> {
-                    String topic = element.getString("topic");
-                    if (element.containsKey("partition")) {
-                        found.computeIfAbsent(topic, first -> new ArrayList<>()).add(element);
-                    } else {
-                        troubles.add(new JsonObject()
-                                .put("topic", topic)
-                                .put("kind", element.getString("kind", "sync"))
-                                .put("trouble", element.getString("trouble")));
-                    }
-                });
-        JsonArray topics = new JsonArray();
-        long following = 0;
-        long own = 0;
-        long records = 0;
-        long behindMs = 0;
-        boolean lagKnown = true;
-        Map<String, String> states = states(image, name);
-        for (Map.Entry<String, String> state : states.entrySet()) {
-            List<JsonObject> partitions = found.getOrDefault(state.getKey(), List.of());
-            boolean follows = state.getValue().equals("follows");
-            long topicRecords = follows ? sum(partitions, "records_behind") : 0;
-            long topicMs = follows ? max(partitions, "ms_behind") : 0;
-            following += follows ? 1 : 0;
-            own += follows ? 0 : 1;
-            records += topicRecords;
-            behindMs = Math.max(behindMs, topicMs);
-            boolean known = !follows || isLagKnown(image, state.getKey(), partitions);
-            lagKnown &= known;
-            topics.add(topic(state.getKey(), state.getValue(), topicRecords, topicMs, follows ? partitions : List.of())
-                    .put("lag_known", known));
-        }
-        JsonObject json = settings(link == null ? new MirrorLink(name, Map.of(), NO_NAMES, NO_NAMES, 0) : link)
-                .put("following", following)
-                .put("own", own)
-                .put("records_behind", records)
-                .put("ms_behind", behindMs)
-                .put("lag_known", lagKnown && !lacksTopics(troubles, states.keySet()))
-                .put(
-                        "stalled_partitions",
-                        found.values().stream()
-                                .flatMap(List::stream)
-                                .filter(partition -> partition.getString("trouble") != null)
-                                .count())
-                .put("troubles", troubles);
-        return whole ? json.put("topics", topics) : json;
+        return new LinkStatus(
+                LinkSettings.of(link == null ? new MirrorLink(name, Map.of(), NO_NAMES, NO_NAMES, 0) : link),
+                mirroring,
+                topics.size() - mirroring,
+                topics.stream().mapToLong(Topic::lagRecords).sum(),
+                topics.stream().mapToLong(Topic::lagMs).max().orElse(0),
+                topics.stream().allMatch(Topic::lagKnown) && !lacksTopics(errors, byName.keySet()),
+                partitions.values().stream()
+                        .flatMap(List::stream)
+                        .filter(partition -> partition.error() != null)
+                        .count(),
+                errors,
+                withTopics ? topics : List.of(),
+                unresponsive);
     }
 
     /** Whether an error keeps topics from being created here. Their records are missing from the lag of the link. */
-    private static boolean lacksTopics(JsonArray troubles, Set<String> linked) {
-        return troubles.stream()
-                .map(JsonObject.class::cast)
-                .filter(trouble -> trouble.getString("kind").equals("sync"))
-                .map(trouble -> trouble.getString("topic"))
+    private static boolean lacksTopics(List<Failure> errors, Set<String> linked) {
+        return errors.stream()
+                .filter(error -> error.kind().equals("sync"))
+                .map(Failure::topic)
                 .anyMatch(topic -> topic.isEmpty() ? linked.isEmpty() : !linked.contains(topic));
     }
 
-    /** Without the client settings of the source, which can contain passwords. */
-    static JsonObject settings(MirrorLink link) {
-        return new JsonObject()
-                .put("name", link.name())
-                .put("source", link.address())
-                .put("topics_wanted", new JsonArray(link.topics().includes()))
-                .put("topics_unwanted", new JsonArray(link.topics().excludes()))
-                .put("groups_wanted", new JsonArray(link.groups().includes()))
-                .put("groups_unwanted", new JsonArray(link.groups().excludes()))
-                .put("paused", link.options().paused())
-                .put("max_bytes_per_second", link.options().maxBytesPerSecond())
-                .put("rules", link.options().syncsAcls());
-    }
-
     /** A partition without a report, or without a recent response of the source, has an unknown lag and not a lag of zero. */
-    private static boolean isLagKnown(ClusterImage image, String topic, List<JsonObject> partitions) {
+    private static Topic mirroring(TopicRegistration topic, List<Partition> partitions) {
         long known = partitions.stream()
-                .filter(partition -> partition.getBoolean("lag_known", partition.getValue("source_end") != null))
-                .map(partition -> partition.getInteger("partition"))
+                .filter(Partition::lagKnown)
+                .map(Partition::partition)
                 .distinct()
                 .count();
-        return image.topic(topic)
-                .filter(found -> found.partitions().size() == known)
-                .isPresent();
-    }
-
-    private static JsonObject topic(
-            String name, String state, long records, long behindMs, List<JsonObject> partitions) {
-        return new JsonObject()
-                .put("topic", name)
-                .put("state", state)
-                .put("records_behind", records)
-                .put("ms_behind", behindMs)
-                .put("end", sum(partitions, "end"))
-                .put("bytes", sum(partitions, "bytes"))
-                .put("source_end", sum(partitions, "source_end"))
-                .put(
-                        "partitions",
-                        new JsonArray(partitions.stream()
-                                .sorted(Comparator.comparingInt(partition -> partition.getInteger("partition")))
-                                .map(partition -> {
-                                    JsonObject copy = partition.copy();
-                                    copy.remove("link");
-                                    copy.remove("topic");
-                                    return copy;
-                                })
-                                .toList()));
-    }
-
-    /** Returns the current state of each topic that a link has mirrored. */
-    private static Map<String, String> states(ClusterImage image, String link) {
-        Map<String, String> states = new TreeMap<>();
-        image.mirrors().topics().forEach((id, mirror) -> {
-            if (mirror.link().equals(link)) {
-                image.topic(id).ifPresent(topic -> states.put(topic.name(), mirror.mirroring() ? "follows" : "own"));
-            }
-        });
-        return states;
-    }
-
-    private static long sum(List<JsonObject> partitions, String field) {
-        return partitions.stream()
-                .mapToLong(partition -> partition.getLong(field, 0L) == null ? 0 : partition.getLong(field, 0L))
-                .sum();
-    }
-
-    private static long max(List<JsonObject> partitions, String field) {
-        return partitions.stream()
-                .mapToLong(partition -> partition.getLong(field, 0L))
-                .max()
-                .orElse(0);
+        return new Topic(
+                topic.name(),
+                "follows",
+                partitions.stream().mapToLong(Partition::lagRecords).sum(),
+                partitions.stream().mapToLong(Partition::lagMs).max().orElse(0),
+                known == topic.partitions().size(),
+                partitions.stream().mapToLong(Partition::end).sum(),
+                partitions.stream().mapToLong(Partition::bytes).sum(),
+                partitions.stream()
+                        .mapToLong(partition -> Objects.requireNonNullElse(partition.sourceEnd(), 0L))
+                        .sum(),
+                partitions.stream()
+                        .sorted(Comparator.comparingInt(Partition::partition))
+                        .toList());
     }
 }

@@ -9,17 +9,14 @@ import io.millrace.feature.mirror.runtime.MirrorService;
 import io.millrace.feature.mirror.runtime.MirrorSourceException;
 import io.millrace.feature.mirror.runtime.SourceComparisons.Comparison;
 import io.millrace.feature.mirror.runtime.VerifyScope;
-import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
-import io.millrace.http.JsonFields;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
+import io.millrace.http.json.Doc;
 import io.millrace.metadata.MirrorLink;
 import io.millrace.metadata.NameFilter;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,8 +34,6 @@ final class Promotion {
     /** The maximum number of topics named in a message. */
     private static final int MAX_NAMED = 5;
 
-    private static final long MAX_QUIET_MS = 86_400_000;
-
     /** A failover waits this long for a first response of the source. */
     private static final long PROBE_MS = 3_000;
 
@@ -48,6 +43,13 @@ final class Promotion {
     private final MirrorService mirrors;
     private final NodeReports nodes;
 
+    /** The response to a dry run. */
+    record PromotionPlan(
+            @Doc("Number of records per topic that are not mirrored yet")
+            Map<String, Long> missing,
+
+            @Doc("What could not be compared") List<String> unknown) {}
+
     Promotion(MirrorService mirrors, NodeReports nodes) {
         this.mirrors = mirrors;
         this.nodes = nodes;
@@ -55,49 +57,41 @@ final class Promotion {
         nodes.register(VERIFY_CUT_OVER, request -> verifyOnThisNode(request, true));
     }
 
+    /** The fields of a promotion request include those of a verification request. */
     private Future<Report> verifyOnThisNode(ApiRequest request, boolean cutOver) {
-        return mirrors.verifier().verifyOnThisNode(request.pathParameter("link"), scope(request.json(), cutOver));
+        return mirrors.verifier()
+                .verifyOnThisNode(
+                        request.pathParameter("link"), scope(request.bodyAs(PromotedTopics.Request.class), cutOver));
     }
 
-    private static VerifyScope scope(JsonFields body, boolean cutOver) {
-        List<String> names = body.texts("topics");
+    private static VerifyScope scope(PromotedTopics.Request body, boolean cutOver) {
+        List<String> names = body.topics();
         try {
             return new VerifyScope(
                     names.isEmpty() ? NameFilter.ALL : new NameFilter(names, List.of()),
-                    Check.toSkip(body.texts("skip_checks")),
+                    Check.toSkip(body.skipChecks()),
                     cutOver,
-                    cutOver ? body.number("quiet_ms", 0, MAX_QUIET_MS) : Optional.empty());
+                    cutOver ? Optional.ofNullable(body.quietMs()) : Optional.empty());
         } catch (IllegalArgumentException invalid) {
             throw new RequestRejectedException(ProblemCode.UNPROCESSABLE, String.valueOf(invalid.getMessage()));
         }
     }
 
-    /** Expects a body such as {@code {"topics": ["orders"], "skip_checks": ["acls"]}}. */
-    Future<ApiReply> verify(String link, ApiRequest request) {
-        JsonFields body = request.json();
-        VerifyScope scope = scope(body, false);
-        body.rejectUnknownFields();
+    Future<LinkVerification> verify(String link, ApiRequest request, LinkVerification.Request body) {
+        VerifyScope scope = scope(new PromotedTopics.Request(body.topics(), false, body.skipChecks(), null), false);
         return mirrors.verifier()
                 .verify(link, scope, () -> nodes.run(VERIFY, request))
-                .map(report -> ApiReply.json(NodeReports.json(report).put("verified", report.isVerified())));
+                .map(LinkVerification::of);
     }
 
-    /**
-     * Expects a body such as {@code {"topics": ["orders"], "now": true}}. With {@code now} it is a failover, which
-     * proceeds regardless of the verification result.
-     */
-    Future<ApiReply> promote(MirrorLink link, ApiRequest request) {
-        JsonFields body = request.json();
+    Future<PromotionPlan> plan(MirrorLink link, PromotedTopics.Request body) {
+        return compare(link.name(), scope(body, true))
+                .map(found -> new PromotionPlan(byTopic(found.missing()), found.uncompared()));
+    }
+
+    Future<PromotedTopics> promote(MirrorLink link, ApiRequest request, PromotedTopics.Request body) {
         VerifyScope scope = scope(body, true);
-        boolean now = body.flag("now").orElse(false);
-        body.rejectUnknownFields();
-        if (request.queryFlag("dry_run")) {
-            return compare(link.name(), scope)
-                    .map(found -> ApiReply.json(new JsonObject()
-                            .put("missing", byTopic(found.missing()))
-                            .put("unknown", new JsonArray(found.uncompared()))));
-        }
-        if (now) {
+        if (body.now()) {
             return failover(
                     link.name(), new VerifyScope(scope.topics(), scope.skipped(), false, Optional.empty()), request);
         }
@@ -114,17 +108,20 @@ final class Promotion {
      * Verifies first, because configs, committed offsets and ACLs are not compared after a promotion. The response is never {@code verified}:
      * the source's producers were not checked, so only a later verification shows which records were left behind.
      */
-    private Future<ApiReply> failover(String link, VerifyScope scope, ApiRequest request) {
+    private Future<PromotedTopics> failover(String link, VerifyScope scope, ApiRequest request) {
         Future<Void> probe = mirrors.comparisons().probe(link).timeout(PROBE_MS, TimeUnit.MILLISECONDS);
         return probe.compose(reachable -> mirrors.verifier()
                         .verify(link, scope, () -> nodes.run(VERIFY, request))
                         .timeout(FAILOVER_VERIFY_MS, TimeUnit.MILLISECONDS))
                 .otherwise(failure -> notCompared(failure, probe.succeeded()))
                 .compose(report -> mirrors.promote(link, scope.topics()::matches)
-                        .map(outcome -> ApiReply.json(reply(Problems.valueOf(outcome), Map.of())
-                                .put("verified", false)
-                                .put("source_reachable", probe.succeeded())
-                                .put("verification", NodeReports.json(report)))));
+                        .map(outcome -> new PromotedTopics(
+                                Problems.valueOf(outcome),
+                                Map.of(),
+                                false,
+                                LinkVerification.of(report),
+                                probe.succeeded(),
+                                null)));
     }
 
     private static Report notCompared(Throwable failure, boolean reachable) {
@@ -138,7 +135,7 @@ final class Promotion {
     }
 
     /** The end offsets of the source must be the same before and after the verification. */
-    private Future<ApiReply> cutOver(String link, VerifyScope scope, ApiRequest request) {
+    private Future<PromotedTopics> cutOver(String link, VerifyScope scope, ApiRequest request) {
         return compare(link, scope).compose(first -> {
             rejectIfLagging(first);
             return mirrors.verifier()
@@ -161,21 +158,17 @@ final class Promotion {
     }
 
     /** The topics are writable whatever the source does now, so a failure to check it again is part of the response. */
-    private Future<ApiReply> promoted(String link, List<String> topics, Comparison last, Report report) {
+    private Future<PromotedTopics> promoted(String link, List<String> topics, Comparison last, Report report) {
         Future<Map<TopicPartition, Long>> late = mirrors.comparisons().writtenSince(link, last);
         Future<Integer> groups = mirrors.comparisons().groups(link);
-        return Future.join(late, groups).transform(all -> {
-            JsonObject reply = reply(topics, late.succeeded() ? late.result() : Map.of())
-                    .put("verified", late.succeeded() && late.result().isEmpty())
-                    .put("verification", NodeReports.json(report));
-            return Future.succeededFuture(
-                    ApiReply.json(groups.succeeded() ? reply.put("groups", groups.result()) : reply));
-        });
-    }
-
-    /** Reports the promoted topics and, per topic, the records written to the source during the promotion. */
-    private static JsonObject reply(List<String> promoted, Map<TopicPartition, Long> late) {
-        return new JsonObject().put("promoted", new JsonArray(promoted)).put("late", byTopic(late));
+        return Future.join(late, groups)
+                .transform(all -> Future.succeededFuture(new PromotedTopics(
+                        topics,
+                        late.succeeded() ? byTopic(late.result()) : Map.of(),
+                        late.succeeded() && late.result().isEmpty(),
+                        LinkVerification.of(report),
+                        null,
+                        groups.succeeded() ? groups.result() : null)));
     }
 
     private static void rejectIfLagging(Comparison comparison) {
@@ -187,7 +180,7 @@ final class Promotion {
                                     + " old records.")
                             .formatted(String.join(", ", comparison.recreated())));
         }
-        JsonObject missing = byTopic(comparison.missing());
+        Map<String, Long> missing = byTopic(comparison.missing());
         if (!missing.isEmpty()) {
             throw new RequestRejectedException(
                     ProblemCode.ILLEGAL_STATE,
@@ -199,19 +192,19 @@ final class Promotion {
                                                     .sum(),
                                             "record is",
                                             "records are"),
-                                    some(missing.fieldNames())));
+                                    some(missing.keySet())));
         }
     }
 
     /** Further writes would exist only on the source, even if the mirror is caught up right now. */
     private static void rejectIfSourceWritten(Map<TopicPartition, Long> written) {
-        JsonObject topics = byTopic(written);
+        Map<String, Long> topics = byTopic(written);
         if (!topics.isEmpty()) {
             throw new RequestRejectedException(
                     ProblemCode.ILLEGAL_STATE,
                     ("Producers are still writing to %s at the source. Stop them first, or fail over without their"
                                     + " new records.")
-                            .formatted(String.join(", ", topics.fieldNames())));
+                            .formatted(String.join(", ", topics.keySet())));
         }
     }
 
@@ -221,12 +214,10 @@ final class Promotion {
                 + (more > 0 ? " and " + more + " more" : "");
     }
 
-    private static JsonObject byTopic(Map<TopicPartition, Long> records) {
+    private static Map<String, Long> byTopic(Map<TopicPartition, Long> records) {
         Map<String, Long> sums = new TreeMap<>();
         records.forEach((partition, count) -> sums.merge(partition.topic(), count, Long::sum));
-        JsonObject json = new JsonObject();
-        sums.forEach(json::put);
-        return json;
+        return sums;
     }
 
     private Future<Comparison> compare(String link, VerifyScope scope) {

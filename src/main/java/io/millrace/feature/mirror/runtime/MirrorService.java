@@ -15,6 +15,7 @@ import io.millrace.metadata.controller.Controller;
 import io.millrace.metadata.controller.security.AclDecisions;
 import io.millrace.metadata.controller.security.QuotaDecisions;
 import io.millrace.metadata.runtime.MetadataCommands;
+import io.millrace.metadata.service.DryRunMetadata;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.transaction.TransactionMarkers;
 import io.vertx.core.Context;
@@ -209,14 +210,17 @@ public final class MirrorService {
     }
 
     /** Changes an existing link. */
-    public Future<Outcome<MirrorLink>> update(String name, UnaryOperator<MirrorLink> change) {
-        return metadata.submit(state -> MirrorDecisions.update(state, name, change))
+    public Future<Outcome<MirrorLink>> update(String name, UnaryOperator<MirrorLink> change, boolean dryRun) {
+        return (dryRun ? new DryRunMetadata(metadata) : metadata)
+                .submit(state -> MirrorDecisions.update(state, name, change))
                 .map(Outcome::flatten);
     }
 
     /** Deletes a link that no longer mirrors any topic. */
-    public Future<Outcome<MirrorLink>> deleteLink(String name) {
-        return metadata.submit(state -> decisions.unlink(state, name)).map(Outcome::flatten);
+    public Future<Outcome<MirrorLink>> deleteLink(String name, boolean dryRun) {
+        return (dryRun ? new DryRunMetadata(metadata) : metadata)
+                .submit(state -> decisions.unlink(state, name))
+                .map(Outcome::flatten);
     }
 
     /** Promotes mirror topics in their current state, and returns the names of those that were mirrors. */

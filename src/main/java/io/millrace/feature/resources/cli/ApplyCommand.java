@@ -6,11 +6,13 @@ import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.JsonOption;
 import io.millrace.feature.resources.file.LocalFile;
 import io.millrace.feature.resources.file.ResourceFile;
+import io.millrace.feature.resources.http.ApplyRequest;
+import io.millrace.feature.resources.http.ApplyResponse;
+import io.millrace.feature.resources.http.ApplyResponse.PlannedChange;
 import io.millrace.feature.resources.yaml.InvalidFileException;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -59,6 +62,9 @@ public final class ApplyCommand implements Callable<Integer> {
 
     private int applied;
 
+    @Mixin
+    private JsonOption json = new JsonOption();
+
     public ApplyCommand(Console console) {
         this.console = console;
     }
@@ -69,31 +75,34 @@ public final class ApplyCommand implements Callable<Integer> {
         if (resources.text().isBlank()) { // Often the output of a failed command in a pipeline.
             throw CommandFailure.usage(resources.name() + " is empty. Expected a section such as 'topics:'.");
         }
-        JsonObject request = request(resources);
-        JsonObject plan = submit("?dry_run=true", request, 0);
-        List<JsonObject> changes = plan.getJsonArray("changes").stream()
-                .map(JsonObject.class::cast)
-                .toList();
-        show(changes);
-        plan.getJsonArray("notices").forEach(notice -> console.printErr("Warning: " + notice));
+        ApplyRequest request = request(resources);
+        ApplyResponse plan = submit("?dry_run=true", request, 0);
+        List<PlannedChange> changes = plan.changes();
+        show(changes, json.messages(console));
+        plan.notices().forEach(notice -> console.printErr("Warning: " + notice));
         if (changes.isEmpty()) {
-            console.printlnAndFlush("No changes. The cluster matches " + resources.name() + ".");
+            json.print(
+                    console,
+                    dryRun ? plan : ApplyResponse.completed(0, changes, plan.notices()),
+                    result -> console.println("No changes. The cluster matches " + resources.name() + "."));
             return ExitCode.OK;
         }
         if (dryRun) {
-            console.printErr("Nothing was changed, because of --dry-run.");
+            json.print(console, plan, result -> console.printErr("Nothing was changed, because of --dry-run."));
             return ExitCode.OK;
         }
         confirm(changes);
-        request.put(
-                "confirmed",
-                changes.stream().map(change -> change.getString("id")).toList());
-        if (submit("", request, changes.size()).getString("state").equals("unconfirmed")) {
+        ApplyRequest confirmed =
+                request.confirming(changes.stream().map(PlannedChange::id).toList());
+        if (submit("", confirmed, changes.size()).state().equals("unconfirmed")) {
             throw CommandFailure.failed("The cluster changed after the plan was shown, and the new plan needs"
                     + " confirmation. " + progress() + " Run the command again.");
         }
-        console.printlnAndFlush("Applied " + DisplayFormat.count(applied, "change") + ". The cluster matches "
-                + resources.name() + ".");
+        json.print(
+                console,
+                ApplyResponse.completed(applied, changes, plan.notices()),
+                result -> console.println("Applied " + DisplayFormat.count(applied, "change") + ". The cluster matches "
+                        + resources.name() + "."));
         return ExitCode.OK;
     }
 
@@ -110,28 +119,23 @@ public final class ApplyCommand implements Callable<Integer> {
         }
     }
 
-    private JsonObject request(ResourceFile resources) throws InterruptedException {
-        JsonObject secrets = new JsonObject();
+    private ApplyRequest request(ResourceFile resources) throws InterruptedException {
+        Map<String, @Nullable String> secrets = new HashMap<>();
         if (!resources.secrets().isEmpty()) {
             // The broker rejects secrets on an unencrypted connection. Find that out before sending any.
-            JsonObject probe = new JsonObject().put("content", "{}").put("credentials", Map.of("env:NONE", ""));
-            http.httpClient().post(PATH + "?dry_run=true", probe);
+            ApplyRequest probe = new ApplyRequest("{}", "probe", Map.of("env:NONE", ""), Map.of(), false, List.of());
+            post("?dry_run=true", probe, false);
             resources.secrets().forEach((reference, secret) -> secrets.put(reference, secret.reveal()));
         }
-        return new JsonObject()
-                .put("name", resources.name())
-                .put("content", resources.text())
-                .put("credentials", secrets)
-                .put("schema_files", resources.schemaFiles())
-                .put("prune", prune);
+        return new ApplyRequest(resources.text(), resources.name(), secrets, resources.schemaFiles(), prune, List.of());
     }
 
     /** Repeats the request until the broker has finished with it. */
-    private JsonObject submit(String query, JsonObject request, int planned) throws InterruptedException {
+    private ApplyResponse submit(String query, ApplyRequest request, int planned) throws InterruptedException {
         while (true) {
-            JsonObject reply = post(query, request, planned > 0);
-            applied += reply.getInteger("applied");
-            String state = reply.getString("state");
+            ApplyResponse reply = post(query, request, planned > 0);
+            applied += reply.applied();
+            String state = reply.state();
             if (state.equals("failed")) {
                 throw failure(reply);
             }
@@ -141,14 +145,14 @@ public final class ApplyCommand implements Callable<Integer> {
             if (applied > 2 * planned) {
                 throw CommandFailure.failed("Another client keeps reverting the changes. " + progress());
             }
-            String message = reply.getString("message");
+            String message = reply.message();
             console.printErr(message.isEmpty() ? "Applied " + applied + " of " + planned + " changes." : message);
         }
     }
 
-    private JsonObject post(String query, JsonObject request, boolean isApplying) throws InterruptedException {
+    private ApplyResponse post(String query, ApplyRequest request, boolean isApplying) throws InterruptedException {
         try {
-            return http.httpClient().post(PATH + query, request);
+            return http.httpClient().post(PATH + query, request, ApplyResponse.class);
         } catch (CommandFailure failure) {
             if (!isApplying) {
                 throw failure;
@@ -158,10 +162,10 @@ public final class ApplyCommand implements Callable<Integer> {
         }
     }
 
-    private CommandFailure failure(JsonObject reply) {
-        JsonArray errors = reply.getJsonArray("errors");
-        errors.forEach(error -> console.printErr(String.valueOf(error)));
-        int count = reply.getInteger("error_count");
+    private CommandFailure failure(ApplyResponse reply) {
+        List<String> errors = reply.errors();
+        errors.forEach(console::printErr);
+        int count = reply.errorCount();
         return CommandFailure.failed("The file cannot be applied because of " + DisplayFormat.count(count, "error")
                 + (count > errors.size() ? ", of which " + errors.size() + " are shown. " : ". ") + progress());
     }
@@ -172,12 +176,12 @@ public final class ApplyCommand implements Callable<Integer> {
                 : "The cluster already has " + DisplayFormat.count(applied, "change") + " of the plan.";
     }
 
-    private void show(List<JsonObject> changes) {
+    private static void show(List<PlannedChange> changes, Console console) {
         Map<String, Integer> counts = new HashMap<>();
-        for (JsonObject change : changes) {
-            counts.merge(change.getString("action"), 1, Integer::sum);
-            console.println(SIGNS.get(change.getString("action")) + change.getString("text"));
-            change.getJsonArray("warnings").forEach(warning -> console.println("    ! " + warning));
+        for (PlannedChange change : changes) {
+            counts.merge(change.action(), 1, Integer::sum);
+            console.println(SIGNS.get(change.action()) + change.text());
+            change.warnings().forEach(warning -> console.println("    ! " + warning));
         }
         if (!changes.isEmpty()) {
             console.printlnAndFlush("Plan: %d to create, %d to update, %d to delete."
@@ -189,17 +193,16 @@ public final class ApplyCommand implements Callable<Integer> {
     }
 
     /** Repeats the distinct warnings next to the prompt, because a long plan scrolls out of view. */
-    private void confirm(List<JsonObject> changes) throws IOException {
-        List<JsonObject> dangerous = changes.stream()
-                .filter(change -> change.getBoolean("needs_confirmation"))
-                .toList();
+    private void confirm(List<PlannedChange> changes) throws IOException {
+        List<PlannedChange> dangerous =
+                changes.stream().filter(change -> change.needsConfirmation()).toList();
         if (dangerous.isEmpty()) {
             return;
         }
         List<String> summary = new ArrayList<>();
         summary.add("This plan has " + DisplayFormat.count(dangerous.size(), "destructive change") + ".");
         dangerous.stream()
-                .flatMap(change -> change.getJsonArray("warnings").stream())
+                .flatMap(change -> change.warnings().stream())
                 .distinct()
                 .forEach(warning -> summary.add("  " + warning));
         Confirmation.require(console, summary, yes);

@@ -4,9 +4,10 @@ import io.millrace.cli.client.NodeOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.JsonOption;
 import io.millrace.feature.resources.file.LocalFile;
+import io.millrace.feature.resources.http.ResourceExport;
 import io.millrace.feature.resources.yaml.InvalidFileException;
-import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -35,17 +36,20 @@ public final class ExportCommand implements Callable<Integer> {
     @Mixin
     private NodeOptions http = new NodeOptions();
 
+    @Mixin
+    private JsonOption json = new JsonOption();
+
     public ExportCommand(Console console) {
         this.console = console;
     }
 
     @Override
     public Integer call() throws InterruptedException {
-        JsonObject export = http.httpClient().withTimeout(TIMEOUT).get(ApplyCommand.PATH);
-        String content = export.getString("content");
-        content.lines().forEach(console::println);
+        ResourceExport export = http.httpClient().withTimeout(TIMEOUT).get(ApplyCommand.PATH, ResourceExport.class);
+        String content = export.content();
+        json.print(console, export, result -> content.lines().forEach(console::println));
         console.flush();
-        export.getJsonArray("omissions").forEach(omission -> console.printErr(String.valueOf(omission)));
+        export.omissions().forEach(console::printErr);
         try {
             LocalFile.read(
                     "export",

@@ -1,10 +1,5 @@
 package io.millrace.feature.resources.http;
 
-import static io.millrace.http.BodySchema.flag;
-import static io.millrace.http.BodySchema.listOf;
-import static io.millrace.http.BodySchema.object;
-import static io.millrace.http.BodySchema.stringMap;
-import static io.millrace.http.BodySchema.text;
 import static io.millrace.http.RequiredPermissions.CHECKED_BY_RESOURCE;
 import static io.millrace.http.RequiredPermissions.onCluster;
 
@@ -25,7 +20,6 @@ import io.millrace.feature.resources.runtime.Exporter;
 import io.millrace.feature.resources.yaml.InvalidFileException;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
-import io.millrace.http.JsonFields;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
@@ -38,7 +32,6 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -77,26 +70,32 @@ public final class ApplyResource {
     }
 
     public void addTo(RouteTable.Builder routes) {
-        routes.get(PATH, onCluster(Operation.DESCRIBE).and(onCluster(Operation.DESCRIBE_CONFIGS)), this::export)
-                .post(PATH, CHECKED_BY_RESOURCE, this::submit, "dry_run")
-                .body(object().withRequired("content", text())
-                        .with("name", text())
-                        .with("credentials", stringMap())
-                        .with("schema_files", stringMap())
-                        .with("prune", flag())
-                        .with("confirmed", listOf(text())));
+        routes.get(
+                        PATH,
+                        onCluster(Operation.DESCRIBE).and(onCluster(Operation.DESCRIBE_CONFIGS)),
+                        "Exports topics, configs, users, ACLs, quotas and schemas as a resource file, without passwords")
+                .returns(ResourceExport.class)
+                .handleRaw(this::export);
+        routes.post(
+                        PATH,
+                        CHECKED_BY_RESOURCE,
+                        "Applies a resource file. dry_run returns the plan. Repeat the request while its state is in_progress")
+                .destructive()
+                .accepts(ApplyRequest.class)
+                .returns(ApplyResponse.class)
+                .handleRaw(this::submit);
     }
 
     private Future<ApiReply> export(ApiRequest request) {
         return onWorker(() -> {
             Exporter.Export export = Exporter.export(
                     http.services().cluster().image(), request.permissions().access(), registry, worker);
-            return new JsonObject().put("content", export.text()).put("omissions", export.omissions());
+            return new ResourceExport(export.text(), export.omissions());
         });
     }
 
     private Future<ApiReply> submit(ApiRequest request) {
-        if (!request.queryFlag("dry_run")) {
+        if (!request.dryRun()) {
             http.readOnlyError().ifPresent(why -> {
                 throw new RequestRejectedException(ProblemCode.READ_ONLY, why);
             });
@@ -113,81 +112,80 @@ public final class ApplyResource {
         });
     }
 
-    private Future<ApiReply> onWorker(Supplier<JsonObject> work) {
+    /** Files can be large, so their JSON is also read and written on the worker. */
+    private Future<ApiReply> onWorker(Supplier<Record> work) {
         Context caller = Objects.requireNonNull(Vertx.currentContext());
         Promise<ApiReply> reply = Promise.promise();
-        worker.run(() -> ApiReply.json(work.get()))
+        worker.run(() -> ApiReply.ok(work.get()))
                 .onComplete(result -> caller.runOnContext(back -> reply.handle(result)));
         return reply.future();
     }
 
     private static Submission read(ApiRequest request) {
-        JsonFields body = request.json();
+        ApplyRequest body = request.bodyAs(ApplyRequest.class);
         Map<String, Secret> secrets = new HashMap<>();
-        body.stringMap("credentials")
-                .forEach((reference, value) -> secrets.put(reference, Secret.of(value.orElse(""))));
+        body.credentials()
+                .forEach((reference, value) -> secrets.put(reference, Secret.of(Objects.toString(value, ""))));
         if (!secrets.isEmpty()) {
             SecureTransportCheck.rejection(request).ifPresent(problem -> {
                 throw new RequestRejectedException(problem);
             });
         }
         Map<String, String> schemaFiles = new HashMap<>();
-        body.stringMap("schema_files").forEach((path, value) -> schemaFiles.put(path, value.orElse("")));
-        Submission submission = new Submission(
-                new ResourceFile(
-                        body.text("name").orElse("content"), body.requiredText("content"), secrets, schemaFiles),
-                body.flag("prune").orElse(false),
-                Set.copyOf(body.texts("confirmed")));
-        body.rejectUnknownFields();
-        return submission;
+        body.schemaFiles().forEach((path, value) -> schemaFiles.put(path, Objects.toString(value, "")));
+        return new Submission(
+                new ResourceFile(Objects.toString(body.name(), "content"), body.content(), secrets, schemaFiles),
+                body.prune(),
+                Set.copyOf(body.confirmed()));
     }
 
-    private JsonObject run(ApiRequest request, Submission submission, Declaration declaration) {
+    private ApplyResponse run(ApiRequest request, Submission submission, Declaration declaration) {
         Caller caller = request.permissions().caller();
         // The result is verified with the permissions that the caller had before its own ACL changes.
         Access access = http.services().access().of(caller);
-        PlanJson json = new PlanJson(submission.file().name());
+        String file = submission.file().name();
         int applied = 0;
         try {
             Plan plan = planner.plan(
                     new PlanRequest(declaration, submission.prune(), caller, access, target -> true, timeSlice()));
             if (!plan.errors().isEmpty()) {
-                return json.failed(0, plan.errors());
+                return ApplyResponse.failed(file, 0, plan.errors());
             }
-            if (request.queryFlag("dry_run")) {
-                return json.plan("planned", plan);
+            if (request.dryRun()) {
+                return ApplyResponse.plan("planned", plan);
             }
             if (plan.changes().stream()
                     .anyMatch(change -> change.needsConfirmation()
                             && !submission.confirmed().contains(change.id()))) {
-                return json.plan("unconfirmed", plan);
+                return ApplyResponse.plan("unconfirmed", plan);
             }
             Applier.Result result = applier.apply(plan.changes(), audited(request), "POST " + PATH, timeSlice());
             applied = result.done().size();
             if (!result.finished()) {
-                return json.inProgress(applied, "");
+                return ApplyResponse.inProgress(applied, "");
             }
             Plan rest = plan.isEmpty()
                     ? plan
                     : planner.plan(new PlanRequest(
                             declaration, submission.prune(), caller, access, target -> true, timeSlice()));
-            return verdict(json, plan, result, rest);
+            return verdict(file, plan, result, rest);
         } catch (PlanIncompleteException incomplete) {
-            return json.inProgress(applied, String.valueOf(incomplete.getMessage()));
+            return ApplyResponse.inProgress(applied, String.valueOf(incomplete.getMessage()));
         }
     }
 
     /** Judges by the cluster's state, because a change also fails if another client has just made it. */
-    private static JsonObject verdict(PlanJson json, Plan plan, Applier.Result result, Plan rest) {
+    private static ApplyResponse verdict(String file, Plan plan, Applier.Result result, Plan rest) {
         int applied = result.done().size();
         if (rest.isEmpty()) {
-            return json.applied(applied);
+            return ApplyResponse.completed(applied, List.of(), List.of());
         }
         if (rest.errors().isEmpty() && rest.changes().size() < plan.changes().size()) {
-            return json.inProgress(applied, "");
+            return ApplyResponse.inProgress(applied, "");
         }
         List<PlanError> errors = rest.errors().isEmpty() ? result.errors() : rest.errors();
-        return json.failed(
+        return ApplyResponse.failed(
+                file,
                 applied,
                 errors.isEmpty()
                         ? rest.changes().stream().map(PlanError::notEffective).toList()

@@ -6,10 +6,13 @@ import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.JsonOption;
 import io.millrace.cli.terminal.Table;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import io.millrace.feature.tiering.http.DeletedTopics;
+import io.millrace.feature.tiering.http.RestoredTopic;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -49,6 +52,9 @@ public final class TopicRestoreCommand implements Callable<Integer> {
     @Option(names = "--allow-missing", description = "Restore the topic even if some of its objects are missing.")
     private boolean allowMissing;
 
+    @Mixin
+    private JsonOption json = new JsonOption();
+
     public TopicRestoreCommand(Console console) {
         this.console = console;
     }
@@ -59,7 +65,7 @@ public final class TopicRestoreCommand implements Callable<Integer> {
             if (id.isPresent() || newName.isPresent()) {
                 throw CommandFailure.usage("--id and --as require a topic name.");
             }
-            list(node.httpClient().get(DELETED).getJsonArray("topics"));
+            json.print(console, node.httpClient().get(DELETED, DeletedTopics.class), deleted -> list(deleted.topics()));
             return ExitCode.OK;
         }
         List<String> query = Stream.of(
@@ -70,34 +76,30 @@ public final class TopicRestoreCommand implements Callable<Integer> {
                 .toList();
         String path = DELETED + "/" + BrokerHttpClient.urlEncode(topic.get()) + "/restore"
                 + (query.isEmpty() ? "" : "?" + String.join("&", query));
-        JsonObject restored = node.httpClient().post(path, new JsonObject());
-        JsonArray missing = restored.getJsonArray("missing", new JsonArray());
-        if (!missing.isEmpty()) {
-            console.printlnAndFlush(
-                    "Restored topic " + restored.getString("topic") + ", but these records may be lost:");
-            missing.forEach(line -> console.printlnAndFlush("  " + line));
-            return ExitCode.OK;
-        }
-        console.printlnAndFlush("Restored topic " + restored.getString("topic") + " with "
-                + DisplayFormat.count(restored.getInteger("partitions"), "partition") + " and "
-                + DisplayFormat.count(restored.getLong("records"), "record") + " from remote storage.");
+        json.print(console, node.httpClient().post(path, Map.of(), RestoredTopic.class), this::print);
         return ExitCode.OK;
     }
 
-    private void list(JsonArray topics) {
+    private void print(RestoredTopic restored) {
+        List<String> missing = restored.missing();
+        if (!missing.isEmpty()) {
+            console.printlnAndFlush("Restored topic " + restored.topic() + ", but these records may be lost:");
+            missing.forEach(line -> console.printlnAndFlush("  " + line));
+            return;
+        }
+        console.printlnAndFlush("Restored topic " + restored.topic() + " with "
+                + DisplayFormat.count(restored.partitions(), "partition") + " and "
+                + DisplayFormat.count(restored.records(), "record") + " from remote storage.");
+    }
+
+    private void list(List<DeletedTopics.Topic> topics) {
         if (topics.isEmpty()) {
             console.printlnAndFlush("No deleted topics can be restored.");
             return;
         }
         Table table = new Table("topic", "partitions", "records", "restorable until", "id");
-        topics.stream()
-                .map(JsonObject.class::cast)
-                .forEach(one -> table.row(
-                        one.getString("name"),
-                        one.getInteger("partitions"),
-                        one.getLong("records"),
-                        one.getString("until", "-"),
-                        one.getString("id")));
+        topics.forEach(one ->
+                table.row(one.name(), one.partitions(), one.records(), Objects.toString(one.until(), "-"), one.id()));
         table.print(console);
     }
 }

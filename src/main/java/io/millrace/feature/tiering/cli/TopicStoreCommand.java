@@ -2,16 +2,21 @@ package io.millrace.feature.tiering.cli;
 
 import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.client.NodeOptions;
+import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.JsonOption;
 import io.millrace.cli.terminal.Table;
 import io.millrace.common.text.Amounts;
-import io.vertx.core.json.JsonObject;
-import java.util.List;
+import io.millrace.feature.tiering.http.TopicStorage;
+import io.millrace.feature.tiering.http.TopicStorage.Outage;
+import io.millrace.feature.tiering.http.TopicStorage.Partition;
+import io.millrace.feature.tiering.http.TopicStorage.Requests;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -30,45 +35,54 @@ public final class TopicStoreCommand implements Callable<Integer> {
     @Parameters(paramLabel = "topic", description = "Name of the topic.")
     private String topic = "";
 
+    @Mixin
+    private JsonOption json = new JsonOption();
+
     public TopicStoreCommand(Console console) {
         this.console = console;
     }
 
     @Override
     public Integer call() throws InterruptedException {
-        JsonObject stored = node.httpClient().get("/admin/topics/" + BrokerHttpClient.urlEncode(topic) + "/store");
-        if (!stored.getBoolean("enabled") && stored.getLong("store_objects") == 0) {
+        TopicStorage stored = node.httpClient()
+                .get("/admin/topics/" + BrokerHttpClient.urlEncode(topic) + "/store", TopicStorage.class);
+        json.print(console, stored, this::print);
+        CommandFailure.requireAllResponded(stored.unresponsiveBrokers());
+        if (stored.clusterRequests() != null) {
+            CommandFailure.requireAllResponded(stored.clusterRequests().unresponsiveBrokers());
+        }
+        return ExitCode.OK;
+    }
+
+    private void print(TopicStorage stored) {
+        if (!stored.enabled() && stored.storeObjects() == 0) {
             console.printlnAndFlush("Topic " + topic
                     + " is stored only on local disks. Set remote.storage.enable=true to enable tiered storage.");
             showRequests(stored);
-            return ExitCode.OK;
+            return;
         }
         console.println(String.format(
                 Locale.ROOT,
                 "Topic %s has %s in remote storage (%s), at a cost of %.2f per month"
                         + " (remote.store.price.gb.month), and %s on its leaders' local disks.",
                 topic,
-                bytes(stored, "store_bytes"),
-                DisplayFormat.count(stored.getLong("store_objects"), "object"),
-                stored.getDouble("cost_per_month"),
-                bytes(stored, "disk_bytes")));
+                bytes(stored.remoteBytes()),
+                DisplayFormat.count(stored.storeObjects(), "object"),
+                stored.costPerMonth(),
+                bytes(stored.diskBytes())));
         showRequests(stored);
-        for (JsonObject away : entries(stored, "away")) {
+        for (Outage outage : stored.remoteErrors()) {
             console.println("Broker %d has been unable to access remote storage for %s. %s"
                     .formatted(
-                            away.getInteger("broker"),
-                            Amounts.duration(away.getLong("seconds") * 1_000),
-                            Objects.toString(away.getString("reason"), "See its log for the cause.")));
+                            outage.broker(),
+                            Amounts.duration(outage.seconds() * 1_000),
+                            Objects.toString(outage.reason(), "See its log for the cause.")));
         }
-        stored.getJsonArray("unanswered")
-                .forEach(silent ->
-                        console.printErr("Broker " + silent + " did not respond, so its local data is not included."));
         partitions(stored).print(console);
-        return ExitCode.OK;
     }
 
-    private void showRequests(JsonObject stored) {
-        JsonObject requests = stored.getJsonObject("cluster_requests");
+    private void showRequests(TopicStorage stored) {
+        Requests requests = stored.clusterRequests();
         if (requests == null) {
             return;
         }
@@ -76,51 +90,43 @@ public final class TopicStoreCommand implements Callable<Integer> {
                 Locale.ROOT,
                 "At the rate of the last %s, the cluster sends %,d write, %,d list and %,d read requests per"
                         + " month for all topics and backups, at a cost of %.2f (remote.store.price.1000.*).",
-                Amounts.duration(requests.getLong("window_ms")),
-                requests.getLong("writes_per_month"),
-                requests.getLong("lists_per_month"),
-                requests.getLong("reads_per_month"),
-                requests.getDouble("cost_per_month")));
-        requests.getJsonArray("unanswered")
-                .forEach(node ->
-                        console.printErr("Broker " + node + " did not respond, so its requests are not included."));
+                Amounts.duration(requests.windowMs()),
+                requests.writesPerMonth(),
+                requests.listsPerMonth(),
+                requests.readsPerMonth(),
+                requests.costPerMonth()));
     }
 
-    private static Table partitions(JsonObject stored) {
+    private static Table partitions(TopicStorage stored) {
         Table table = new Table(
                 "partition", "start", "remote end", "remote size", "local start", "local size", "next upload");
-        for (JsonObject partition : entries(stored, "partitions")) {
+        for (Partition partition : stored.partitions()) {
             table.row(
-                    partition.getInteger("partition"),
-                    Objects.toString(partition.getLong("start_offset"), "-"),
-                    Objects.toString(partition.getLong("store_end_offset"), "-"),
-                    bytes(partition, "store_bytes"),
-                    Objects.toString(partition.getLong("disk_start_offset"), "-"),
-                    bytes(partition, "disk_bytes"),
+                    partition.partition(),
+                    Objects.toString(partition.startOffset(), "-"),
+                    Objects.toString(partition.storeEndOffset(), "-"),
+                    bytes(partition.remoteBytes()),
+                    Objects.toString(partition.diskStartOffset(), "-"),
+                    bytes(partition.diskBytes()),
                     nextUpload(partition));
         }
         return table;
     }
 
-    private static String nextUpload(JsonObject partition) {
-        Long dueInMs = partition.getLong("next_copy_in_ms");
+    private static String nextUpload(Partition partition) {
+        Long dueInMs = partition.nextCopyInMs();
         if (dueInMs == null) {
             return "-";
         }
-        if (partition.getLong("waiting_bytes") > 0) {
-            return bytes(partition, "waiting_bytes") + " pending";
+        if (partition.waitingBytes() != null && partition.waitingBytes() > 0) {
+            return bytes(partition.waitingBytes()) + " pending";
         }
         return dueInMs == 0
                 ? "after the next write"
                 : "in " + Amounts.duration(dueInMs) + ", or when the segment is full";
     }
 
-    private static String bytes(JsonObject of, String field) {
-        Long bytes = of.getLong(field);
+    private static String bytes(@Nullable Long bytes) {
         return bytes == null ? "-" : DisplayFormat.bytes(bytes.doubleValue());
-    }
-
-    private static List<JsonObject> entries(JsonObject stored, String field) {
-        return stored.getJsonArray(field).stream().map(JsonObject.class::cast).toList();
     }
 }

@@ -7,22 +7,19 @@ import static io.millrace.security.access.Operation.DESCRIBE;
 import io.millrace.common.EmbeddedMessage;
 import io.millrace.common.TopicId;
 import io.millrace.feature.tiering.runtime.Tiering;
-import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
+import io.millrace.http.spec.Param;
 import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.RemoteLogRange;
 import io.millrace.metadata.SoftDeletedTopic;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.RestoreTopic;
 import io.millrace.metadata.service.TopicService;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -50,53 +47,62 @@ public final class DeletedTopicResource {
     }
 
     public void addTo(RouteTable.Builder routes) {
-        routes.get("/admin/deleted-topics", onCluster(DESCRIBE), this::list)
-                .post(
+        routes.get(
+                        "/admin/deleted-topics",
+                        onCluster(DESCRIBE),
+                        "Lists deleted topics that can be restored from remote storage")
+                .handle(DeletedTopics.class, this::list);
+        routes.post(
                         "/admin/deleted-topics/{topic}/restore",
                         onCluster(ALTER),
-                        this::restore,
-                        "id",
-                        "as",
-                        "dry_run",
-                        "allow_missing");
+                        "Restores a deleted topic from remote storage")
+                .query(
+                        Param.text("id", "Topic ID, if several deleted topics had the same name"),
+                        Param.text("as", "Name of the restored topic. Defaults to its original name"),
+                        Param.flag(
+                                "allow_missing",
+                                "Whether to restore the topic even if some of its objects are missing"))
+                .destructive()
+                .handle(RestoredTopic.class, this::restore);
     }
 
-    private Future<ApiReply> list(ApiRequest request) {
-        return topics.deleted().map(outcome -> {
-            JsonArray shown = new JsonArray();
-            Problems.valueOf(outcome).stream()
-                    .filter(shelved -> request.permissions()
-                            .has(RoutePermission.onTopic(
-                                    DESCRIBE, shelved.topic().name())))
-                    .sorted(Comparator.<SoftDeletedTopic, String>comparing(
-                                    shelved -> shelved.topic().name())
-                            .thenComparing(SoftDeletedTopic::restorableUntilMs, Comparator.reverseOrder()))
-                    .map(this::toJson)
-                    .forEach(shown::add);
-            return ApiReply.json(new JsonObject().put("topics", shown));
-        });
+    private Future<DeletedTopics> list(ApiRequest request) {
+        return topics.deleted()
+                .map(outcome -> new DeletedTopics(Problems.valueOf(outcome).stream()
+                        .filter(deleted -> request.permissions()
+                                .has(RoutePermission.onTopic(
+                                        DESCRIBE, deleted.topic().name())))
+                        .sorted(Comparator.<SoftDeletedTopic, String>comparing(
+                                        deleted -> deleted.topic().name())
+                                .thenComparing(SoftDeletedTopic::restorableUntilMs, Comparator.reverseOrder()))
+                        .map(this::describe)
+                        .toList()));
     }
 
-    private JsonObject toJson(SoftDeletedTopic shelved) {
-        JsonObject shown = stored(shelved.topic()).put("name", shelved.topic().name());
-        return shelved.restorableUntilMs() == 0
-                ? shown
-                : shown.put(
-                        "until",
-                        Instant.ofEpochMilli(shelved.restorableUntilMs()).toString());
+    private DeletedTopics.Topic describe(SoftDeletedTopic deleted) {
+        TopicRegistration topic = deleted.topic();
+        List<RemoteOffsets> offsets = remoteOffsets(topic);
+        long untilMs = deleted.restorableUntilMs();
+        return new DeletedTopics.Topic(
+                topic.name(),
+                topic.id().toString(),
+                topic.partitions().size(),
+                RemoteOffsets.records(offsets),
+                offsets,
+                untilMs == 0 ? null : Instant.ofEpochMilli(untilMs).toString());
     }
 
     /**
      * Restores a topic, selected by ID if several had the name, and under a new name if the old one is in use again.
      */
-    private Future<ApiReply> restore(ApiRequest request) {
+    private Future<RestoredTopic> restore(ApiRequest request) {
         Optional<TopicId> id = request.queryParameter("id")
                 .map(text -> TopicId.parse(text)
                         .orElseThrow(() -> new RequestRejectedException(
                                 ProblemCode.UNPROCESSABLE,
                                 "Invalid topic ID '" + text + "'. Use GET /admin/deleted-topics to list the IDs.")));
         RestoreTopic command = new RestoreTopic(request.pathParameter("topic"), id, request.queryParameter("as"));
-        boolean dryRun = request.queryFlag("dry_run");
+        boolean dryRun = request.dryRun();
         boolean allowMissing = request.queryFlag("allow_missing");
         return tentative
                 .restore(command)
@@ -110,10 +116,7 @@ public final class DeletedTopicResource {
                     return (dryRun
                                     ? Future.succeededFuture(planned)
                                     : topics.restore(checked).map(Problems::valueOf))
-                            .map(restored -> ApiReply.json(stored(restored)
-                                    .put("topic", restored.name())
-                                    .put("dry_run", dryRun)
-                                    .put("missing", new JsonArray(missing))));
+                            .map(topic -> restored(topic, dryRun, missing));
                 }));
     }
 
@@ -134,25 +137,26 @@ public final class DeletedTopicResource {
                         + ". To restore the rest, pass --allow-missing (allow_missing=true).");
     }
 
-    /** Returns what a restore recovers: each partition's offset range in remote storage. */
-    private JsonObject stored(TopicRegistration topic) {
-        JsonArray offsets = new JsonArray();
-        long records = 0;
-        for (int partition = 0; partition < topic.partitions().size(); partition++) {
-            Optional<RemoteLogRange> mark =
-                    cluster.image().remoteLogRange(topic.id(), partition).filter(known -> !known.isEmpty());
-            if (mark.isPresent()) {
-                records += mark.get().endOffset() - mark.get().startOffset();
-                offsets.add(new JsonObject()
-                        .put("partition", partition)
-                        .put("start_offset", mark.get().startOffset())
-                        .put("end_offset", mark.get().endOffset()));
-            }
-        }
-        return new JsonObject()
-                .put("id", topic.id().toString())
-                .put("partitions", topic.partitions().size())
-                .put("records", records)
-                .put("offsets", offsets);
+    private RestoredTopic restored(TopicRegistration topic, boolean dryRun, List<String> missing) {
+        List<RemoteOffsets> offsets = remoteOffsets(topic);
+        return new RestoredTopic(
+                topic.name(),
+                topic.id().toString(),
+                topic.partitions().size(),
+                RemoteOffsets.records(offsets),
+                offsets,
+                dryRun,
+                missing);
+    }
+
+    private List<RemoteOffsets> remoteOffsets(TopicRegistration topic) {
+        return topic.partitions().stream()
+                .flatMap(partition -> cluster
+                        .image()
+                        .remoteLogRange(topic.id(), partition.partition())
+                        .filter(range -> !range.isEmpty())
+                        .map(range -> new RemoteOffsets(partition.partition(), range.startOffset(), range.endOffset()))
+                        .stream())
+                .toList();
     }
 }

@@ -4,9 +4,11 @@ import static io.millrace.http.RequiredPermissions.onTopic;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
 import io.millrace.common.config.RemoteStoreConfig;
+import io.millrace.feature.tiering.http.TopicStorage.Outage;
+import io.millrace.feature.tiering.http.TopicStorage.Partition;
+import io.millrace.feature.tiering.http.TopicStorage.Requests;
 import io.millrace.feature.tiering.runtime.UploadStatus;
 import io.millrace.feature.tiering.s3.RequestCounts;
-import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
@@ -21,15 +23,15 @@ import io.millrace.metadata.RemoteLogRange;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.service.ConfigService;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reports a topic's data in remote and local storage, its cost, and when the next upload is due. Each broker reports
@@ -38,7 +40,6 @@ import java.util.stream.Stream;
 public final class StoredTopicResource {
     private static final String HERE = "store";
     private static final String REQUESTS = "store-requests";
-    private static final String NEXT_COPY = "next_copy_in_ms";
     private static final double GIGABYTE = 1 << 30;
 
     private final ClusterView cluster;
@@ -47,6 +48,19 @@ public final class StoredTopicResource {
     private final Optional<UploadStatus> uploadStatus;
     private final ScatterGather nodes;
     private final int nodeId;
+
+    /** One partition that a broker leads. Without a partition, the row is an {@link Outage}. */
+    private record LocalPartition(
+            @Nullable Integer partition,
+            @Nullable Long startOffset,
+            @Nullable Long diskStartOffset,
+            @Nullable Long diskBytes,
+            @Nullable Long waitingBytes,
+            @Nullable Long nextCopyInMs) {
+        static final LocalPartition UNREPORTED = new LocalPartition(null, null, null, null, null, null);
+    }
+
+    private record MonthlyRequests(long writes, long lists, long reads, long windowMs) {}
 
     /** @param uploadStatus empty on a broker without remote storage */
     public StoredTopicResource(
@@ -64,134 +78,141 @@ public final class StoredTopicResource {
     }
 
     public void addTo(RouteTable.Builder routes) {
-        nodes.registerSync(HERE, this::here);
-        nodes.registerSync(REQUESTS, request -> requestsHere());
-        routes.get("/admin/topics/{topic}/store", onTopic(DESCRIBE), this::stored);
+        nodes.serveSync(HERE, this::here);
+        nodes.serveSync(REQUESTS, request -> requestsHere());
+        routes.get(
+                        "/admin/topics/{topic}/store",
+                        onTopic(DESCRIBE),
+                        "Returns a topic's tiered storage usage, its cost and the time of the next upload")
+                .handle(TopicStorage.class, this::storage);
     }
 
-    /** Returns an entry for each partition led here, plus one without a partition if remote storage is unavailable. */
-    private JsonArray here(ApiRequest request) {
-        JsonArray here = new JsonArray();
-        uploadStatus.ifPresent(store -> {
-            store.of(views.topic(request).id()).forEach(led -> here.add(toJson(led)));
-            store.outage(views.topic(request).id())
-                    .ifPresent(away -> here.add(new JsonObject()
-                            .put("broker", nodeId)
-                            .put("seconds", away.seconds())
-                            .put("reason", away.message())));
+    /** Returns a row for each partition led here, and one more if remote storage is unavailable. */
+    private List<Record> here(ApiRequest request) {
+        List<Record> rows = new ArrayList<>();
+        uploadStatus.ifPresent(uploads -> {
+            TopicRegistration topic = views.topic(request);
+            uploads.of(topic.id()).forEach(led -> rows.add(localPartition(led)));
+            uploads.outage(topic.id())
+                    .ifPresent(outage -> rows.add(new Outage(nodeId, outage.seconds(), outage.message())));
         });
-        return here;
+        return rows;
     }
 
-    private static JsonObject toJson(UploadStatus.PartitionStatus led) {
+    private static LocalPartition localPartition(UploadStatus.PartitionStatus led) {
         OptionalLong dueInMs = led.next().dueInMs();
-        return new JsonObject()
-                .put("partition", led.partition())
-                .put("start_offset", led.firstOffset())
-                .put("disk_start_offset", led.diskStartOffset())
-                .put("disk_bytes", led.diskBytes())
-                .put("waiting_bytes", led.next().waitingBytes())
-                .put(NEXT_COPY, dueInMs.isPresent() ? dueInMs.getAsLong() : null);
+        return new LocalPartition(
+                led.partition(),
+                led.firstOffset(),
+                led.diskStartOffset(),
+                led.diskBytes(),
+                led.next().waitingBytes(),
+                dueInMs.isPresent() ? dueInMs.getAsLong() : null);
     }
 
-    private Future<ApiReply> stored(ApiRequest request) {
+    private Future<TopicStorage> storage(ApiRequest request) {
         TopicRegistration topic = views.topic(request);
         if (topic.isView()) {
             throw new RequestRejectedException(ProblemCode.NOT_ALLOWED, topic.viewMessage("show the storage of"));
         }
-        boolean toldWhy = request.permissions()
-                .has(RoutePermission.onCluster(DESCRIBE)); // It reveals the storage endpoint and bucket.
-        Future<JsonObject> stored =
-                nodes.queryLeadersOf(HERE, request, topic).map(answers -> toJson(topic, answers, toldWhy));
+        // The cause of an outage reveals the storage endpoint and bucket.
+        boolean seesCluster = request.permissions().has(RoutePermission.onCluster(DESCRIBE));
+        Future<Responses> leaders = nodes.queryLeadersOf(HERE, request, topic);
         Optional<RemoteStoreConfig> prices = configs.effective().remoteStore();
-        if (!toldWhy || prices.isEmpty()) {
-            return stored.map(ApiReply::json);
+        if (!seesCluster || prices.isEmpty()) {
+            return leaders.map(responses -> combine(topic, responses, seesCluster, null));
         }
         List<Integer> all = cluster.image().brokers().keySet().stream().sorted().toList();
         return nodes.query(REQUESTS, request, all)
-                .compose(answers -> stored.map(
-                        shown -> ApiReply.json(shown.put("cluster_requests", requests(answers, prices.get())))));
+                .compose(rates ->
+                        leaders.map(responses -> combine(topic, responses, true, requests(rates, prices.get()))));
     }
 
-    private JsonArray requestsHere() {
-        JsonArray here = new JsonArray();
-        uploadStatus.map(UploadStatus::requests).ifPresent(rate -> {
-            RequestCounts month = rate.perMonth();
-            here.add(new JsonObject()
-                    .put("writes", month.writes())
-                    .put("lists", month.lists())
-                    .put("reads", month.reads())
-                    .put("window_ms", rate.windowMs()));
-        });
-        return here;
-    }
-
-    /** Cluster-wide, because a backup bundle contains data of many topics. */
-    private static JsonObject requests(Responses answers, RemoteStoreConfig prices) {
-        List<JsonObject> found = answers.results();
-        RequestCounts month = new RequestCounts(sum(found, "writes"), sum(found, "lists"), sum(found, "reads"), 0);
-        return new JsonObject()
-                .put("writes_per_month", month.writes())
-                .put("lists_per_month", month.lists())
-                .put("reads_per_month", month.reads())
-                .put("cost_per_month", month.cost(prices.pricePer1000Writes(), prices.pricePer1000Reads()))
-                .put("window_ms", numbers(found, "window_ms").min(Long::compare).orElse(0L))
-                .put("unanswered", answers.unresponsive());
-    }
-
-    private JsonObject toJson(TopicRegistration topic, Responses answers, boolean toldWhy) {
-        Map<Integer, JsonObject> led = new HashMap<>();
-        JsonArray away = new JsonArray();
-        for (JsonObject found : answers.results()) {
-            if (found.containsKey("partition")) {
-                led.put(found.getInteger("partition"), found);
-            } else {
-                away.add(toldWhy ? found : found.putNull("reason"));
-            }
-        }
-        List<JsonObject> partitions = topic.partitions().stream()
-                .map(PartitionRegistration::partition)
-                .map(number -> withStore(topic, number, led.getOrDefault(number, new JsonObject())))
+    private List<MonthlyRequests> requestsHere() {
+        return uploadStatus.map(UploadStatus::requests).stream()
+                .map(rate -> {
+                    RequestCounts month = rate.perMonth();
+                    return new MonthlyRequests(month.writes(), month.lists(), month.reads(), rate.windowMs());
+                })
                 .toList();
-        long storeBytes = sum(partitions, "store_bytes");
+    }
+
+    private static Requests requests(Responses responses, RemoteStoreConfig prices) {
+        List<MonthlyRequests> brokers = responses.as(MonthlyRequests.class);
+        RequestCounts month = new RequestCounts(
+                sum(brokers, MonthlyRequests::writes),
+                sum(brokers, MonthlyRequests::lists),
+                sum(brokers, MonthlyRequests::reads),
+                0);
+        return new Requests(
+                month.writes(),
+                month.lists(),
+                month.reads(),
+                month.cost(prices.pricePer1000Writes(), prices.pricePer1000Reads()),
+                brokers.stream().mapToLong(MonthlyRequests::windowMs).min().orElse(0),
+                responses.unresponsive());
+    }
+
+    private TopicStorage combine(
+            TopicRegistration topic, Responses responses, boolean seesCluster, @Nullable Requests requests) {
+        Map<Integer, LocalPartition> led = new HashMap<>();
+        responses.as(LocalPartition.class).stream()
+                .filter(row -> row.partition() != null)
+                .forEach(row -> led.put(row.partition(), row));
+        List<Outage> outages = responses.as(Outage.class).stream()
+                .filter(row -> row.reason() != null)
+                .map(outage -> seesCluster ? outage : new Outage(outage.broker(), outage.seconds(), null))
+                .toList();
+        List<Partition> partitions = topic.partitions().stream()
+                .map(PartitionRegistration::partition)
+                .map(number -> partition(topic, number, led.getOrDefault(number, LocalPartition.UNREPORTED)))
+                .toList();
+        long remoteBytes = sum(partitions, Partition::remoteBytes);
         double price = configs.effective()
                 .remoteStore()
                 .map(RemoteStoreConfig::pricePerGbMonth)
                 .orElse(0.0);
-        return new JsonObject()
-                .put("topic", topic.name())
-                .put("enabled", configs.effective(topic).tier().enabled())
-                .put("store_bytes", storeBytes)
-                .put("store_objects", sum(partitions, "store_objects"))
-                .put("cost_per_month", storeBytes / GIGABYTE * price)
-                .put("disk_bytes", sum(partitions, "disk_bytes"))
-                .put("waiting_bytes", sum(partitions, "waiting_bytes"))
-                .put(
-                        NEXT_COPY,
-                        numbers(partitions, NEXT_COPY).min(Long::compare).orElse(null))
-                .put("away", away)
-                .put("partitions", new JsonArray(partitions))
-                .put("unanswered", answers.unresponsive());
+        return new TopicStorage(
+                topic.name(),
+                configs.effective(topic).tier().enabled(),
+                remoteBytes,
+                sum(partitions, Partition::storeObjects),
+                remoteBytes / GIGABYTE * price,
+                sum(partitions, Partition::diskBytes),
+                sum(partitions, Partition::waitingBytes),
+                partitions.stream()
+                        .map(Partition::nextCopyInMs)
+                        .filter(Objects::nonNull)
+                        .min(Long::compare)
+                        .orElse(null),
+                outages,
+                partitions,
+                responses.unresponsive(),
+                requests);
     }
 
-    /** The metadata has this even for a partition without a leader. */
-    private JsonObject withStore(TopicRegistration topic, int partition, JsonObject led) {
-        Optional<RemoteLogRange> mark = cluster.image().remoteLogRange(topic.id(), partition);
-        return led.put("partition", partition)
-                .put(
-                        "store_end_offset",
-                        mark.filter(known -> !known.isEmpty())
-                                .map(RemoteLogRange::endOffset)
-                                .orElse(null))
-                .put("store_bytes", mark.map(RemoteLogRange::sizeBytes).orElse(0L))
-                .put("store_objects", mark.map(RemoteLogRange::segments).orElse(0));
+    /** The metadata has the remote range even for a partition without a leader. */
+    private Partition partition(TopicRegistration topic, int number, LocalPartition local) {
+        Optional<RemoteLogRange> remote = cluster.image().remoteLogRange(topic.id(), number);
+        return new Partition(
+                number,
+                local.startOffset(),
+                local.diskStartOffset(),
+                local.diskBytes(),
+                local.waitingBytes(),
+                local.nextCopyInMs(),
+                remote.filter(range -> !range.isEmpty())
+                        .map(RemoteLogRange::endOffset)
+                        .orElse(null),
+                remote.map(RemoteLogRange::sizeBytes).orElse(0L),
+                remote.map(RemoteLogRange::segments).orElse(0));
     }
 
-    private static long sum(List<JsonObject> partitions, String field) {
-        return numbers(partitions, field).mapToLong(Long::longValue).sum();
-    }
-
-    private static Stream<Long> numbers(List<JsonObject> partitions, String field) {
-        return partitions.stream().map(partition -> partition.getLong(field)).filter(Objects::nonNull);
+    private static <T> long sum(List<T> rows, Function<T, @Nullable Long> value) {
+        return rows.stream()
+                .map(value)
+                .filter(Objects::nonNull)
+                .mapToLong(Long::longValue)
+                .sum();
     }
 }

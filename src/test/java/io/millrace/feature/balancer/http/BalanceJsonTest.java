@@ -7,12 +7,12 @@ import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.feature.balancer.runtime.BalancerStatus;
+import io.millrace.http.json.ApiJson;
 import io.millrace.metadata.balance.BalancePlan.Cause;
 import io.millrace.metadata.balance.BalancePlan.Wait;
 import io.millrace.metadata.move.MoveImage;
 import io.millrace.metadata.move.MoveRegistration;
 import io.millrace.metadata.move.MoveRegistration.Result;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,22 +38,22 @@ class BalanceJsonTest {
 
     @Test
     void omitsTheTopicsThatTheCallerMayNotSee() {
-        JsonObject json = new BalanceJson("shown"::equals, 10).of(STATUS);
+        BalanceReport json = new BalanceJson("shown"::equals, 10).of(STATUS, 1);
 
-        assertThat(json.encode()).doesNotContain("secret");
-        assertThat(List.of("in_flight", "plan", "history"))
-                .map(list -> json.getJsonObject(list).getInteger("total"))
+        assertThat(ApiJson.text(json)).doesNotContain("secret");
+        assertThat(List.of(json.inFlight(), json.plan(), json.history()))
+                .map(BalanceReport.Moves::total)
                 .containsOnly(1);
     }
 
     @Test
     void limitsTheHistoryToTheNewestMoves() {
-        JsonObject history = new BalanceJson(topic -> true, 1).of(STATUS).getJsonObject("history");
+        BalanceReport.Moves history =
+                new BalanceJson(topic -> true, 1).of(STATUS, 1).history();
 
-        assertThat(history.getInteger("total")).isEqualTo(2);
-        assertThat(history.getJsonArray("moves")).hasSize(1);
-        assertThat(history.getJsonArray("moves").getJsonObject(0).getLong("ended_ms"))
-                .isEqualTo(2);
+        assertThat(history.total()).isEqualTo(2);
+        assertThat(history.moves()).hasSize(1);
+        assertThat(history.moves().get(0).endedMs()).isEqualTo(2);
     }
 
     private static MoveRegistration move(int id, String topic) {

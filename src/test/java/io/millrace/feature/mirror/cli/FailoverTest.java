@@ -135,14 +135,4 @@ class FailoverTest {
                     () -> assertThat(run(both.west, "mirror list").output()).containsPattern("unknown +unknown +1 "));
         }
     }
-
-    @Test
-    void namesBrokersThatDidNotReport() {
-        assertThat(MirrorDescribeCommand.missingBrokersWarning(new JsonObject("{\"unanswered\": [2, 3]}")))
-                .get()
-                .asString()
-                .contains("brokers 2, 3");
-        assertThat(MirrorDescribeCommand.missingBrokersWarning(new JsonObject("{\"unanswered\": []}")))
-                .isEmpty();
-    }
 }

@@ -2,8 +2,12 @@ package io.millrace.feature.mirror.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.feature.mirror.http.LinkPlan;
+import io.millrace.feature.mirror.http.NewLink;
+import io.millrace.http.json.ApiJson;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SourcePlanTest {
@@ -18,7 +22,7 @@ class SourcePlanTest {
                 .put("source", new JsonObject().put("bootstrap.servers", "kafka:9092"))
                 .put("topics", JsonArray.of("orders", "state", "ordres", "pay*"));
 
-        assertThat(SourcePlan.of(found).lines(link))
+        assertThat(lines(found, link))
                 .filteredOn(line -> line.contains("does not exist"))
                 .singleElement()
                 .asString()
@@ -38,7 +42,7 @@ class SourcePlanTest {
                 .put("rules", true)
                 .put("quotas", true);
 
-        assertThat(SourcePlan.of(found).lines(link))
+        assertThat(lines(found, link))
                 .anyMatch(line -> line.startsWith("3 ACLs"))
                 .anyMatch(line -> line.startsWith("Quotas") && line.contains("1 client"))
                 .anyMatch(line -> line.startsWith("Users will not be mirrored") && line.endsWith("ann, bob"));
@@ -51,7 +55,11 @@ class SourcePlanTest {
                 .put("groups", new JsonArray());
         JsonObject link = new JsonObject().put("source", new JsonObject().put("bootstrap.servers", "kafka:9092"));
 
-        assertThat(SourcePlan.of(found).lines(link).get(0)).contains("at least 2.0 KB");
+        assertThat(lines(found, link).get(0)).contains("at least 2.0 KB");
+    }
+
+    private static List<String> lines(JsonObject plan, JsonObject link) {
+        return SourcePlan.of(ApiJson.convert(plan, LinkPlan.class)).lines(ApiJson.convert(link, NewLink.class));
     }
 
     private static JsonObject topic(String name) {

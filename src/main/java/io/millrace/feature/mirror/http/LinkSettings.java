@@ -1,0 +1,31 @@
+package io.millrace.feature.mirror.http;
+
+import io.millrace.http.json.Doc;
+import io.millrace.http.json.LegacyName;
+import io.millrace.metadata.MirrorLink;
+import java.util.List;
+
+/** The settings of a link, without the client configs of the source, which can contain passwords. Immutable. */
+public record LinkSettings(
+        String name,
+        String source,
+        @LegacyName("topics_wanted") List<String> topicIncludes,
+        @LegacyName("topics_unwanted") List<String> topicExcludes,
+        @LegacyName("groups_wanted") List<String> groupIncludes,
+        @LegacyName("groups_unwanted") List<String> groupExcludes,
+        boolean paused,
+        long maxBytesPerSecond,
+        @Doc("Whether ACLs are mirrored") boolean rules) {
+    static LinkSettings of(MirrorLink link) {
+        return new LinkSettings(
+                link.name(),
+                link.address(),
+                link.topics().includes(),
+                link.topics().excludes(),
+                link.groups().includes(),
+                link.groups().excludes(),
+                link.options().paused(),
+                link.options().maxBytesPerSecond(),
+                link.options().syncsAcls());
+    }
+}

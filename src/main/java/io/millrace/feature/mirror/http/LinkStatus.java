@@ -1,0 +1,62 @@
+package io.millrace.feature.mirror.http;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.millrace.http.json.Doc;
+import io.millrace.http.json.LegacyName;
+import io.millrace.http.json.OneOf;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The progress of a link. Immutable. */
+public record LinkStatus(
+        @JsonUnwrapped LinkSettings settings,
+        @LegacyName("following") long mirroringTopics,
+        @LegacyName("own") long promotedTopics,
+        @LegacyName("records_behind") long lagRecords,
+        @LegacyName("ms_behind") long lagMs,
+        boolean lagKnown,
+        long stalledPartitions,
+        @LegacyName("troubles") List<Failure> errors,
+        @Doc("Empty in the list of all links") List<Topic> topics,
+
+        @Doc("IDs of the brokers that did not respond. If any are listed, the result may be incomplete")
+        @LegacyName("unanswered")
+        List<Integer> unresponsiveBrokers)
+        implements MirrorLag {
+    /** The topic is empty for an error of the whole link. */
+    public record Failure(
+            String topic,
+            @OneOf({"sync", "offsets", "left_behind"}) String kind,
+            @LegacyName("trouble") String error) {}
+
+    public record Topic(
+            String topic,
+
+            @Doc("follows for a mirror topic, own for a promoted one") @OneOf({"follows", "own"})
+            String state,
+
+            @LegacyName("records_behind") long lagRecords,
+            @LegacyName("ms_behind") long lagMs,
+            boolean lagKnown,
+            long end,
+            long bytes,
+            long sourceEnd,
+            List<Partition> partitions)
+            implements MirrorLag {
+        public boolean isMirroring() {
+            return state.equals("follows");
+        }
+    }
+
+    public record Partition(
+            int partition,
+            long end,
+            long bytes,
+            @Nullable Long sourceEnd,
+            @LegacyName("records_behind") long lagRecords,
+            @LegacyName("ms_behind") long lagMs,
+            boolean lagKnown,
+            @LegacyName("first_copy") boolean initialSync,
+            @LegacyName("trouble") @Nullable String error)
+            implements MirrorLag {}
+}
