@@ -19,16 +19,17 @@ RUN apt-get update && apt-get install -y --no-install-recommends curl netcat-ope
     && useradd --system --uid 10001 --no-create-home millrace
 COPY --from=build /image/ /
 # A new volume gets the permissions of its directory. Kafka's are open to all users, because Compose files often set user 1000.
-# Testcontainers for Rust writes its start script to /opt/kafka.
-RUN install -d -o millrace -g millrace /var/lib/millrace \
-    && install -d -m 1777 /var/lib/kafka/data /tmp/kafka-logs /tmp/kraft-combined-logs /opt/kafka \
+# Testcontainers for Rust writes its start script to /opt/kafka. OpenShift runs a container as any user of the root group.
+RUN install -d -o millrace -g root -m 775 /var/lib/millrace \
+    && install -d -m 1777 /var/lib/kafka /var/lib/kafka/data /tmp/kafka-logs /tmp/kraft-combined-logs /opt/kafka \
     && /opt/millrace/bin/millrace --create-archive
-USER millrace
+USER 10001
 WORKDIR /var/lib/millrace
 # By default, the broker advertises the container address that the client connected to. With a mapped port, set
-# MILLRACE_ADVERTISED_LISTENERS, as compose.yaml does. KAFKA_* variables take precedence over these two values.
+# MILLRACE_ADVERTISED_LISTENERS, as compose.yaml does. These values are defaults: every other config source overrides them.
 ENV MILLRACE_LISTENERS=PLAINTEXT://0.0.0.0:9092 \
-    MILLRACE_LOG_DIRS=/var/lib/millrace
+    MILLRACE_LOG_DIRS=/var/lib/millrace \
+    MILLRACE_ENTRY_POINT=none
 VOLUME /var/lib/millrace
 EXPOSE 9092
 STOPSIGNAL SIGTERM

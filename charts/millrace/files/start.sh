@@ -1,6 +1,5 @@
 #!/usr/bin/env bash
 # Starts the broker of a pod. Adds the configs that differ between pods, and those that contain the password of admin.
-# Configs are passed with --set, because the image's environment variables would override the config file.
 set -euo pipefail
 umask 007
 

@@ -11,16 +11,14 @@ import io.millrace.common.EmbeddedMessage;
 import io.millrace.common.FileErrorMessages;
 import io.millrace.common.ListenException;
 import io.millrace.common.SystemClock;
-import io.millrace.common.config.MisspelledVariables;
 import io.millrace.server.BrokerConfigLoader;
 import io.millrace.server.CommandWiring;
 import io.millrace.server.MillraceBroker;
 import io.millrace.server.SocketMemory;
 import io.millrace.server.address.DnsCacheTtl;
-import io.millrace.server.container.ContainerConfig;
-import io.millrace.server.container.KafkaReadyLine;
+import io.millrace.server.config.ProcessEnvironment;
+import io.millrace.server.config.StartupConfig;
 import java.io.IOException;
-import java.util.Optional;
 
 /** The entry point of the fat jar. Passes the command line and a broker factory to the command runner. */
 public final class Main {
@@ -36,12 +34,10 @@ public final class Main {
         DeserializationFilter.install(); // before anything can be received
         DnsCacheTtl.shorten(); // before any DNS lookup
         SocketMemory.useSharedPool(); // before any socket is opened
-        MisspelledVariables.warning(System.getenv()).ifPresent(Console.system()::printErr);
         try {
-            Optional<ContainerConfig> container = ContainerConfig.ofThisProcess(Console.system()::printErr);
-            RunningNode node = MillraceBroker.start(
-                    BrokerConfigLoader.loadForStart(request, container), SystemClock.INSTANCE, Main::halt);
-            return container.filter(ContainerConfig::replacesKafka).isPresent() ? new KafkaReadyLine(node) : node;
+            StartupConfig startup = new StartupConfig(ProcessEnvironment.ofThisProcess(Console.system()::printErr));
+            return startup.attachTo(MillraceBroker.start(
+                    BrokerConfigLoader.loadForStart(startup, request), SystemClock.INSTANCE, Main::halt));
         } catch (ListenException refused) {
             throw CommandFailure.failed(String.valueOf(refused.getMessage()), refused);
         } catch (IOException refused) {

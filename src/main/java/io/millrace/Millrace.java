@@ -7,8 +7,9 @@ import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -52,9 +53,17 @@ public final class Millrace implements AutoCloseable {
      * @throws IllegalStateException if the broker fails to start; the message includes its log
      */
     public static Millrace start(Map<String, String> settings) {
-        Map<String, String> all = new TreeMap<>(DEFAULTS);
-        all.putAll(settings);
-        return new Millrace(NodeProcess.start(all));
+        return new Millrace(NodeProcess.start(DEFAULTS, Optional.empty(), settings));
+    }
+
+    /** Starts a broker as {@code millrace start --config configFile} does. The given configs override the file. */
+    public static Millrace start(Path configFile, Map<String, String> settings) {
+        return new Millrace(NodeProcess.start(DEFAULTS, Optional.of(configFile.toAbsolutePath()), settings));
+    }
+
+    /** Starts an empty broker in place of this closed one, with the same configs and, if they are still free, ports. */
+    Millrace successor() {
+        return new Millrace(process.successor(DEFAULTS));
     }
 
     /** Returns the {@code bootstrap.servers} value for Kafka clients. */

@@ -1,16 +1,21 @@
 package io.millrace;
 
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
  * A JUnit 5 extension that provides a {@link Millrace} broker to tests.
@@ -30,17 +35,32 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * @RegisterExtension
  * static final MillraceExtension millrace = new MillraceExtension().set("message.max.bytes", "5000").topic("orders", 3);
  * }</pre>
+ *
+ * <p>With a static field in a base class, each subclass gets an empty broker at the same address. Spring tests share
+ * one broker instead, as they share their cached application context. Thread-safe once it is configured.
  */
 @NullMarked
 public final class MillraceExtension
         implements BeforeAllCallback, AfterAllCallback, BeforeEachCallback, AfterEachCallback, ParameterResolver {
+    private static final String SPRING_EXTENSION = "org.springframework.test.context.junit.jupiter.SpringExtension";
+
     private final Map<String, String> settings = new LinkedHashMap<>();
     private final Map<String, Integer> topics = new LinkedHashMap<>();
-    private volatile @Nullable Millrace latest;
+    private final Object lock = new Object();
+    private @Nullable Path configFile;
+    private boolean shared;
+    private @Nullable Millrace latest;
+
+    /** A running broker that no test will stop: it is shared, or was needed before JUnit called this extension. */
+    private @Nullable Millrace unowned;
+
+    /** The broker of the previous class, whose address a cached client may still use. */
+    private @Nullable Millrace stopped;
 
     /** Sets a broker config, named as in {@code millrace.properties}. */
     public MillraceExtension set(String key, String value) {
         settings.put(key, value);
+        stopped = null;
         return this;
     }
 
@@ -50,15 +70,30 @@ public final class MillraceExtension
         return this;
     }
 
-    /** Returns the broker of the currently running tests. */
+    /** Reads broker configs from a file, as {@code millrace start --config} does. */
+    public MillraceExtension config(Path file) {
+        configFile = file;
+        stopped = null;
+        return this;
+    }
+
+    /** Keeps one broker and its data for all classes that use this instance, until the JVM exits. */
+    public MillraceExtension shared() {
+        shared = true;
+        return this;
+    }
+
+    /**
+     * Returns the broker of the currently running tests. Starts it if necessary, because JUnit can create a test
+     * instance, and Spring its context, before this extension is called.
+     */
     public Millrace node() {
-        Millrace node = latest;
-        if (node == null) {
-            throw new IllegalStateException(
-                    "The Millrace broker is not running. It starts before the first test and stops after the last"
-                            + " one. Annotate the extension field with @RegisterExtension.");
+        synchronized (lock) {
+            if (latest == null) {
+                latest = unowned();
+            }
+            return latest;
         }
-        return node;
     }
 
     /** Returns the {@code bootstrap.servers} value for Kafka clients. */
@@ -90,20 +125,66 @@ public final class MillraceExtension
      * A store inherits its parents' values, so a test finds its class's broker, and a nested class finds the outer
      * class's.
      */
-    private void startUnlessThere(ExtensionContext context) {
-        if (store(context).get(this) == null) {
-            Millrace node = Millrace.start(settings);
-            store(context).put(this, node);
-            topics.forEach(node::createTopic);
+    private Millrace startUnlessThere(ExtensionContext context) {
+        synchronized (lock) {
+            Millrace inherited = store(context).get(this, Millrace.class);
+            if (inherited != null) {
+                return inherited;
+            }
+            Millrace node = unowned();
             latest = node;
+            shared = shared || isInSpringBaseClass(context.getRequiredTestClass());
+            if (!shared) {
+                store(context).put(this, node);
+                unowned = null;
+            }
+            return node;
         }
     }
 
+    private Millrace unowned() {
+        if (unowned == null) {
+            Millrace node = start();
+            try {
+                topics.forEach(node::createTopic);
+            } catch (RuntimeException failed) {
+                node.close();
+                throw failed;
+            }
+            unowned = node;
+        }
+        return unowned;
+    }
+
+    private Millrace start() {
+        Millrace previous = stopped;
+        stopped = null;
+        if (previous != null) {
+            return previous.successor();
+        }
+        return configFile == null ? Millrace.start(settings) : Millrace.start(configFile, settings);
+    }
+
+    private boolean isInSpringBaseClass(Class<?> test) {
+        boolean usesSpring = AnnotationSupport.findRepeatableAnnotations(test, ExtendWith.class).stream()
+                .flatMap(annotation -> Stream.of(annotation.value()))
+                .anyMatch(extension -> extension.getName().equals(SPRING_EXTENSION));
+        return usesSpring
+                && Stream.concat(Stream.ofNullable(test.getSuperclass()), Stream.of(test.getInterfaces()))
+                        .anyMatch(base -> AnnotationSupport.findAnnotatedFieldValues(base, RegisterExtension.class)
+                                .contains(this));
+    }
+
     private void endIfStartedFor(ExtensionContext context) {
-        Object own = store(context).remove(this); // Ignores values inherited from a parent.
-        if (own instanceof Millrace node) {
-            latest = null;
-            node.close();
+        synchronized (lock) {
+            Object own = store(context).remove(this); // Ignores values inherited from a parent.
+            if (own instanceof Millrace node) {
+                if (node.equals(latest)) {
+                    latest = null;
+                }
+                node.close();
+                stopped = node;
+            }
         }
     }
 
@@ -118,7 +199,6 @@ public final class MillraceExtension
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-        startUnlessThere(context);
-        return store(context).get(this);
+        return startUnlessThere(context);
     }
 }

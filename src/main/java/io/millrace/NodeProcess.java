@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -29,26 +30,38 @@ final class NodeProcess {
             2 * 60 * 1000 / POLL_INTERVAL_MS; // Two minutes, or longer on a slow machine.
     private static final int LOG_LIMIT_BYTES = 64 << 10;
 
+    private static final Pattern READY_LINE = Pattern.compile("Millrace \\S+ ready in .*\\R");
+
+    /** Options of the test JVM that would conflict with the broker's collector and heap, or bind the same ports. */
+    private static final Pattern NOT_INHERITED = Pattern.compile(
+            "(?<!\\S)(-XX:\\+Use\\w+GC|-(Xm[sn]|XX:(Initial|Min)HeapSize|agentlib:|javaagent:|Dcom\\.sun\\.management\\.jmxremote)(\"[^\"]*\"|\\S)*)");
+
     private final Path home;
+    private final Map<String, String> defaults;
+    private final Optional<Path> configFile;
     private final Map<String, String> settings;
     private final NodeJar jar;
     private volatile Process process;
     private volatile String ready;
 
-    private NodeProcess(Path home, Map<String, String> settings) throws IOException, InterruptedException {
+    private NodeProcess(
+            Path home, Map<String, String> defaults, Optional<Path> configFile, Map<String, String> settings)
+            throws IOException, InterruptedException {
         this.home = home;
         this.settings = new TreeMap<>(settings);
-        this.settings.putIfAbsent("log.dirs", home.resolve("data").toString());
+        this.configFile = configFile;
+        this.defaults = new TreeMap<>(defaults);
+        this.defaults.put("log.dirs", home.resolve("data").toString());
         this.jar = NodeJar.find(home);
         this.process = launch();
         this.ready = awaitReady();
     }
 
-    static NodeProcess start(Map<String, String> settings) {
+    static NodeProcess start(Map<String, String> defaults, Optional<Path> configFile, Map<String, String> settings) {
         try {
             Path home = Files.createTempDirectory("millrace-");
             try {
-                return new NodeProcess(home, settings);
+                return new NodeProcess(home, defaults, configFile, settings);
             } catch (IOException | InterruptedException | RuntimeException failed) {
                 remove(home);
                 throw failed;
@@ -66,8 +79,10 @@ final class NodeProcess {
         command.addAll(
                 List.of("-Xmx256m", "-XX:MaxDirectMemorySize=128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
         command.addAll(List.of("-XX:-UsePerfData", "-Djava.io.tmpdir=" + home)); // Leave no files elsewhere.
+        defaults.forEach((key, value) -> command.add("-Dmillrace.default." + key + "=" + value));
         command.addAll(jar.options());
         command.addAll(List.of("start", "--on-leash", home.toString()));
+        configFile.ifPresent(file -> command.add("--config=" + file));
         settings.forEach((key, value) -> command.addAll(List.of("--set", key + "=" + value)));
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(home.toFile())
@@ -76,27 +91,34 @@ final class NodeProcess {
                         ProcessBuilder.Redirect.appendTo(home.resolve("log").toFile()));
         // These variables are meant for other brokers on this machine.
         builder.environment().keySet().removeIf(name -> name.startsWith("MILLRACE_"));
+        for (String variable : List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")) {
+            builder.environment()
+                    .computeIfPresent(
+                            variable,
+                            (name, options) -> NOT_INHERITED.matcher(options).replaceAll(""));
+        }
         return builder.start();
     }
 
     /**
-     * Waits for the ready line, which is the only standard output and lists the addresses. If it never appears, the log
-     * has the reason.
+     * Waits for the ready line, which lists the addresses. The JVM can write other lines to standard output, including
+     * the reason why it cannot start.
      */
     private String awaitReady() throws IOException, InterruptedException {
         try {
-            String line = "";
+            String output = "";
             boolean ended = false;
-            for (int poll = 0; poll < START_POLLS && !ended && !line.endsWith("\n"); poll++) {
+            for (int poll = 0; poll < START_POLLS && !ended; poll++) {
                 ended = process.waitFor(POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
-                line = Files.readString(home.resolve("ready"));
+                output = new String(Files.readAllBytes(home.resolve("ready")), StandardCharsets.UTF_8);
+                Matcher line = READY_LINE.matcher(output);
+                if (line.find()) {
+                    return line.group();
+                }
             }
-            if (!line.endsWith("\n")) {
-                String what = ended ? "exited with code " + process.exitValue() : "was not ready within two minutes";
-                process.destroyForcibly().waitFor();
-                throw new IllegalStateException("Millrace " + what + ". Broker log:\n" + log());
-            }
-            return line;
+            String what = ended ? "exited with code " + process.exitValue() : "was not ready within two minutes";
+            process.destroyForcibly().waitFor();
+            throw new IllegalStateException("Millrace " + what + ". Broker log:\n" + log() + output);
         } catch (IOException | InterruptedException given) {
             process.destroyForcibly();
             throw given;
@@ -115,8 +137,8 @@ final class NodeProcess {
     }
 
     void restart() {
-        settings.computeIfPresent("listeners", (key, value) -> pinned(value, "kafka"));
-        settings.computeIfPresent("http.port", (key, value) -> value.equals("0") ? port("http") : value);
+        defaults.putAll(pinned(defaults));
+        settings.putAll(pinned(settings));
         try {
             // Send only the signal. Process.destroy would also close standard input, which deletes the directory.
             process.toHandle().destroy();
@@ -130,13 +152,36 @@ final class NodeProcess {
         }
     }
 
-    private String pinned(String listener, String protocol) {
-        return listener.endsWith(":0") ? listener.substring(0, listener.length() - 1) + port(protocol) : listener;
+    /** Starts an empty broker on the same ports, or with the original defaults if another process has taken one. */
+    NodeProcess successor(Map<String, String> original) {
+        try {
+            return start(pinned(defaults), configFile, pinned(settings));
+        } catch (IllegalStateException portTaken) {
+            return start(original, configFile, settings);
+        }
     }
 
-    private String port(String protocol) {
-        String address = address(protocol);
-        return address.substring(address.lastIndexOf(':') + 1);
+    /** Returns the configs with each port 0 replaced by the port that the broker has bound. */
+    private Map<String, String> pinned(Map<String, String> configs) {
+        Map<String, String> pinned = new TreeMap<>(configs);
+        pinned.computeIfPresent("listeners", (key, value) -> {
+            String[] listeners = value.split(",", -1);
+            List<String> ports = ports("kafka");
+            for (int index = 0; index < Math.min(listeners.length, ports.size()); index++) {
+                listeners[index] = listeners[index].replaceFirst(":0\\s*$", ":" + ports.get(index));
+            }
+            return String.join(",", listeners);
+        });
+        ports("https?").forEach(port -> pinned.replace("http.port", "0", port));
+        return pinned;
+    }
+
+    private List<String> ports(String protocol) {
+        return Pattern.compile("\\b" + protocol + " [^ ,]+:(\\d+)")
+                .matcher(ready)
+                .results()
+                .map(found -> found.group(1))
+                .toList();
     }
 
     String log() {

@@ -1,5 +1,6 @@
 package io.millrace.server;
 
+import io.millrace.cli.config.ConfigCheck;
 import io.millrace.cli.start.StartRequest;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
@@ -8,95 +9,78 @@ import io.millrace.common.FileErrorMessages;
 import io.millrace.common.SystemClock;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.ConfigException;
-import io.millrace.common.config.ConfigSources;
-import io.millrace.common.config.ExposedPasswordCheck;
-import io.millrace.common.text.UnescapedPathCheck;
-import io.millrace.feature.Feature;
-import io.millrace.server.container.ContainerConfig;
-import io.millrace.server.port.SecureListenerSetup;
+import io.millrace.common.config.source.KafkaDefaults;
+import io.millrace.server.config.ProcessEnvironment;
+import io.millrace.server.config.StartupConfig;
+import io.millrace.server.port.PortSecurity;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
-/** Loads the broker config that a command line describes. Stateless. */
+/** Loads the {@link StartupConfig} for commands, with the checks of the features. Stateless. */
 public final class BrokerConfigLoader {
-
     private BrokerConfigLoader() {}
 
     /**
-     * Loads the config and prints warnings about its file.
+     * Loads the config and prints its warnings.
      *
      * @throws CommandFailure if the config is invalid or cannot be read
      */
     public static BrokerConfig load(StartRequest request) {
-        return load(request, Optional.empty());
+        return load(
+                new StartupConfig(ProcessEnvironment.ofThisProcess(Console.system()::printErr)), request, List.of());
     }
 
-    /** Like {@link #load(StartRequest)}, with what the entry point of the container image adds. */
-    public static BrokerConfig load(StartRequest request, Optional<ContainerConfig> container) {
+    /** Like {@link #load(StartRequest)}, and lets the features check what only a starting broker needs. */
+    public static BrokerConfig loadForStart(StartupConfig startup, StartRequest request) {
+        return load(startup, request, featureChecks());
+    }
+
+    /** Checks a configuration, including its keystores and JAAS configs, without starting a broker. */
+    static ConfigCheck.Result check(StartRequest request) {
+        Set<String> warnings = new LinkedHashSet<>();
+        StartupConfig startup = new StartupConfig(ProcessEnvironment.ofThisProcess(warnings::add));
+        List<StartupConfig.Check> checks = new ArrayList<>(featureChecks());
+        checks.add(BrokerConfigLoader::checkSecurity);
+        List<String> errors = new ArrayList<>();
         try {
-            return config(request, container);
-        } catch (ConfigException misconfigured) {
-            throw usageError(misconfigured);
+            load(startup, request, checks).trailingCommentsWarning().ifPresent(warnings::add);
+        } catch (CommandFailure invalid) {
+            errors.addAll(invalid.lines());
+        }
+        Optional<BrokerConfig> config = startup.preview();
+        config.flatMap(BrokerConfig::ignoredConfigsWarning).ifPresent(warnings::add);
+        config.flatMap(BrokerConfig::remoteStoreWarning).ifPresent(warnings::add);
+        KafkaDefaults.notice(startup.origins().keySet()).ifPresent(warnings::add);
+        return new ConfigCheck.Result(
+                config.map(BrokerConfig::describe).orElse(List.of()), startup.origins(), List.copyOf(warnings), errors);
+    }
+
+    private static void checkSecurity(BrokerConfig config) throws ConfigException {
+        try {
+            new PortSecurity(config, SystemClock.INSTANCE).listenerSecurity(config);
+        } catch (IOException unusable) {
+            throw new ConfigException(EmbeddedMessage.asSentence(FileErrorMessages.describe(unusable)), unusable);
+        }
+    }
+
+    private static List<StartupConfig.Check> featureChecks() {
+        return Features.all().stream()
+                .<StartupConfig.Check>map(feature -> feature::validate)
+                .toList();
+    }
+
+    private static BrokerConfig load(StartupConfig startup, StartRequest request, List<StartupConfig.Check> checks) {
+        try {
+            return startup.load(request, checks);
+        } catch (ConfigException invalid) {
+            throw CommandFailure.usage(
+                    String.valueOf(invalid.getMessage()).lines().toList());
         } catch (IOException unreadable) {
             throw CommandFailure.failed(EmbeddedMessage.asSentence(FileErrorMessages.describe(unreadable)), unreadable);
         }
-    }
-
-    /** Like {@link #load}, and lets the features check what only a starting broker needs. */
-    public static BrokerConfig loadForStart(StartRequest request, Optional<ContainerConfig> container) {
-        BrokerConfig config = load(request, container);
-        try {
-            for (Feature feature : Features.all()) {
-                feature.validate(config);
-            }
-        } catch (ConfigException misconfigured) {
-            throw usageError(misconfigured);
-        }
-        return config;
-    }
-
-    private static CommandFailure usageError(ConfigException misconfigured) {
-        return CommandFailure.usage(
-                String.valueOf(misconfigured.getMessage()).lines().toList());
-    }
-
-    /** In order of increasing precedence: machine size, the container's Kafka configs, file, environment, profile, command line. */
-    private static BrokerConfig config(StartRequest request, Optional<ContainerConfig> container)
-            throws ConfigException, IOException {
-        ConfigSources sources = new ConfigSources();
-        if (!request.dev()) {
-            Runtime jvm = Runtime.getRuntime();
-            sources.machineProfile(jvm.availableProcessors(), jvm.maxMemory());
-        }
-        if (container.isPresent()) {
-            container.get().addKafkaConfigs(sources);
-        }
-        Optional<Path> file = request.configFile();
-        if (file.isPresent()) {
-            sources.file(file.get());
-            UnescapedPathCheck.warning(file.get()).ifPresent(Console.system()::printErr);
-            ExposedPasswordCheck.warning(file.get()).ifPresent(Console.system()::printErr);
-        }
-        sources.environment(container.map(ContainerConfig::environment).orElseGet(System::getenv));
-        if (request.dev()) {
-            sources.devProfile();
-        }
-        for (Map.Entry<String, String> setting : request.settings().entrySet()) {
-            sources.set(setting.getKey(), setting.getValue());
-        }
-        if (container.isPresent()) {
-            container.get().complete(sources);
-        }
-        if (request.listen().isPresent()) {
-            SecureListenerSetup listening =
-                    SecureListenerSetup.of(request.listen().get());
-            for (Map.Entry<String, String> setting :
-                    listening.prepare(sources.load(), SystemClock.INSTANCE).entrySet()) {
-                sources.set(setting.getKey(), setting.getValue());
-            }
-        }
-        return sources.load();
     }
 }

@@ -2,6 +2,7 @@ package io.millrace.server;
 
 import io.millrace.cli.CommandContext;
 import io.millrace.cli.CommandRunner;
+import io.millrace.cli.config.ConfigCommand;
 import io.millrace.cli.start.NodeStarter;
 import io.millrace.cli.terminal.Console;
 import io.millrace.common.Clock;
@@ -16,9 +17,10 @@ public final class CommandWiring {
         // A lambda, because a method reference would load the config loader for every command.
         CommandContext context =
                 new CommandContext(console, clock, request -> BrokerConfigLoader.load(request), Features::extensions);
-        return new CommandRunner(
-                context,
-                starter,
-                commands -> Features.all().forEach(feature -> feature.addCommands(commands, context)));
+        return new CommandRunner(context, starter, commands -> {
+            commands.addAfter(
+                    "topic", "config", () -> ConfigCommand.withSubcommands(console, BrokerConfigLoader::check));
+            Features.all().forEach(feature -> feature.addCommands(commands, context));
+        });
     }
 }

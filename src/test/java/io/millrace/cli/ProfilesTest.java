@@ -6,7 +6,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.millrace.cli.client.ProfileStore;
 import io.millrace.cli.terminal.CapturedConsole;
 import io.millrace.cli.terminal.ExitCode;
-import io.millrace.common.config.MisspelledVariables;
+import io.millrace.common.config.ConfigSources;
 import io.millrace.testkit.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -154,8 +154,10 @@ class ProfilesTest {
 
     @Test
     void brokersIgnoreTheVariables() {
-        assertThat(MisspelledVariables.warning(
-                        Map.of(ProfileStore.PROFILE_VARIABLE, "prod", ProfileStore.DIRECTORY_VARIABLE, "/tmp")))
+        assertThat(new ConfigSources()
+                        .environment(
+                                Map.of(ProfileStore.PROFILE_VARIABLE, "prod", ProfileStore.DIRECTORY_VARIABLE, "/tmp"))
+                        .warnings())
                 .isEmpty();
     }
 

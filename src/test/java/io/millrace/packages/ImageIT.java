@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterResult;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -84,6 +85,55 @@ class ImageIT {
             assertThat(plain.awaitExit(Await.PATIENCE)).isEqualTo(2);
             assertThat(image.stderr()).contains("node.id", "KAFKA_NUM_PARTITIONS");
             assertThat(plain.stderr()).contains("node.id").doesNotContain("KAFKA_NUM_PARTITIONS");
+        }
+    }
+
+    @Test
+    void joinsABrokerToASingleCombinedNode() throws Exception {
+        int port = FreePorts.row(4);
+        Map<String, String> shared = Map.of(
+                "KAFKA_CONTROLLER_QUORUM_VOTERS",
+                "1@127.0.0.1:" + (port + 2),
+                "KAFKA_CONTROLLER_LISTENER_NAMES",
+                "CONTROLLER",
+                "KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR",
+                "1",
+                "KAFKA_OPTS",
+                "-Xmx256m -XX:TieredStopAtLevel=1",
+                "MILLRACE_HTTP_PORT",
+                "-1");
+
+        try (ChildProcess combined = start(
+                        "entrypoint",
+                        shared,
+                        "start",
+                        "--node-id=1",
+                        "--data=one",
+                        "--set=process.roles=broker,controller",
+                        "--set=listeners=PLAINTEXT://127.0.0.1:" + port + ",CONTROLLER://127.0.0.1:" + (port + 2));
+                Admin admin = Admin.create(Map.of("bootstrap.servers", "127.0.0.1:" + port))) {
+            combined.awaitLine(line -> line.contains(" ready in "), Await.PATIENCE);
+            admin.createTopics(List.of(new NewTopic("before", 1, (short) 1)))
+                    .all()
+                    .get();
+            try (ChildProcess broker = start(
+                    "entrypoint",
+                    shared,
+                    "start",
+                    "--node-id=2",
+                    "--data=two",
+                    "--set=process.roles=broker",
+                    "--set=listeners=PLAINTEXT://127.0.0.1:" + (port + 1),
+                    "--set=cluster.listen=127.0.0.1:" + (port + 3))) {
+                broker.awaitLine(line -> line.contains(" ready in "), Await.PATIENCE);
+
+                Await.until(
+                        "both brokers are listed",
+                        Await.PATIENCE,
+                        () -> admin.describeCluster().nodes().get(),
+                        nodes -> nodes.size() == 2);
+                assertThat(admin.listTopics().names().get()).contains("before");
+            }
         }
     }
 

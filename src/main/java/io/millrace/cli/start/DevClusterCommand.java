@@ -144,6 +144,7 @@ public final class DevClusterCommand implements Callable<Integer> {
         List<String> command = new ArrayList<>(List.of(java));
         command.addAll(ManagementFactory.getRuntimeMXBean()
                 .getInputArguments()); // Inherit the heap size and other JVM options.
+        command.removeIf(option -> option.startsWith("-D" + StartRequest.DEFAULT_FILE_PROPERTY + "="));
         command.addAll(program(System.getProperty("java.class.path")));
         command.addAll(List.of(
                 "start",

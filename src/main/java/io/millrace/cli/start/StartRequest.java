@@ -14,6 +14,9 @@ import java.util.Optional;
  */
 public record StartRequest(
         Optional<Path> configFile, Map<String, String> settings, Optional<String> listen, boolean dev) {
+    /** The system property with the file to read if there is no {@code --config}. The launcher sets it. */
+    public static final String DEFAULT_FILE_PROPERTY = "millrace.config.file";
+
     public StartRequest {
         settings = Map.copyOf(settings);
     }

@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
 
 /** Adds partitions to a topic or changes its configs. Asks for confirmation if records would be deleted. */
 @Command(name = "alter", description = "Add partitions to a topic or change its configs.")
-final class TopicAlterCommand implements Callable<Integer> {
+public final class TopicAlterCommand implements Callable<Integer> {
     private final Console console;
 
     @Mixin
@@ -65,6 +65,23 @@ final class TopicAlterCommand implements Callable<Integer> {
 
     TopicAlterCommand(Console console) {
         this.console = console;
+    }
+
+    /** Returns the command that changes only configs, for {@code config set}. */
+    public static TopicAlterCommand ofConfigs(
+            Console console,
+            ClientOptions client,
+            String name,
+            Map<String, String> configs,
+            List<String> deleted,
+            boolean yes) {
+        TopicAlterCommand command = new TopicAlterCommand(console);
+        command.client = client;
+        command.name = name;
+        command.configs = configs;
+        command.deletedConfigs = deleted;
+        command.yes = yes;
+        return command;
     }
 
     @Override

@@ -148,26 +148,26 @@ public final class BrokerConfig {
         return new IgnoredKafkaConfigs(layers.staticConfigs()).logMessage();
     }
 
-    /** Returns an error message if a listener names a Kafka security plugin, which the broker would ignore. */
-    public Optional<String> listenerPluginError() {
-        return new IgnoredKafkaConfigs(layers.staticConfigs()).listenerPluginError(this);
-    }
-
     /** Returns a log message about values that appear to end in a comment, or empty if there are none. */
     public Optional<String> trailingCommentsWarning() {
         return TrailingComments.warning(layers.staticConfigs());
     }
 
-    /** Returns an error message if individually valid configs conflict, otherwise empty. */
-    Optional<String> validationError() {
-        if (values.list("log.dirs").isEmpty() || values.list("log.dirs").contains("")) {
-            return Optional.of(
-                    "Invalid value for log.dirs: it must contain at least one directory and no empty entries.");
-        }
-        return RemoteStoreConfig.validationError(values)
-                .or(() -> cordonedLogDirs().validationError())
-                .or(() -> Listener.validationError(values.list("listeners"), values.list("advertised.listeners")))
-                .or(() -> ProtocolMap.validationError(protocolMap()));
+    /** Returns error messages for individually valid configs that conflict. */
+    List<String> validationErrors() {
+        boolean lacksDirectory =
+                values.list("log.dirs").isEmpty() || values.list("log.dirs").contains("");
+        return Stream.of(
+                        lacksDirectory
+                                ? Optional.of(
+                                        "Invalid value for log.dirs: it must contain at least one directory and no empty entries.")
+                                : cordonedLogDirs().validationError(),
+                        RemoteStoreConfig.validationError(values),
+                        Listener.validationError(values.list("listeners"), values.list("advertised.listeners"))
+                                .or(() -> ProtocolMap.of(protocolMap()).typoError(listeners())),
+                        ProtocolMap.validationError(protocolMap()))
+                .flatMap(Optional::stream)
+                .toList();
     }
 
     private String protocolMap() {

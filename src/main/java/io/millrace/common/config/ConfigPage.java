@@ -2,6 +2,7 @@ package io.millrace.common.config;
 
 import io.millrace.common.config.key.ConfigKey;
 import io.millrace.common.config.key.ConfigTable;
+import io.millrace.common.config.source.KafkaDefaults;
 import java.util.List;
 import java.util.Locale;
 
@@ -15,25 +16,65 @@ public final class ConfigPage {
 
             ## Configuration sources
 
-            Each source overrides the ones before it:
+            The jar, `bin/millrace`, the [container image](docker.md) and the [test broker](clients.md#testing-your-application-with-junit) use the same order. Each source overrides the ones before it:
 
-            1. The default value.
-            2. The file given with `--config`. By default, `millrace start` uses `conf/millrace.properties`.
-            3. Environment variables, such as `MILLRACE_LOG_SEGMENT_BYTES` for `log.segment.bytes`.
-            4. `--dev`, which sets `auto.create.topics.enable=true`.
-            5. `--set` options, such as `--set log.segment.bytes=104857600`. `--data DIR` is short for `--set log.dirs=DIR`.
-
-            An unknown config is rejected, and the error suggests the closest match. An environment variable that looks like a misspelled config is ignored with a warning.
-
-            Durations and sizes can have units: `3d`, `1h30m`, `10MB`, `1 GiB`. Size units are powers of 1024. Requests over the Kafka protocol accept only plain numbers, as in Kafka.
+            1. The default value. The image and the test broker have their own defaults for addresses and directories.
+            2. In the image, Kafka's [mounted file and `KAFKA_*` variables](docker.md#kafka-variables).
+            3. The file given with `--config`. Without that option, `bin/millrace` uses `conf/millrace.properties`.
+            4. Environment variables, such as `MILLRACE_LOG_SEGMENT_BYTES` for `log.segment.bytes`. The test broker does not inherit them.
+            5. `--dev`, which sets `auto.create.topics.enable=true`.
+            6. `--set` options, such as `--set log.segment.bytes=104857600`. `--data DIR` is short for `--set log.dirs=DIR`.
+            7. Dynamic configs, marked † below: first those for all brokers, then those for one broker. Change them with `millrace config set`, `kafka-configs.sh` or any admin client.
 
             The file can be encoded in UTF-8 or UTF-16. Escape backslashes in it (`log.dirs=C:\\\\data`), or use forward slashes (`C:/data`). `--set` options and environment variables need no escaping.
 
-            You can use a Kafka broker's `server.properties`. `broker.id` and `log.dir` work as in Kafka, and controller listeners are ignored. Configs that do not apply to Millrace,
-            such as those for thread pools, the controller quorum and ZooKeeper, have no effect. The broker logs them at startup, with the reasons. If ignoring a config would weaken
-            security, the broker does not start.
+            ## Checking and changing configs
 
-            Configs marked † are dynamic. You can change them at runtime, for one broker or for the whole cluster, with `kafka-configs.sh` or any admin client.
+            ```sh
+            millrace config check server.properties                      # all problems, and the file, variable or option behind each value
+            millrace config check --topic orders --set retention.ms=1w   # would the broker accept this change?
+            millrace config get --topic orders retention.ms              # also --group, --broker ID and --all-brokers
+            millrace config set --all-brokers log.retention.bytes=10Gi
+            millrace config set --group billing --delete consumer.session.timeout.ms
+            ```
+
+            `config check` reads the same sources as `start`, and opens the keystores. It exits with 2 if there are errors. It does not check that addresses resolve or ports are free. Secrets are never shown.
+
+            ## Durations and sizes
+
+            Configs and options accept durations such as `15min`, `1h30m`, `1w` or `PT15M`, and sizes such as `10MB` or `10Gi`. Size units are powers of 1024. There is no unit for months: as a duration, `6M`
+            means 6 minutes and causes a warning. Requests over the Kafka protocol accept only plain numbers, as in Kafka.
+
+            ## Secrets and config providers
+
+            To read a password from a file, append `.file` to its key. Kafka's config providers work too:
+
+            ```properties
+            config.providers=env
+            config.providers.env.class=org.apache.kafka.common.config.provider.EnvVarConfigProvider
+            ssl.keystore.password=${env:KEYSTORE_PASSWORD}
+            ```
+
+            | Class | Placeholder | Restriction in `config.providers.NAME.param.` |
+            | --- | --- | --- |
+            | `EnvVarConfigProvider` | `${NAME:VARIABLE}` | `allowlist.pattern` |
+            | `FileConfigProvider` | `${NAME:/path/to/file.properties:key}` | `allowed.paths` |
+            | `DirectoryConfigProvider` | `${NAME:/directory:file}`, without the file's final line break | `allowed.paths` |
+
+            Placeholders are resolved at startup, and not in dynamic configs. Unlike in Kafka, one that cannot be resolved prevents startup. So does a password that is still a placeholder, such as `${ADMIN_PW}`.
+
+            ## Kafka's server.properties
+
+            You can use a Kafka broker's file. `broker.id`, `log.dir`, `port`, `host.name`, `advertised.port` and `advertised.host.name` work as they do or did in Kafka, and controller listeners are ignored.
+            The broker runs standalone unless you set `cluster`, or `kafka.compatibility.enable=true` to [derive the cluster](docker.md#clusters) from the KRaft configs. The table below shows
+            where Kafka has another default. Most notably, **topics are not created automatically**.
+
+            | A config that has no effect | Result |
+            | --- | --- |
+            | A custom authorizer, callback handler, principal builder or policy, or a misspelled security config | An error |
+            | A config for Kafka's internals or ZooKeeper, an obsolete one, or a vendor's, such as `confluent.*` | A warning with the reason |
+            | Any other name in an environment variable, or in the image's mounted file | A warning, unless it is a `MILLRACE_*` variable that resembles no config |
+            | Any other name in `--config` or `--set` | An error that suggests the closest match. Among Kafka's own configs, a name that is neither a typo nor related to security only causes a warning. |
             """;
 
     private ConfigPage() {}
@@ -66,6 +107,8 @@ public final class ConfigPage {
             key.defaultValue()
                     .filter(value -> !value.isEmpty())
                     .ifPresent(value -> text.append('`').append(value).append("` "));
+            KafkaDefaults.of(key.name())
+                    .ifPresent(value -> text.append("(Kafka: `").append(value).append("`) "));
             text.append("| ").append(cell(typeAndValidValues(key)));
             text.append(" | ").append(cell(key.documentation())).append(" |\n");
         }

@@ -5,6 +5,13 @@ import io.millrace.common.config.key.ConfigKey;
 import io.millrace.common.config.key.ConfigTable;
 import io.millrace.common.config.key.ConfigType;
 import io.millrace.common.config.key.KafkaKeys;
+import io.millrace.common.config.source.Assignment;
+import io.millrace.common.config.source.Assignment.Kind;
+import io.millrace.common.config.source.ConfigProviders;
+import io.millrace.common.config.source.ListenerKeyNames;
+import io.millrace.common.config.source.MillraceVariables;
+import io.millrace.common.config.source.UnusedConfigs;
+import io.millrace.common.text.OneLine;
 import io.millrace.common.text.PropertiesFile;
 import io.millrace.common.text.TextFile;
 import io.millrace.common.text.Whitespace;
@@ -13,112 +20,74 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
- * Collects broker configs from the file, the environment, the profile and the command line, and validates them at the
- * end. Later calls take precedence. Used only during broker startup.
+ * Collects broker configs from their sources. Later calls take precedence. Nothing is rejected before {@link #load},
+ * which reports all problems at once. Confined to the startup thread.
  */
 public final class ConfigSources {
-    static final String ENVIRONMENT_PREFIX = "MILLRACE_";
     private static final String IN_FILE = ".file";
     private static final long HEAP_BYTES_PER_CPU = 80L << 20;
 
+    /** The configs that are checked against each other. If one is invalid, those checks would only repeat its error. */
+    private static final Pattern INTERDEPENDENT =
+            Pattern.compile(".*listeners|controller\\.listener\\.names|log\\.dirs|(remote|rsm)\\..*");
+
+    /** The effective assignments by key. An assignment's own name can be a synonym, or end in {@code .file}. */
     private final Map<String, Assignment> assignments = new LinkedHashMap<>();
 
-    /** Errors from reading password files. */
-    private final List<String> readErrors = new ArrayList<>();
+    /** Values by assignment, so that each file is read once. It can be a pipe. */
+    private final Map<Assignment, String> resolved = new HashMap<>();
 
-    /** Kafka broker configs that are ignored, with their values. */
-    private final Map<String, String> ignored = new TreeMap<>();
+    private final List<String> errors = new ArrayList<>();
+    private Map<String, String> variables = Map.of();
 
-    /** A value and a human-readable description of where it was set. */
-    private record Assignment(String value, String origin) {}
+    /** Adds a properties file. */
+    public ConfigSources file(Path path) {
+        return file(path, Kind.EXPLICIT);
+    }
 
-    /**
-     * Adds a properties file.
-     *
-     * @throws ConfigException if the file is unreadable or sets an unknown key
-     */
-    public ConfigSources file(Path path) throws ConfigException {
-        Map<String, String> values;
+    /** Adds a properties file as the given kind of source. */
+    public ConfigSources file(Path path, Kind kind) {
         try {
-            values = PropertiesFile.read(path);
-        } catch (NoSuchFileException missing) {
-            throw new ConfigException("The config file " + path.toAbsolutePath() + " does not exist.", missing);
+            addAll(PropertiesFile.read(path), "file " + path, kind);
         } catch (IOException unreadable) {
-            throw new ConfigException(
-                    "Cannot read the config file " + path.toAbsolutePath() + ": "
-                            + FileErrorMessages.describe(unreadable) + ".",
-                    unreadable);
-        }
-        for (String name : KafkaSynonyms.synonymsFirst(values.keySet())) {
-            String value = Objects.requireNonNull(values.get(name));
-            if (!tryAdd(name, value, "file " + path)) {
-                throw new ConfigException(ConfigTable.BROKER.unknownKeyMessage(name) + " (file " + path + ")");
-            }
+            rejectFile(path, unreadable);
         }
         return this;
     }
 
-    /**
-     * Adds a Millrace config, or a Kafka config that is ignored. Returns false if the name is neither.
-     *
-     * @param origin where the value was set, for error messages
-     */
-    public boolean tryAdd(String name, String value, String origin) {
-        if (tryPut(name, value, origin)) {
-            return true;
-        }
-        if (KafkaKeys.reason(name).isEmpty()) {
-            return false;
-        }
-        ignored.put(name, Quotes.strip(ConfigTable.KAFKA.find(name), value));
-        return true;
+    /** Records that a config file cannot be read. */
+    public void rejectFile(Path path, IOException cause) {
+        reject(
+                cause instanceof NoSuchFileException
+                        ? "The config file " + path.toAbsolutePath() + " does not exist."
+                        : "Cannot read the config file " + path.toAbsolutePath() + ": "
+                                + FileErrorMessages.describe(cause) + ".");
     }
 
-    /** Returns the value that the sources so far give a key, before validation. Empty if none of them sets it. */
-    public Optional<String> value(String name) {
-        return Optional.ofNullable(assignments.get(name))
-                .map(Assignment::value)
-                .or(() -> Optional.ofNullable(ignored.get(name)));
-    }
-
-    /**
-     * Adds the environment variables named after keys, such as {@code MILLRACE_LOG_SEGMENT_BYTES}. Others are ignored,
-     * because orchestrators set variables named after services.
-     */
-    public ConfigSources environment(Map<String, String> variables) {
-        Stream<String> keys = Stream.of(ConfigTable.BROKER, ConfigTable.KAFKA)
-                .flatMap(table -> table.keys().stream())
-                .flatMap(key -> key.type() == ConfigType.PASSWORD
-                        ? Stream.of(key.name(), key.name() + IN_FILE)
-                        : Stream.of(key.name()));
-        Stream.concat(KafkaSynonyms.names().stream(), keys).forEach(name -> {
-            String variable = variable(name);
-            String value = variables.get(variable);
-            if (value != null && !tryPut(name, value, "environment variable " + variable)) {
-                ignored.put(name, Quotes.strip(ConfigTable.KAFKA.find(name), value));
-            }
-        });
-        ConfigTable.BROKER
-                .listenerKeysIn(variables)
-                .forEach((variable, name) ->
-                        tryPut(name, variables.getOrDefault(variable, ""), "environment variable " + variable));
-        return this;
-    }
-
-    /** Returns the name of the environment variable for a key. */
-    static String variable(String name) {
-        return ENVIRONMENT_PREFIX
-                + name.toUpperCase(Locale.ROOT).replace('.', '_').replace('-', '_');
+    /** Adds the {@code MILLRACE_*} variables, and makes all variables available to placeholders. */
+    public ConfigSources environment(Map<String, String> all) {
+        variables = all;
+        return addAll(MillraceVariables.assignments(
+                all,
+                name -> definition(keyOf(name)).isPresent()
+                        || ConfigProviders.isProviderKey(name)
+                        || name.startsWith("listener.name.")));
     }
 
     /** Raises thread counts above their defaults on a machine with enough CPUs. A small heap keeps a broker small on any machine. */
@@ -135,88 +104,200 @@ public final class ConfigSources {
 
     private void scale(String name, int threads) {
         if (threads > BrokerConfig.defaults().values().integer(name)) {
-            assignments.put(name, new Assignment(Integer.toString(threads), "the number of CPUs"));
+            derive(name, Integer.toString(threads), "the number of CPUs");
         }
     }
 
     /** Adds the development profile, which enables automatic topic creation. */
     public ConfigSources devProfile() {
-        assignments.put("auto.create.topics.enable", new Assignment("true", "--dev"));
-        return this;
+        return derive("auto.create.topics.enable", "true", "--dev");
     }
 
-    /**
-     * Adds one {@code key=value} from the command line.
-     *
-     * @throws ConfigException if it has no equals sign or the key is unknown
-     */
-    public ConfigSources set(String assignment) throws ConfigException {
+    /** Adds one {@code key=value} from the command line. */
+    public ConfigSources set(String assignment) {
         int equals = assignment.indexOf('=');
-        if (equals <= 0) {
-            throw new ConfigException("Invalid argument '" + assignment + "' for --set: expected key=value.");
-        }
-        return set(assignment.substring(0, equals), assignment.substring(equals + 1));
+        return equals > 0
+                ? set(assignment.substring(0, equals), assignment.substring(equals + 1))
+                : reject("Invalid argument '" + assignment + "' for --set: expected key=value.");
     }
 
     /** Adds one config from the command line. */
-    public ConfigSources set(String name, String value) throws ConfigException {
-        String typed = Whitespace.strip(name);
-        if (!tryPut(typed, value, "--set")) {
-            throw new ConfigException(ConfigTable.BROKER.unknownKeyMessage(typed) + " (--set)");
-        }
+    public ConfigSources set(String name, String value) {
+        return addAll(Map.of(name, value), "--set", Kind.EXPLICIT);
+    }
+
+    /** Adds a default, or a value that follows from other configs. */
+    public ConfigSources derive(String name, String value, String origin) {
+        return addAll(Map.of(name, value), origin, Kind.DERIVED);
+    }
+
+    /** Adds the configs of one source. */
+    public ConfigSources addAll(Map<String, String> values, String origin, Kind kind) {
+        return addAll(values.entrySet().stream()
+                .map(entry -> new Assignment(Whitespace.strip(entry.getKey()), entry.getValue(), origin, kind))
+                .toList());
+    }
+
+    /** Adds the configs of one source. Within it, a key overrides its synonym, and a password file the password. */
+    public ConfigSources addAll(List<Assignment> source) {
+        source.stream()
+                .sorted(Comparator.comparing((Assignment given) ->
+                                KafkaSynonyms.canonicalName(given.name()).equals(given.name()))
+                        .thenComparing(Assignment::name))
+                .forEach(this::put);
         return this;
+    }
+
+    /** Keeps the map in the order of precedence. */
+    private void put(Assignment given) {
+        assignments.remove(keyOf(given.name()));
+        assignments.put(keyOf(given.name()), given);
+    }
+
+    /** Applies {@link ListenerKeyNames}. Call it once the listeners are known. */
+    public void matchListenerKeys() {
+        String listeners = value("listeners").orElse("");
+        List<Assignment> all = List.copyOf(assignments.values());
+        assignments.clear();
+        all.forEach(given -> put(new Assignment(
+                ListenerKeyNames.restore(given.name(), listeners), given.value(), given.origin(), given.kind())));
+    }
+
+    /** Removes a config that has been translated into others. */
+    public void remove(String name) {
+        assignments.remove(name);
+    }
+
+    /** Records a problem for {@link #load} to report. */
+    public ConfigSources reject(String message) {
+        errors.add(message);
+        return this;
+    }
+
+    /** Returns a key's value before validation. If it cannot be resolved, this is empty and {@link #load} fails. */
+    public Optional<String> value(String name) {
+        return Optional.ofNullable(assignments.get(name)).flatMap(given -> resolve(name, given, errors));
+    }
+
+    /** Returns where each key was set. */
+    public Map<String, String> origins() {
+        Map<String, String> origins = new TreeMap<>();
+        assignments.forEach((name, given) -> origins.put(name, origin(name, given)));
+        return origins;
+    }
+
+    private static String origin(String name, Assignment given) {
+        return given.origin() + (name.equals(given.name()) ? "" : ", as " + given.name());
+    }
+
+    /** Whether the configuration has a key that only Kafka uses. */
+    public boolean isWrittenForKafka() {
+        return new UnusedConfigs(assignments).isWrittenForKafka();
+    }
+
+    /** Returns warnings about unknown keys, and about values that may not mean what was intended. */
+    public List<String> warnings() {
+        List<String> warnings = new ArrayList<>();
+        new UnusedConfigs(assignments).warning().ifPresent(warnings::add);
+        assignments.forEach((name, given) -> {
+            Optional<ConfigKey> key = ConfigTable.BROKER.find(name);
+            String value = resolved.getOrDefault(given, "");
+            if (key.isPresent() && !isPassword(name)) {
+                Quantity.warning(name, Quotes.strip(key, value))
+                        .map(given::locate)
+                        .ifPresent(warnings::add);
+                if (ConfigProviders.hasPlaceholder(value)) {
+                    warnings.add(given.locate(
+                            "The placeholder in " + name + " is used as text. To resolve it, set config.providers."));
+                }
+            }
+        });
+        return warnings;
     }
 
     /**
      * Validates all values and builds the broker config.
      *
-     * @throws ConfigException with one message per invalid value
+     * @throws ConfigException with one line per problem
      */
     public BrokerConfig load() throws ConfigException {
-        List<String> complaints = new ArrayList<>(readErrors);
-        Map<String, String> values = new LinkedHashMap<>();
-        assignments.forEach((name, assignment) -> {
-            values.put(name, assignment.value());
-            ConfigTable.BROKER
-                    .validationError(name, assignment.value())
-                    .ifPresent(complaint -> complaints.add(complaint + " (" + assignment.origin() + ")"));
-        });
-        IgnoredKafkaConfigs kafka = new IgnoredKafkaConfigs(ignored);
-        complaints.addAll(kafka.validationErrors());
-        if (complaints.isEmpty()) {
-            Map<String, String> all = kafka.withoutControllers(values);
-            all.putAll(ignored);
-            BrokerConfig config = new BrokerConfig(new ConfigLayers(all, Map.of(), Map.of(), Map.of()));
-            config.validationError().ifPresent(complaints::add);
-            if (complaints.isEmpty()) {
-                kafka.validationError(config).ifPresent(complaints::add);
-            }
-            if (complaints.isEmpty()) {
-                return config;
-            }
+        Set<String> problems = new LinkedHashSet<>(errors);
+        problems.addAll(new UnusedConfigs(assignments).errors());
+        Optional<BrokerConfig> config = build(problems);
+        if (problems.isEmpty()) {
+            return config.orElseThrow();
         }
-        values.putAll(ignored);
-        TrailingComments.warning(values).ifPresent(complaints::add);
-        throw new ConfigException(String.join("\n", complaints));
+        TrailingComments.warning(written(name -> true)).ifPresent(problems::add);
+        throw new ConfigException(problems.stream().map(OneLine::of).collect(Collectors.joining("\n")));
     }
 
-    /** Reads a password from a file, such as a secret mounted by an orchestrator. */
-    private boolean tryPutFromFile(String name, String file, String origin) {
-        String secret = name.substring(0, name.length() - IN_FILE.length());
-        if (ConfigTable.BROKER
-                .find(secret)
-                .filter(key -> key.type() == ConfigType.PASSWORD)
-                .isEmpty()) {
-            return false;
+    /** Returns a config of the valid values, for further checks. Empty if they conflict, in which case {@link #load} fails. */
+    public Optional<BrokerConfig> preview() {
+        return build(new ArrayList<>());
+    }
+
+    private Optional<BrokerConfig> build(Collection<String> problems) {
+        Map<String, String> valid = new TreeMap<>();
+        Set<String> invalid = new HashSet<>();
+        assignments.forEach((name, given) -> {
+            if (definition(name).isPresent()) {
+                validValue(name, given, problems)
+                        .ifPresentOrElse(value -> valid.put(name, value), () -> invalid.add(name));
+            } else if (KafkaKeys.reason(name).isPresent()) {
+                valid.put(name, Quotes.strip(Optional.empty(), given.value()));
+            }
+        });
+        IgnoredKafkaConfigs kafka = new IgnoredKafkaConfigs(valid);
+        problems.addAll(kafka.validationErrors());
+        if (!kafka.validationErrors().isEmpty() || invalid.stream().anyMatch(INTERDEPENDENT.asMatchPredicate())) {
+            return Optional.empty();
         }
-        try {
-            String text = readSecret(secret, Path.of(Whitespace.strip(file)));
-            assignments.put(secret, new Assignment(text, origin + ", as " + name));
-        } catch (IOException unreadable) {
-            readErrors.add("Cannot read the file specified by " + name + ": " + FileErrorMessages.describe(unreadable)
-                    + ". (" + origin + ")");
+        BrokerConfig config =
+                new BrokerConfig(new ConfigLayers(kafka.withoutControllers(valid), Map.of(), Map.of(), Map.of()));
+        List<String> conflicts = config.validationErrors();
+        problems.addAll(conflicts.isEmpty() ? kafka.validationErrors(config) : conflicts);
+        return conflicts.isEmpty() ? Optional.of(config) : Optional.empty();
+    }
+
+    private Optional<String> validValue(String name, Assignment given, Collection<String> problems) {
+        Optional<String> value = resolve(name, given, problems);
+        Optional<String> error = value.flatMap(definition(name).orElseThrow()::validationError);
+        error.ifPresent(message -> problems.add(message + " (" + origin(name, given) + ")"));
+        return error.isEmpty() ? value : Optional.empty();
+    }
+
+    private Optional<String> resolve(String name, Assignment given, Collection<String> problems) {
+        String value = resolved.get(given);
+        boolean inFile = given.name().equals(name + IN_FILE);
+        if (value == null) {
+            try {
+                value = given.kind() == Kind.DERIVED ? given.value() : replacePlaceholders(name, given.value());
+                value = inFile ? readSecret(name, Path.of(Whitespace.strip(value))) : value;
+            } catch (IOException failed) {
+                problems.add(given.locate(
+                        (inFile ? "Cannot read the file specified by " : "Cannot resolve the placeholder in ")
+                                + given.name() + ": " + FileErrorMessages.describe(failed) + "."));
+                return Optional.empty();
+            }
+            resolved.put(given, value);
         }
-        return true;
+        return Optional.of(isPassword(name) ? value : Quantity.normalize(name, Quotes.strip(definition(name), value)));
+    }
+
+    private String replacePlaceholders(String name, String value) throws IOException {
+        return ConfigProviders.hasPlaceholder(value)
+                ? new ConfigProviders(written(ConfigProviders::isProviderKey), variables)
+                        .resolve(value, file -> readSecret(name, file))
+                : value;
+    }
+
+    private Map<String, String> written(Predicate<String> selected) {
+        return assignments.entrySet().stream()
+                .filter(entry -> selected.test(entry.getKey()))
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey,
+                        entry -> Quotes.strip(
+                                definition(entry.getKey()), entry.getValue().value())));
     }
 
     private static String readSecret(String key, Path file) throws IOException {
@@ -226,16 +307,17 @@ public final class ConfigSources {
                 : TextFile.read(file).replaceFirst("[\\r\\n]+\\z", "");
     }
 
-    /** Stores the value of a Millrace key or of a Kafka synonym. Returns false if the name is neither. */
-    private boolean tryPut(String name, String value, String origin) {
-        String meant = KafkaSynonyms.canonicalName(name);
-        Optional<ConfigKey> key = ConfigTable.BROKER.find(meant);
-        if (key.isEmpty()) {
-            return name.endsWith(IN_FILE) && tryPutFromFile(name, value, origin);
-        }
-        boolean exact = key.get().type() == ConfigType.PASSWORD;
-        String plain = exact ? value : Quantity.normalize(name, Quotes.strip(key, value));
-        assignments.put(meant, new Assignment(plain, meant.equals(name) ? origin : origin + ", as " + name));
-        return true;
+    /** Returns the key that a name sets. */
+    private static String keyOf(String name) {
+        String secret = name.endsWith(IN_FILE) ? name.substring(0, name.length() - IN_FILE.length()) : name;
+        return isPassword(secret) && definition(name).isEmpty() ? secret : KafkaSynonyms.canonicalName(name);
+    }
+
+    private static boolean isPassword(String name) {
+        return definition(name).filter(key -> key.type() == ConfigType.PASSWORD).isPresent();
+    }
+
+    private static Optional<ConfigKey> definition(String name) {
+        return ConfigTable.BROKER.find(name).or(() -> ConfigTable.KAFKA.find(name));
     }
 }

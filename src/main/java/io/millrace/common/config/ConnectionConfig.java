@@ -15,6 +15,7 @@ package io.millrace.common.config;
  *     memory size
  * @param maxCount the maximum number of concurrent connections
  * @param maxCountPerIp the maximum number of concurrent connections from one IP address
+ * @param maxCountOverrides the hosts with another maximum, as {@code host:count} pairs
  * @param maxIdleMs the idle timeout; negative to disable it
  * @param authenticationTimeoutMs the time within which a client must complete the TLS handshake and authentication
  */
@@ -29,6 +30,7 @@ public record ConnectionConfig(
         long maxResponseBytesOfNode,
         int maxCount,
         int maxCountPerIp,
+        String maxCountOverrides,
         long maxIdleMs,
         int authenticationTimeoutMs) {
     static ConnectionConfig of(ConfigValues values) {
@@ -43,6 +45,7 @@ public record ConnectionConfig(
                 values.number("queued.max.response.bytes"),
                 values.integer("max.connections"),
                 values.integer("max.connections.per.ip"),
+                values.text("max.connections.per.ip.overrides").orElse(""),
                 values.number("connections.max.idle.ms"),
                 values.integer("login.timeout.ms"));
     }

@@ -2,6 +2,7 @@ package io.millrace.common.config;
 
 import io.millrace.common.config.key.ConfigTable;
 import io.millrace.common.config.key.ConfigType;
+import io.millrace.common.config.source.ConfigProviders;
 import io.millrace.common.text.PropertiesFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +23,7 @@ public final class ExposedPasswordCheck {
             return Optional.empty();
         }
         List<String> names = PropertiesFile.read(file).entrySet().stream()
-                .filter(entry -> !entry.getValue().isBlank())
+                .filter(entry -> !entry.getValue().isBlank() && !ConfigProviders.hasPlaceholder(entry.getValue()))
                 .map(entry -> entry.getKey())
                 .filter(name -> ConfigTable.BROKER
                         .find(name)

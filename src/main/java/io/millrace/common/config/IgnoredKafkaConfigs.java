@@ -1,6 +1,5 @@
 package io.millrace.common.config;
 
-import io.millrace.common.config.key.ConfigTable;
 import io.millrace.common.config.key.KafkaKeys;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -12,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Checks the ignored Kafka broker configs for values that the broker must not ignore silently. Immutable. */
@@ -27,6 +25,10 @@ record IgnoredKafkaConfigs(Map<String, String> values) {
     /** Kafka's standard plugin classes, whose behavior is built in. */
     private static final Set<String> BUILT_IN_PLUGINS = Set.of(
             "org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder",
+            "org.apache.kafka.common.security.auth.DefaultPrincipalBuilder",
+            "org.apache.kafka.common.security.plain.internals.PlainServerCallbackHandler",
+            "org.apache.kafka.common.security.scram.internals.ScramServerCallbackHandler",
+            "org.apache.kafka.common.security.ssl.DefaultSslEngineFactory",
             "org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallbackHandler",
             "org.apache.kafka.common.security.oauthbearer.secured.OAuthBearerValidatorCallbackHandler");
 
@@ -36,50 +38,41 @@ record IgnoredKafkaConfigs(Map<String, String> values) {
 
     /** Returns error messages for the values that prevent startup. */
     List<String> validationErrors() {
-        List<String> complaints = new ArrayList<>();
-        values.forEach((name, value) -> ConfigTable.KAFKA
-                .find(name)
-                .flatMap(key -> key.validationError(value))
-                .ifPresent(complaints::add));
+        List<String> errors = new ArrayList<>();
         names("controller.listener.names").stream()
                 .filter(name -> !Listener.isName(name))
                 .map(name -> "Invalid value '" + name + "' for controller.listener.names: " + Listener.NAME_RULE)
-                .forEach(complaints::add);
+                .forEach(errors::add);
         if (names("process.roles").equals(Set.of("controller"))) {
-            complaints.add("Invalid value 'controller' for process.roles: controller-only nodes are not supported. Use"
-                    + " the configuration of a broker.");
+            errors.add(
+                    "Invalid value 'controller' for process.roles: a controller-only node requires kafka.compatibility.enable=true.");
         }
-        return complaints;
+        return errors;
     }
 
-    /** Returns an error message if a broker with this configuration cannot honor these values, otherwise empty. */
-    Optional<String> validationError(BrokerConfig config) {
+    /** Returns error messages for the values that a broker with this configuration cannot honor. */
+    List<String> validationErrors(BrokerConfig config) {
+        List<String> errors = new ArrayList<>(pluginErrors(config));
         if (config.hasRemoteStore()
                 && value("rsm.config.encryption.enabled").trim().equalsIgnoreCase("true")) {
-            return Optional.of(
-                    "Invalid value 'true' for rsm.config.encryption.enabled: client-side encryption of remote"
-                            + " segments is not supported. If server-side encryption is sufficient, enable it on the bucket"
-                            + " and remove this config.");
+            errors.add("Invalid value 'true' for rsm.config.encryption.enabled: client-side encryption of remote"
+                    + " segments is not supported. If server-side encryption is sufficient, enable it on the bucket"
+                    + " and remove this config.");
         }
-        return pluginError(config, SECURITY_PLUGIN_KEYS::contains);
+        return errors;
     }
 
-    /** Returns an error message if a listener names a security plugin class of its own. */
-    Optional<String> listenerPluginError(BrokerConfig config) {
-        return pluginError(config, IgnoredKafkaConfigs::namesListenerPlugin);
-    }
-
-    private Optional<String> pluginError(BrokerConfig config, Predicate<String> namesPlugin) {
+    private List<String> pluginErrors(BrokerConfig config) {
         boolean guarded = config.listeners().stream()
                 .anyMatch(listener -> config.protocol(listener) != SecurityProtocol.PLAINTEXT);
         return values.keySet().stream()
                 .sorted()
-                .filter(namesPlugin)
+                .filter(name -> SECURITY_PLUGIN_KEYS.contains(name) || namesListenerPlugin(name))
                 .filter(name -> guarded && !value(name).isBlank() && !BUILT_IN_PLUGINS.contains(value(name)))
-                .findFirst()
                 .map(name -> "Invalid value '" + value(name) + "' for " + name
                         + ": Kafka plugin classes are not supported. Remove this config if the broker can run without"
-                        + " the plugin.");
+                        + " the plugin.")
+                .toList();
     }
 
     private static boolean namesListenerPlugin(String name) {

@@ -2,8 +2,6 @@ package io.millrace.common.config;
 
 import io.millrace.common.config.key.ConfigKey;
 import io.millrace.common.config.key.ValueRule;
-import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
@@ -21,13 +19,6 @@ public final class KafkaSynonyms {
 
     static List<String> names() {
         return CANONICAL_NAMES.keySet().stream().sorted().toList();
-    }
-
-    /** Orders names with the synonyms first, so that the key itself wins if a file sets both, as in Kafka. */
-    public static List<String> synonymsFirst(Collection<String> names) {
-        return names.stream()
-                .sorted(Comparator.comparing(name -> !CANONICAL_NAMES.containsKey(name)))
-                .toList();
     }
 
     /** Returns a key definition under which a synonym is listed with the value of the key that it stands for. */

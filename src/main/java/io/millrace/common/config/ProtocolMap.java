@@ -1,5 +1,6 @@
 package io.millrace.common.config;
 
+import io.millrace.common.text.NameSuggestions;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -57,5 +58,21 @@ record ProtocolMap(Map<String, SecurityProtocol> protocols) {
     SecurityProtocol of(Listener listener) {
         SecurityProtocol named = SecurityProtocol.named(listener.name()).orElse(SecurityProtocol.PLAINTEXT);
         return protocols.getOrDefault(normalize(listener.name()), named);
+    }
+
+    /** Returns an error message if a listener is plaintext only because its name is misspelled in the map. */
+    Optional<String> typoError(List<Listener> listeners) {
+        List<String> names = listeners.stream().map(Listener::name).toList();
+        return names.stream()
+                .filter(name -> !protocols.containsKey(name)
+                        && SecurityProtocol.named(name).isEmpty())
+                .flatMap(name -> protocols.keySet().stream()
+                        .filter(mapped -> protocols.get(mapped) != SecurityProtocol.PLAINTEXT
+                                && !names.contains(mapped)
+                                && NameSuggestions.isTypo(name, mapped))
+                        .map(mapped -> "Invalid value for listener.security.protocol.map: it secures " + mapped
+                                + ", but the listener is named " + name + ". Correct the name, or add " + name
+                                + ":PLAINTEXT."))
+                .findFirst();
     }
 }

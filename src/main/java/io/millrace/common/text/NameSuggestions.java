@@ -1,10 +1,13 @@
 package io.millrace.common.text;
 
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Optional;
 
 /** Suggests the intended name for a misspelled one. Stateless. */
 public final class NameSuggestions {
+    private static final int SHORT_NAME = 12;
+
     private NameSuggestions() {}
 
     /** Returns a suggestion to append to an unknown-name error, or an empty string if no known name is close. */
@@ -46,5 +49,19 @@ public final class NameSuggestions {
             }
         }
         return row[to.length()];
+    }
+
+    /** Whether a name is close enough to another to be rejected as its misspelling. Short names must be closer. */
+    public static boolean isTypo(String name, String intended) {
+        if (Math.abs(name.length() - intended.length()) > 2) {
+            return false;
+        }
+        int distance = editDistance(name, intended);
+        return distance == 1
+                || (distance == 2
+                        && (intended.length() > SHORT_NAME
+                                || Arrays.equals(
+                                        name.chars().sorted().toArray(),
+                                        intended.chars().sorted().toArray())));
     }
 }

@@ -1,6 +1,7 @@
 package io.millrace.security.login;
 
 import io.millrace.common.Secret;
+import io.millrace.common.text.Placeholders;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -39,6 +40,10 @@ public final class JaasUsers {
         Map<String, Secret> users = new HashMap<>();
         module.options().forEach((name, value) -> {
             if (name.startsWith(USER)) {
+                if (Placeholders.isUnresolved(value)) {
+                    throw new IllegalArgumentException(
+                            "the password in the JAAS option " + name + " is an unresolved ${...} placeholder");
+                }
                 users.put(name.substring(USER.length()), Secret.of(value));
             }
         });

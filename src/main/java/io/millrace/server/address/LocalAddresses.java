@@ -55,7 +55,7 @@ public final class LocalAddresses {
     }
 
     /** Returns whether the host is a loopback IP literal. */
-    static boolean isLoopback(String host) {
+    public static boolean isLoopback(String host) {
         return host.startsWith("127.") || host.equals("::1");
     }
 

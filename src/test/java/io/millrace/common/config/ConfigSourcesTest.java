@@ -80,17 +80,19 @@ class ConfigSourcesTest {
     void refusesAnUnknownKeyWithTheNearestOneAndWhereItWasSet() throws Exception {
         Path file = write("log.segmnt.bytes=5\n");
 
-        assertThatThrownBy(() -> new ConfigSources().file(file))
+        assertThatThrownBy(() -> new ConfigSources().file(file).load())
                 .isInstanceOf(ConfigException.class)
                 .hasMessage("Unknown config key log.segmnt.bytes. Did you mean log.segment.bytes? (file " + file + ")");
     }
 
     @Test
-    void saysOfAKeyOfKafkaThatItIsNotOurs() {
-        assertThatThrownBy(() -> new ConfigSources().set("process.roles=broker,controller"))
-                .isInstanceOf(ConfigException.class)
-                .hasMessageStartingWith("process.roles is a Kafka config that has no effect")
-                .hasMessageEndingWith("(--set)");
+    void warnsOfAKafkaKeyOnTheCommandLine() throws Exception {
+        assertThat(new ConfigSources()
+                        .set("process.roles=broker,controller")
+                        .load()
+                        .ignoredConfigsWarning()
+                        .orElseThrow())
+                .contains("process.roles");
     }
 
     @Test
@@ -183,7 +185,7 @@ class ConfigSourcesTest {
 
     @Test
     void saysThatTheFileIsMissing() {
-        assertThatThrownBy(() -> new ConfigSources().file(dir.resolve("none")))
+        assertThatThrownBy(() -> new ConfigSources().file(dir.resolve("none")).load())
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("does not exist");
     }

@@ -7,6 +7,9 @@ import io.millrace.common.config.key.ConfigKey;
 import io.millrace.common.config.key.ConfigTable;
 import io.millrace.common.config.key.ConfigType;
 import io.millrace.common.config.key.KafkaKeys;
+import io.millrace.common.config.source.Assignment;
+import io.millrace.common.config.source.KafkaDefaults;
+import io.millrace.common.config.source.UnusedConfigs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -169,7 +172,7 @@ class KafkaKeysTest {
 
     @Test
     void aKeyOfNobodyStaysAnError() {
-        assertThatThrownBy(() -> file("num.io.thread=8\n"))
+        assertThatThrownBy(() -> file("num.io.thread=8\n").load())
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("Unknown config key num.io.thread.");
     }
@@ -239,6 +242,30 @@ class KafkaKeysTest {
                     .toList();
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
+        }
+    }
+
+    @Test
+    void noKeyOfKafkaIsTakenForATypo() {
+        for (String[] key : KAFKA) {
+            String name = KafkaSynonyms.canonicalName(key[0]);
+            assertThat(new UnusedConfigs(Map.of(name, new Assignment(name, "", "file", Assignment.Kind.EXPLICIT)))
+                            .errors())
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void knowsEveryDefaultThatDiffersFromKafka() {
+        for (String[] key : KAFKA) {
+            if (key.length == 3 && !List.of("null", "<none>").contains(key[2])) {
+                ConfigTable.BROKER
+                        .find(key[0])
+                        .flatMap(ConfigKey::defaultValue)
+                        .ifPresent(own -> assertThat(KafkaDefaults.of(key[0]).orElse(own))
+                                .as(key[0])
+                                .isEqualTo(key[2]));
+            }
         }
     }
 }

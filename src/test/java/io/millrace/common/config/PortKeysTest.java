@@ -110,8 +110,12 @@ class PortKeysTest {
         assertThatThrownBy(sources::load)
                 .hasMessageContaining(
                         "'perhaps' for listener.name.x.ssl.client.auth: it must be one of none, requested, required");
-        assertThatThrownBy(() -> new ConfigSources().set("listener.name.x.num.partitions=2"))
-                .isInstanceOf(ConfigException.class);
+        assertThat(new ConfigSources()
+                        .set("listener.name.x.num.partitions=2")
+                        .load()
+                        .ignoredConfigsWarning()
+                        .orElseThrow())
+                .contains("cannot be overridden per listener");
     }
 
     @Test

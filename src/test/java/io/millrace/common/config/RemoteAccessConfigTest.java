@@ -28,6 +28,6 @@ class RemoteAccessConfigTest {
             config = config.with("remote.store." + parts[0], parts[1]);
         }
 
-        assertThat(config.validationError().orElseThrow()).contains(expected).doesNotContain("hush");
+        assertThat(config.validationErrors().get(0)).contains(expected).doesNotContain("hush");
     }
 }

@@ -26,7 +26,7 @@ class TierSettingsTest {
     @ParameterizedTest
     @ValueSource(strings = {"/kafka", "/", "a//b", "a//", "./a", "a/../b", "a/..", "a\\b", "a\tb"})
     void refusesAPrefixThatStoresReadInTheirOwnWays(String prefix) {
-        assertThat(BROKER.with("remote.store.prefix", prefix).validationError().orElseThrow())
+        assertThat(BROKER.with("remote.store.prefix", prefix).validationErrors().get(0))
                 .contains("such as kafka/prod");
     }
 
@@ -43,7 +43,7 @@ class TierSettingsTest {
     @ParameterizedTest
     @ValueSource(strings = {"records/kafka", "s3://records"})
     void refusesABucketWithAFolder(String bucket) {
-        assertThat(BROKER.with("remote.store.bucket", bucket).validationError().orElseThrow())
+        assertThat(BROKER.with("remote.store.bucket", bucket).validationErrors().get(0))
                 .contains("bucket name only");
     }
 

@@ -1,5 +1,6 @@
 package io.millrace.common.config.key;
 
+import io.millrace.common.text.Placeholders;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -116,6 +117,11 @@ public record ConfigKey(
 
     /** Validates {@code text} as a value of this key and returns an error message, or empty if it is valid. */
     public Optional<String> validationError(String text) {
+        if (type == ConfigType.PASSWORD && Placeholders.isUnresolved(text)) {
+            return Optional.of(
+                    "Invalid value for " + name
+                            + ": it contains an unresolved ${...} placeholder. Set the secret itself, or use config.providers in the broker's static configuration.");
+        }
         Optional<Object> value = type.parse(text);
         if (value.isEmpty()) {
             return Optional.of("Invalid value '%s' for %s: it must be %s."

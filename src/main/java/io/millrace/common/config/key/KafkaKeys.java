@@ -111,7 +111,6 @@ public final class KafkaKeys {
             new Subsystem(LIMITS, """
                 log.cleaner.io.max.bytes.per.second DOUBLE 1.7976931348623157E308
                 max.connection.creation.rate INT 2147483647
-                max.connections.per.ip.overrides STRING
                 offsets.topic.compression.codec INT 0
                 """),
             new Subsystem(ONE_ASSIGNOR, """

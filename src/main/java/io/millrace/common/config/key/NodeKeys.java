@@ -59,6 +59,18 @@ public final class NodeKeys {
                                         + " whose directories are all cordoned is assigned no new replicas. Set it for a single broker.")
                         .dynamic(),
                 broker(
+                        "config.providers",
+                        LIST,
+                        "",
+                        any(),
+                        "The names of the providers that resolve placeholders such as ${env:PASSWORD} at startup. Set config.providers.NAME.class to Kafka's EnvVarConfigProvider, FileConfigProvider or DirectoryConfigProvider."),
+                broker(
+                        "kafka.compatibility.enable",
+                        BOOLEAN,
+                        "false",
+                        any(),
+                        "Whether the broker takes Kafka's defaults for listeners and topic creation, and forms a cluster from process.roles and the controller quorum configs. In the container image, KAFKA_* variables enable it."),
+                broker(
                                 "apply",
                                 STRING,
                                 "",

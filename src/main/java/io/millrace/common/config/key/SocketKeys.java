@@ -3,9 +3,11 @@ package io.millrace.common.config.key;
 import static io.millrace.common.config.key.ConfigKey.broker;
 import static io.millrace.common.config.key.ConfigType.INT;
 import static io.millrace.common.config.key.ConfigType.LONG;
+import static io.millrace.common.config.key.ConfigType.STRING;
 import static io.millrace.common.config.key.ValueRule.any;
 import static io.millrace.common.config.key.ValueRule.atLeast;
 
+import io.millrace.common.text.HostLimits;
 import java.util.List;
 
 /** Defines the connection and request configs. */
@@ -77,6 +79,16 @@ final class SocketKeys {
                                 INT_MAX,
                                 atLeast(0),
                                 "The maximum number of open connections from a single IP address.")
+                        .dynamic(),
+                broker(
+                                "max.connections.per.ip.overrides",
+                                STRING,
+                                "",
+                                new ValueRule(
+                                        "a comma-separated list of host:count pairs",
+                                        value ->
+                                                HostLimits.parse((String) value).isPresent()),
+                                "The limits that replace max.connections.per.ip for some IP addresses or host names, such as 10.0.0.5:200,gateway:1000. Names are resolved at startup and when the value changes.")
                         .dynamic(),
                 broker(
                         "connections.max.idle.ms",

@@ -2,6 +2,7 @@ package io.millrace.common.config.key;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Keys of Kafka's server.properties for features that Millrace lacks or that Kafka has removed. The broker accepts them
@@ -52,8 +53,6 @@ record UnsupportedKafkaKeys(String reason, List<String> names) {
                     List.of(
                             "alter.config.policy.class.name",
                             "client.quota.callback.class",
-                            "config.providers",
-                            "config.providers.",
                             "create.topic.policy.class.name",
                             "group.consumer.assignors")),
             new UnsupportedKafkaKeys(
@@ -88,10 +87,49 @@ record UnsupportedKafkaKeys(String reason, List<String> names) {
                             "log.message.timestamp.difference.max.ms",
                             "offsets.commit.required.acks",
                             "reserved.broker.max.id",
-                            "zookeeper.")));
+                            "controller.message.queue.size",
+                            "delegation.token.master.key",
+                            "enable.zookeeper",
+                            "kafka.csv.metrics.",
+                            "log.cleanup.interval.mins",
+                            "log.delete.delay.ms",
+                            "log.default.flush.interval.ms",
+                            "log.default.flush.scheduler.interval.ms",
+                            "log.file.size",
+                            "log.flush.interval",
+                            "num.threads",
+                            "offsets.topic.retention.minutes",
+                            "quota.consumer.default",
+                            "quota.producer.default",
+                            "replica.lag.max.messages",
+                            "auto.include.jmx.reporter",
+                            "zk.",
+                            "zookeeper.")),
+            new UnsupportedKafkaKeys(
+                    "listeners and advertised.listeners take precedence",
+                    List.of("advertised.host.name", "advertised.port", "host.name", "port")),
+            new UnsupportedKafkaKeys("it is a client config", List.of("bootstrap.servers", "security.protocol")),
+            new UnsupportedKafkaKeys(
+                    "it belongs to a vendor's distribution or plugin",
+                    List.of(
+                            "confluent.",
+                            "cruise.control.",
+                            "external.kafka.metrics.",
+                            "kafka.ganglia.",
+                            "kafka.http.metrics.",
+                            "kafka.rest.",
+                            "kafka.timeline.",
+                            "metrics.jmx.",
+                            "prometheus.metrics.reporter.",
+                            "strimzi.")));
+
+    /** The access control of vendors. It counts as unknown, so that a config file that relies on it is rejected. */
+    private static final Pattern VENDOR_SECURITY =
+            Pattern.compile("(confluent|strimzi|kafka\\.rest)\\.(auth|security\\.(?!event\\.logger\\.exporter)).*");
 
     static Optional<String> reason(String name) {
-        if (ConfigTable.BROKER.find(name).isPresent()) {
+        if (ConfigTable.BROKER.find(name).isPresent()
+                || VENDOR_SECURITY.matcher(name).matches()) {
             return Optional.empty();
         }
         return ALL.stream()

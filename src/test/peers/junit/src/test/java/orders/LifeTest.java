@@ -35,7 +35,7 @@ class LifeTest {
             assertEquals(url, node.httpUrl());
             assertEquals(List.of("one"), Client.receive(address, "orders", 1));
             process = ProcessHandle.current().children().findFirst().orElseThrow();
-            folder = Path.of(process.info().commandLine().orElseThrow().replaceFirst(".* --on-leash (\\S+) .*", "$1"));
+            folder = Path.of(process.info().commandLine().orElseThrow().replaceFirst(".* --on-leash (\\S+).*", "$1"));
             assertTrue(Files.isDirectory(folder), folder.toString());
         }
 

@@ -1,4 +1,4 @@
-package io.millrace.server.container;
+package io.millrace.server.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -77,7 +77,7 @@ class KafkaSecurityTest {
     KAFKA_AUTHORIZER_CLASS_NAME=com.example.Opa                           | authorizer.class.name
     KAFKA_CREATE_TOPIC_POLICY_CLASS_NAME=com.example.Policy               | create.topic.policy.class.name
     KAFKA_LISTENER_NAME_SASL_SSL_PLAIN_SASL_SERVER_CALLBACK_HANDLER_CLASS=com.example.Ldap | com.example.Ldap
-    KAFKA_CONFIG_PROVIDERS=env KAFKA_DELEGATION_TOKEN_SECRET_KEY=${env:KEY} | delegation.token.secret.key.file
+    KAFKA_CONFIG_PROVIDERS=env KAFKA_DELEGATION_TOKEN_SECRET_KEY=${env:KEY} | config.providers.env.class
     """)
     void rejectsSecurityConfigsThatWouldBeIgnored(String variables, String cause) {
         container

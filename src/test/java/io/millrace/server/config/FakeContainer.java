@@ -1,4 +1,4 @@
-package io.millrace.server.container;
+package io.millrace.server.config;
 
 import io.millrace.cli.start.StartRequest;
 import io.millrace.common.config.BrokerConfig;
@@ -40,6 +40,7 @@ final class FakeContainer {
     FakeContainer(Path root) {
         this.root = root;
         set("HOSTNAME", "box");
+        set(ContainerConfig.ENTRY_POINT, "millrace");
     }
 
     FakeContainer set(String name, String value) {
@@ -77,8 +78,12 @@ final class FakeContainer {
 
     /** Loads the config as {@code start} does with these {@code --set} options. */
     BrokerConfig load(Map<String, String> options) {
-        Container container = new Container(variables, systemProperties, root, volumes::contains, warnings::add);
-        return BrokerConfigLoader.load(
-                new StartRequest(Optional.empty(), options, false), Optional.of(new ContainerConfig(container)));
+        return load(new StartRequest(Optional.empty(), options, false));
+    }
+
+    BrokerConfig load(StartRequest request) {
+        ProcessEnvironment process =
+                new ProcessEnvironment(variables, systemProperties, root, volumes::contains, warnings::add);
+        return BrokerConfigLoader.loadForStart(new StartupConfig(process), request);
     }
 }

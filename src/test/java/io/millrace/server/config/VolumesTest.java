@@ -1,4 +1,4 @@
-package io.millrace.server.container;
+package io.millrace.server.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

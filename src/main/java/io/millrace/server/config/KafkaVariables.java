@@ -1,17 +1,23 @@
-package io.millrace.server.container;
+package io.millrace.server.config;
 
 import io.millrace.common.config.ConfigException;
+import io.millrace.common.config.ConfigSources;
 import io.millrace.common.config.KafkaSynonyms;
 import io.millrace.common.config.key.ConfigTable;
+import io.millrace.common.config.source.Assignment;
+import io.millrace.common.config.source.UnusedConfigs;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The {@code KAFKA_*} variables that stand for broker configs, by the rules of the {@code apache/kafka} image. Immutable. */
 final class KafkaVariables {
@@ -22,6 +28,8 @@ final class KafkaVariables {
     private static final Set<String> NOT_CONFIGS = Set.of(
             "KAFKA_VERSION",
             "KAFKA_HOME",
+            "KAFKA_CLUSTER_ID",
+            "KAFKA_KRAFT_CLUSTER_ID",
             "KAFKA_OPTS",
             "KAFKA_HEAP_OPTS",
             "KAFKA_JVM_PERFORMANCE_OPTS",
@@ -42,14 +50,14 @@ final class KafkaVariables {
 
     private static final Pattern SERVICE_ADDRESS = Pattern.compile("(tcp|udp|sctp)://.*");
 
-    private final Container container;
+    private final ProcessEnvironment process;
 
     /** Variable names by config name. */
     private final Map<String, String> variables = new TreeMap<>();
 
-    KafkaVariables(Container container) {
-        this.container = container;
-        new TreeMap<>(container.variables()).forEach((variable, value) -> {
+    KafkaVariables(ProcessEnvironment process) {
+        this.process = process;
+        new TreeMap<>(process.variables()).forEach((variable, value) -> {
             if (variable.startsWith(PREFIX)
                     && !NOT_CONFIGS.contains(variable)
                     && !SECRET_FILES.containsKey(variable)
@@ -79,26 +87,55 @@ final class KafkaVariables {
                 .map(KafkaSynonyms::canonicalName)
                 .anyMatch(name -> ConfigTable.BROKER.find(name).isPresent()
                         || ConfigTable.KAFKA.find(name).isPresent()
-                        || name.startsWith(KafkaConfigs.BITNAMI_PREFIX));
+                        || name.equals("advertised.host.name")
+                        || name.startsWith(UnusedConfigs.BITNAMI_PREFIX));
     }
 
     /** Adds the configs, which replace those of the same name. */
-    void addTo(KafkaConfigs configs) throws ConfigException {
-        for (Map.Entry<String, String> entry : variables.entrySet()) {
-            String variable = entry.getValue();
-            configs.put(
-                    entry.getKey(),
-                    unescape(variable, container.variables().getOrDefault(variable, "")),
-                    origin(variable));
+    void addTo(ConfigSources sources) {
+        Stream.of("KAFKA_KRAFT_CLUSTER_ID", "KAFKA_CLUSTER_ID", "CLUSTER_ID")
+                .forEach(variable -> process.variable(variable)
+                        .ifPresent(id -> sources.addAll(List.of(assignment("cluster.initial.id", id, variable)))));
+        Map<String, String> byName = new TreeMap<>(variables);
+        if (isWrittenForBitnami(sources)) {
+            process.warnings()
+                    .accept(
+                            "Reading KAFKA_CFG_* variables as in Bitnami's image. Its variables for users and certificates are not supported.");
+            sources.derive("ssl.client.auth", "required", "the defaults of Bitnami's image");
+            variables.forEach((name, variable) -> {
+                String plain = name.equals("tls.client.auth") ? "ssl.client.auth" : name.replaceFirst("^cfg\\.", "");
+                if (byName.putIfAbsent(plain, variable) == null) {
+                    byName.remove(name);
+                }
+            });
         }
-        SECRET_FILES.forEach((variable, name) -> container
-                .variable(variable)
-                .map(file -> Path.of(container.path(SECRETS).toString(), file))
-                .ifPresent(path -> configs.put(name, path.toString(), origin(variable))));
+        List<Assignment> configs = new ArrayList<>();
+        byName.forEach((name, variable) -> {
+            try {
+                configs.add(
+                        assignment(name, unescape(variable, process.variables().getOrDefault(variable, "")), variable));
+            } catch (ConfigException invalid) {
+                sources.reject(String.valueOf(invalid.getMessage()));
+            }
+        });
+        SECRET_FILES.forEach((variable, name) -> process.variable(variable)
+                .map(file -> Path.of(process.path(SECRETS).toString(), file))
+                .ifPresent(path -> configs.add(assignment(name, path.toString(), variable))));
+        sources.addAll(configs);
     }
 
-    private static String origin(String variable) {
-        return "environment variable " + variable;
+    /** Whether only Bitnami's variables define the node. Otherwise they are leftovers, which Kafka's image ignores too. */
+    private boolean isWrittenForBitnami(ConfigSources sources) {
+        List<String> defining = List.of("listeners", "advertised.listeners", "process.roles");
+        return Stream.concat(defining.stream(), Stream.of("zookeeper.connect"))
+                        .anyMatch(name -> variables.containsKey(UnusedConfigs.BITNAMI_PREFIX + name))
+                && defining.stream()
+                        .noneMatch(name ->
+                                variables.containsKey(name) || sources.origins().containsKey(name));
+    }
+
+    private static Assignment assignment(String name, String value, String variable) {
+        return new Assignment(name, value, "environment variable " + variable, Assignment.Kind.SHARED);
     }
 
     /**

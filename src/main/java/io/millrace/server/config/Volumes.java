@@ -1,4 +1,4 @@
-package io.millrace.server.container;
+package io.millrace.server.config;
 
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.ConfigException;
@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds the data directory of a container, and checks what Kafka left there. Changes nothing on disk. */
-record Volumes(Container container) {
+record Volumes(ProcessEnvironment process) {
     static final String DEFAULT_DIRECTORY = "/var/lib/millrace";
 
     /** Where Kafka's images keep data, depending on the image and on whether it was given any configs. */
@@ -25,11 +25,11 @@ record Volumes(Container container) {
      * that is a volume, or else the image's own.
      */
     Path defaultDirectory() throws ConfigException {
-        Path own = container.path(DEFAULT_DIRECTORY);
+        Path own = process.path(DEFAULT_DIRECTORY);
         if (holdsData(own)) {
             return own;
         }
-        List<Path> kafka = KAFKA_DIRECTORIES.stream().map(container::path).toList();
+        List<Path> kafka = KAFKA_DIRECTORIES.stream().map(process::path).toList();
         List<Path> used = kafka.stream().filter(Volumes::holdsData).toList();
         if (used.size() > 1) {
             throw new ConfigException(
@@ -37,8 +37,18 @@ record Volumes(Container container) {
         }
         return used.stream()
                 .findFirst()
-                .or(() -> kafka.stream().filter(container.isVolume()).findFirst())
+                .or(() -> kafka.stream().filter(process.isVolume()).findFirst())
                 .orElse(own);
+    }
+
+    /**
+     * Returns the default directory if it holds a broker's data and the given ones do not. Earlier images ignored the
+     * {@code log.dirs} of a config file, and an upgrade must not start empty.
+     */
+    Optional<Path> dataOutside(List<String> logDirs) throws ConfigException {
+        return logDirs.stream().map(Path::of).anyMatch(Volumes::holdsData)
+                ? Optional.empty()
+                : Optional.of(defaultDirectory()).filter(StandaloneClusterStore::exists);
     }
 
     private static boolean holdsData(Path directory) {
@@ -62,8 +72,7 @@ record Volumes(Container container) {
                 DirectoryContents.inspect(config.logDirs(), config.nodeId()).clusterId();
         Optional<String> wanted = config.cluster().initialId();
         if (existing.isPresent() && wanted.isPresent() && !existing.equals(wanted)) {
-            container
-                    .warnings()
+            process.warnings()
                     .accept("Ignoring the cluster ID " + wanted.get()
                             + ", because the existing data belongs to cluster " + existing.get() + ".");
         }

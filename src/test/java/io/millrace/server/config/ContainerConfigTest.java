@@ -1,18 +1,22 @@
-package io.millrace.server.container;
+package io.millrace.server.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.millrace.cli.start.StartRequest;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.Listener;
+import io.millrace.metadata.log.StandaloneClusterStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ContainerConfigTest {
     private final FakeContainer container;
@@ -64,11 +68,14 @@ class ContainerConfigTest {
       KAFKA_SCHEMA_REGISTRY_PORT=tcp://10.0.0.1:8081 KAFKA_PORT_9092_TCP_PORT=9092 KAFKA_UI_SERVICE_PORT_HTTP=80
       """);
 
-        assertThat(container.load().nodeId()).isEqualTo(7);
+        BrokerConfig config = container.load();
+
+        assertThat(config.nodeId()).isEqualTo(7);
+        assertThat(config.ignoredConfigsWarning().orElseThrow()).contains("confluent.balancer.enable");
         assertThat(container.warnings)
                 .singleElement()
                 .asString()
-                .contains("KAFKA_CONFLUENT_BALANCER_ENABLE", "did you mean num.partitions")
+                .contains("KAFKA_NUM_PARTITION", "did you mean num.partitions")
                 .doesNotContain("secret", "PORT", "HEAP");
     }
 
@@ -104,7 +111,10 @@ class ContainerConfigTest {
     KAFKA_NUM_PARTITIONS=many                        | KAFKA_NUM_PARTITIONS
     KAFKA_BROKER_RACK=C:\\users                      | KAFKA_BROKER_RACK
     KAFKA_NODE_ID=1 CLUSTER_ID=../other              | CLUSTER_ID
-    KAFKA_CFG_LISTENERS=SASL_SSL://:9092             | Bitnami
+    KAFKA_LISTENERS=A://:1 KAFKA_CFG_LISTENERS=SASL_SSL://:1 | Bitnami
+    KAFKA_NODE_ID=1 KAFKA_CFG_SSL_CLIENT_AUTH=required | Bitnami
+    MILLRACE_HTTP_LOGN=true                          | http.login
+    KAFKA_LISTENERS=OUTSIDE://:1 KAFKA_LISTENER_SECURITY_PROTOCOL_MAP=OUTSDIE:SSL | OUTSDIE
     KAFKA_NODE_ID=1 KAFKA_SSL_KEY_CREDENTIALS=absent | etc/kafka/secrets/absent
     """)
     void namesTheCauseOfAnError(String variables, String cause) {
@@ -117,5 +127,44 @@ class ContainerConfigTest {
 
         ContainerConfig.IMAGE_VARIABLES.forEach(
                 (name, value) -> assertThat(dockerfile).containsPattern(name + "=" + value + "\\s"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"none", "millrace", "kafka"})
+    void prefersAConfigFileToTheDefaultsOfTheImage(String entryPoint) throws IOException {
+        Path file = container.write("broker.properties", "listeners=SASL_PLAINTEXT://:9094\nlog.dirs=/own");
+
+        BrokerConfig config = container
+                .set(ContainerConfig.ENTRY_POINT, entryPoint)
+                .load(new StartRequest(Optional.of(file), Map.of(), false));
+
+        assertThat(config.listeners()).containsExactly(new Listener("SASL_PLAINTEXT", "", 9094));
+        assertThat(config.logDirs()).containsExactly(Path.of("/own"));
+    }
+
+    @Test
+    void keepsTheDataOfAnImageThatIgnoredTheFilesDirectory() throws IOException {
+        Path data = Files.createDirectories(container.root.resolve("var/lib/millrace"));
+        StandaloneClusterStore.open(data, 1).close();
+        Path file = container.write("broker.properties", "log.dirs=/own");
+
+        BrokerConfig config = container.load(new StartRequest(Optional.of(file), Map.of(), false));
+
+        assertThat(config.logDirs()).containsExactly(data);
+        assertThat(container.warnings).singleElement().asString().contains("Move the data");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+    KAFKA_ADVERTISED_HOST_NAME=kafka KAFKA_ADVERTISED_PORT=1 KAFKA_BROKER_ID=-1 KAFKA_ZOOKEEPER_CONNECT=zk | 9092
+    KAFKA_ADVERTISED_HOST_NAME=kafka KAFKA_PORT=1                                                         | 1
+    KAFKA_CFG_LISTENERS=PLAINTEXT://:2 KAFKA_CFG_ADVERTISED_LISTENERS=PLAINTEXT://kafka:1                 | 2
+    KAFKA_CFG_LISTENERS=PLAINTEXT://:2 KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://kafka:1 KAFKA_CLUSTER_ID=a  | 1
+    """)
+    void readsTheAddressesOfOtherImages(String variables, int port) {
+        BrokerConfig config = container.with(variables).load();
+
+        assertThat(config.listeners()).extracting(Listener::port).containsExactly(port);
+        assertThat(config.advertisedListeners()).containsExactly(new Listener("PLAINTEXT", "kafka", 1));
     }
 }

@@ -9,14 +9,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class MisspelledVariablesTest {
+class EnvironmentVariablesTest {
     @Test
     void namesTheVariableThatWasMeantAndNoValue() {
-        assertThat(MisspelledVariables.warning(
-                        variables("MILLRACE_LOG_SEGMNT_BYTES", "MILLRACE_HTTP_PROT", "MILLRACE_LOG_DIRS")))
-                .hasValue(
-                        "Ignoring environment variables that do not match a config: MILLRACE_HTTP_PROT (did you mean"
-                                + " MILLRACE_HTTP_PORT?), MILLRACE_LOG_SEGMNT_BYTES (did you mean MILLRACE_LOG_SEGMENT_BYTES?).");
+        assertThat(new ConfigSources()
+                        .environment(variables("MILLRACE_LOG_SEGMNT_BYTES", "MILLRACE_HTTP_PROT", "MILLRACE_LOG_DIRS"))
+                        .warnings())
+                .singleElement()
+                .asString()
+                .contains(
+                        "MILLRACE_HTTP_PROT; did you mean http.port?",
+                        "MILLRACE_LOG_SEGMNT_BYTES; did you mean log.segment.bytes?")
+                .doesNotContain("secret");
     }
 
     @ParameterizedTest
@@ -29,7 +33,8 @@ class MisspelledVariablesTest {
                 "MILLRACE_LISTENER_NAME_SASL_SSL_SSL_CLIENT_AUTH LOG_SEGMNT_BYTES"
             })
     void isSilentAboutWhatHasAnotherMeaning(String names) {
-        assertThat(MisspelledVariables.warning(variables(names.split(" ")))).isEmpty();
+        assertThat(new ConfigSources().environment(variables(names.split(" "))).warnings())
+                .isEmpty();
     }
 
     private static Map<String, String> variables(String... names) {

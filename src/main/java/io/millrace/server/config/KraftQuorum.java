@@ -1,8 +1,10 @@
-package io.millrace.server.container;
+package io.millrace.server.config;
 
 import io.millrace.cluster.hazelcast.SeedAddress;
+import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.ConfigException;
 import io.millrace.metadata.BrokerRegistration;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -26,21 +28,18 @@ final class KraftQuorum {
     private static final int BROKER_PORT = 5701;
 
     private final Settings settings;
-    private final Container container;
+    private final ProcessEnvironment process;
     private final boolean isController;
     private final boolean isBroker;
+    private Optional<SeedAddress> joinAddress = Optional.empty();
 
     /** A controller's address, and whether the configs show that it is this node's. */
     private record Controller(String address, boolean isOwn) {}
 
-    KraftQuorum(Settings settings, Container container) throws ConfigException {
+    KraftQuorum(Settings settings, ProcessEnvironment process) {
         this.settings = settings;
-        this.container = container;
+        this.process = process;
         List<String> roles = settings.list(ROLES);
-        if (!List.of("broker", "controller").containsAll(roles)) {
-            throw new ConfigException("Invalid value '" + String.join(",", roles) + "' for " + ROLES
-                    + ": it must be broker, controller, or broker,controller.");
-        }
         this.isController = roles.isEmpty() || roles.contains("controller");
         this.isBroker = roles.isEmpty() || roles.contains("broker");
     }
@@ -49,9 +48,31 @@ final class KraftQuorum {
         return isController;
     }
 
+    /** Returns where other brokers would connect, if {@link #apply} left the only controller standalone. */
+    Optional<SeedAddress> joinAddress() {
+        return joinAddress;
+    }
+
+    /** Whether the KRaft configs, and only those, describe a cluster. */
+    boolean namesOtherNodes() {
+        return !hasExplicitCluster()
+                && (!isController
+                        || settings.list(VOTERS).size() > 1
+                        || settings.list(BOOTSTRAP_SERVERS).size() > 1);
+    }
+
+    private boolean hasExplicitCluster() {
+        return settings.has("cluster") || settings.has("cluster.config");
+    }
+
     /** Sets the cluster configs, unless the operator has set them. */
     void apply() throws ConfigException {
-        if (!settings.has("cluster") && !settings.has("cluster.config")) {
+        List<String> roles = settings.list(ROLES);
+        if (!List.of("broker", "controller").containsAll(roles)) {
+            throw new ConfigException("Invalid value '" + String.join(",", roles) + "' for " + ROLES
+                    + ": it must be broker, controller, or broker,controller.");
+        }
+        if (!hasExplicitCluster()) {
             deriveCluster();
         }
         if (!isBroker) {
@@ -68,7 +89,8 @@ final class KraftQuorum {
         }
         Optional<Controller> own =
                 controllers.stream().filter(Controller::isOwn).findFirst();
-        if (controllers.size() == 1 && own.isPresent() && isBroker && !expectsOtherBrokers()) {
+        if (controllers.size() == 1 && own.isPresent() && isBroker && !expectsOtherBrokers() && !wasJoined()) {
+            joinAddress = SeedAddress.parse(own.get().address());
             return;
         }
         settings.set("cluster", controllers.stream().map(Controller::address).collect(Collectors.joining(",")), source);
@@ -76,11 +98,10 @@ final class KraftQuorum {
         settings.setIfAbsent("cluster.listen", own.map(Controller::address).orElse("0.0.0.0:" + ownPort()), source);
         if (controllers.size() == 1 && !isController) {
             String address = controllers.get(0).address();
-            container
-                    .warnings()
-                    .accept("Joining the only controller, " + address + ". If that node is also a broker, it"
-                            + " may be running standalone and never respond. In that case, set"
-                            + " KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR to more than 1 on it.");
+            process.warnings()
+                    .accept(
+                            "Joining the only controller, " + address
+                                    + ". If that node is also a broker and uses ACLs or secured listeners, both nodes need cluster.ca.");
         }
     }
 
@@ -116,8 +137,8 @@ final class KraftQuorum {
 
     /** Compares names without resolving them, so that every startup comes to the same result. */
     private boolean isOwnName(String host) {
-        return List.of("localhost", "127.0.0.1", "::1", container.hostName()).contains(host)
-                || host.startsWith(container.hostName() + ".")
+        return List.of("localhost", "127.0.0.1", "::1", process.hostName()).contains(host)
+                || host.startsWith(process.hostName() + ".")
                 || Stream.of("listeners", "advertised.listeners")
                         .flatMap(key -> settings.list(key).stream())
                         .anyMatch(listener -> listener.contains("://" + host + ":"));
@@ -133,6 +154,13 @@ final class KraftQuorum {
                 .map(SeedAddress::port)
                 .findFirst()
                 .orElse(BROKER_PORT);
+    }
+
+    private boolean wasJoined() {
+        return JoinListener.wasJoined(settings.list("log.dirs").stream()
+                .findFirst()
+                .map(Path::of)
+                .orElseGet(() -> BrokerConfig.defaults().logDirs().get(0)));
     }
 
     /** The voters do not list broker-only nodes. A replication factor above 1 is the only sign that there are some. */
@@ -151,8 +179,7 @@ final class KraftQuorum {
                             + " 1@kafka-1:9093,2@kafka-2:9093,3@kafka-3:9093. ZooKeeper is not used.");
         }
         if (settings.has("zookeeper.connect")) {
-            container
-                    .warnings()
+            process.warnings()
                     .accept("ZooKeeper is not used, so this broker runs standalone. To form a cluster, set"
                             + " KAFKA_CONTROLLER_QUORUM_VOTERS on every node.");
         }

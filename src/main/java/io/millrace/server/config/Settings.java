@@ -1,10 +1,13 @@
-package io.millrace.server.container;
+package io.millrace.server.config;
 
-import io.millrace.common.Invariants;
+import io.millrace.common.config.ConfigException;
 import io.millrace.common.config.ConfigSources;
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /** The broker's configs before validation, to which the derived ones are added. Confined to the startup thread. */
 record Settings(ConfigSources sources) {
@@ -27,12 +30,39 @@ record Settings(ConfigSources sources) {
 
     /** @param origin what the value was derived from, for error messages */
     void set(String name, String value, String origin) {
-        Invariants.check(sources.tryAdd(name, value, origin), "%s is not a config", name);
+        sources.derive(name, value, origin);
     }
 
     void setIfAbsent(String name, String value, String origin) {
         if (!has(name)) {
             set(name, value, origin);
         }
+    }
+
+    /** Replaces the entries of a list that is set, and keeps its origin. */
+    void rewrite(String name, UnaryOperator<String> change) {
+        if (has(name)) {
+            set(name, list(name).stream().map(change).collect(Collectors.joining(",")), origin(name));
+        }
+    }
+
+    /** Returns where a key was set, or an empty string. */
+    String origin(String name) {
+        return sources.origins().getOrDefault(name, "");
+    }
+
+    /** Runs a step, and records its failure so that the remaining steps can add theirs. */
+    void attempt(Step step) throws IOException {
+        try {
+            step.run();
+        } catch (ConfigException invalid) {
+            String.valueOf(invalid.getMessage()).lines().forEach(sources::reject);
+        }
+    }
+
+    /** A check or a derivation. */
+    @FunctionalInterface
+    interface Step {
+        void run() throws ConfigException, IOException;
     }
 }

@@ -1,4 +1,4 @@
-package io.millrace.server.container;
+package io.millrace.server.config;
 
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.ConfigException;
@@ -7,6 +7,7 @@ import io.millrace.common.config.PortConfig;
 import io.millrace.common.config.SecurityProtocol;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.security.login.JaasFile;
+import io.millrace.server.address.LocalAddresses;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -93,10 +94,7 @@ record KafkaSecurity(Settings settings, BrokerConfig config) {
             return;
         }
         List<Listener> controllers = securedControllerListeners();
-        Optional<String> interBroker =
-                settings.text("inter.broker.listener.name").or(() -> settings.text("security.inter.broker.protocol"));
-        List<Listener> all = Stream.concat(controllers.stream(), secured(interBroker.stream()).stream())
-                .toList();
+        List<Listener> all = securedNodeListeners();
         if (all.isEmpty() || config.isOpenAcknowledged()) {
             return;
         }
@@ -115,6 +113,27 @@ record KafkaSecurity(Settings settings, BrokerConfig config) {
             String name = port.nameOf("ssl." + key);
             settings.sources().value(name).ifPresent(value -> settings.set("cluster.tls." + key, value, name));
         }
+    }
+
+    /** Whether a standalone broker can let others join: they are authenticated, or get no more access than any client has. */
+    boolean allowsJoins() {
+        return config.cluster().caFile().isPresent()
+                || config.cluster().tls().isPresent()
+                || config.isOpenAcknowledged()
+                || (securedNodeListeners().isEmpty()
+                        && !config.aclsEnabled()
+                        && (config.listeners().stream().noneMatch(this::authenticates)
+                                || config.listeners().stream()
+                                        .anyMatch(listener -> !authenticates(listener)
+                                                && !listener.host().equals("localhost")
+                                                && !LocalAddresses.isLoopback(listener.host()))));
+    }
+
+    private List<Listener> securedNodeListeners() {
+        Optional<String> interBroker =
+                settings.text("inter.broker.listener.name").or(() -> settings.text("security.inter.broker.protocol"));
+        return Stream.concat(securedControllerListeners().stream(), secured(interBroker.stream()).stream())
+                .toList();
     }
 
     private List<Listener> securedControllerListeners() {

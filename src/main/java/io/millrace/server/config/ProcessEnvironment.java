@@ -1,7 +1,9 @@
-package io.millrace.server.container;
+package io.millrace.server.config;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -11,21 +13,21 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * What a broker sees of its container.
+ * What a broker sees of its machine or container.
  *
  * @param isVolume tests whether a path exists and is on a mounted volume
  * @param warnings receives messages for the operator
  */
-record Container(
+public record ProcessEnvironment(
         Map<String, String> variables,
         Properties systemProperties,
         Path root,
         Predicate<Path> isVolume,
         Consumer<String> warnings) {
 
-    static Container ofThisProcess(Consumer<String> warnings) {
+    public static ProcessEnvironment ofThisProcess(Consumer<String> warnings) {
         Path root = Path.of("/");
-        return new Container(
+        return new ProcessEnvironment(
                 System.getenv(),
                 System.getProperties(),
                 root,
@@ -47,7 +49,15 @@ record Container(
     }
 
     String hostName() {
-        return variable("HOSTNAME").orElse("localhost");
+        return variable("HOSTNAME").orElseGet(ProcessEnvironment::localHostName);
+    }
+
+    private static String localHostName() {
+        try {
+            return InetAddress.getLocalHost().getHostName();
+        } catch (UnknownHostException unresolved) {
+            return "localhost";
+        }
     }
 
     /** Returns the location of an absolute path of the image. */
@@ -58,6 +68,6 @@ record Container(
     /** Omits the variables, which may include passwords. */
     @Override
     public String toString() {
-        return "Container " + hostName();
+        return "ProcessEnvironment " + hostName();
     }
 }

@@ -1,0 +1,139 @@
+package io.millrace.common.config.source;
+
+import io.millrace.common.config.key.ConfigTable;
+import io.millrace.common.config.key.KafkaKeys;
+import io.millrace.common.text.NameSuggestions;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Decides which of the configs that have no effect prevent startup: those without which the broker is less secure, and
+ * mistakes in files and options. Confined to the startup thread.
+ *
+ * @param assignments the effective assignment of every name
+ */
+public record UnusedConfigs(Map<String, Assignment> assignments) {
+    /** What remains of {@code KAFKA_CFG_}, the prefix of Bitnami's image. */
+    public static final String BITNAMI_PREFIX = "cfg.";
+
+    private static final Pattern PORT_PREFIX = Pattern.compile(
+            "^(listener\\.name\\.[^.]+\\.((plain|gssapi|oauthbearer|scram-sha-\\d+)\\.)?|http\\.(?=ssl\\.))");
+    private static final Pattern SECURITY_KEY = Pattern.compile(
+            "(ssl|sasl|oauth|authorizer|audit|listener\\.security|cluster\\.(ca|tls)|http\\.(login|tls))\\b.*");
+    private static final Pattern SECURITY_WORD =
+            Pattern.compile("(?i)^http\\.|auth|encrypt|secur|\\b(acls?|audit|login|sasl|ssl|tls|rbac)\\b");
+    private static final Pattern SECURED_PROTOCOL = Pattern.compile("(?i)SSL|SASL");
+    private static final Pattern IDENTITY_MAPPING = Pattern.compile("\\b(\\w+):\\1\\b");
+    private static final Set<String> POLICIES =
+            Set.of("create.topic.policy.class.name", "alter.config.policy.class.name");
+
+    public List<String> errors() {
+        return unused().flatMap(unused -> error(unused).map(unused::locate).stream())
+                .toList();
+    }
+
+    /** Returns a warning about the unknown configs that do not prevent startup. It has no values. */
+    public Optional<String> warning() {
+        String names = unused().filter(
+                        unused -> !isKafkaKey(unused) && error(unused).isEmpty())
+                .map(unused -> unused.name() + " (" + unused.origin() + hint(unused.name()) + ")")
+                .collect(Collectors.joining(", "));
+        return names.isEmpty() ? Optional.empty() : Optional.of("Ignoring unknown configs: " + names + ".");
+    }
+
+    /** Whether the configuration has a key that only Kafka uses. */
+    public boolean isWrittenForKafka() {
+        return assignments.values().stream()
+                        .anyMatch(assignment -> assignment.name().equals("broker.id"))
+                || unused().anyMatch(UnusedConfigs::isKafkaKey);
+    }
+
+    private Stream<Assignment> unused() {
+        return assignments.entrySet().stream()
+                .filter(entry -> ConfigTable.BROKER.find(entry.getKey()).isEmpty()
+                        && !ConfigProviders.isProviderKey(entry.getKey()))
+                .map(Map.Entry::getValue);
+    }
+
+    private static boolean isKafkaKey(Assignment unused) {
+        return KafkaKeys.reason(unused.name()).isPresent();
+    }
+
+    private Optional<String> error(Assignment unused) {
+        String name = unused.name();
+        if (name.startsWith(BITNAMI_PREFIX)) {
+            return bitnamiError(
+                    name.substring(BITNAMI_PREFIX.length()), unused.value().strip());
+        }
+        if (POLICIES.contains(name) && !unused.value().isBlank()) {
+            return Optional.of(
+                    "Cannot enforce " + name
+                            + ": Kafka plugin classes are not supported. Remove this config if the broker can run without the policy.");
+        }
+        Optional<String> intended = intendedKey(name);
+        if (intended.filter(key -> protects(key, unused.value())).isPresent()) {
+            return Optional.of("Unknown config key " + name + ". Did you mean " + intended.orElseThrow()
+                    + "? Correct or remove it, because it affects security.");
+        }
+        if (isKafkaKey(unused) || unused.kind() == Assignment.Kind.SHARED) {
+            return Optional.empty();
+        }
+        // Kafka passes unknown keys to its plugins, so its files can have any.
+        boolean isOfPlugin = intended.isEmpty() && !SECURITY_WORD.matcher(name).find() && hasKafkaKey(unused.origin());
+        return isOfPlugin ? Optional.empty() : Optional.of(ConfigTable.BROKER.unknownKeyMessage(name));
+    }
+
+    private boolean hasKafkaKey(String origin) {
+        return unused().anyMatch(other -> other.origin().equals(origin) && isKafkaKey(other));
+    }
+
+    private Optional<String> bitnamiError(String name, String value) {
+        Assignment effective = assignments.get(name);
+        boolean isApplied = effective != null && effective.value().strip().equals(value);
+        boolean isOff = Set.of("", "none").contains(value) || name.startsWith("sasl.mechanism.");
+        return !isApplied && !isOff && protects(withoutPort(name), value)
+                ? Optional.of("Cannot ignore Bitnami's variable for " + name
+                        + ", because it affects security. Rename it from KAFKA_CFG_ to KAFKA_, or remove it.")
+                : Optional.empty();
+    }
+
+    private static boolean protects(String key, String value) {
+        if (key.endsWith("listeners")
+                || key.equals("listener.security.protocol.map")
+                || key.equals("security.inter.broker.protocol")) {
+            return SECURED_PROTOCOL
+                    .matcher(IDENTITY_MAPPING.matcher(value).replaceAll(""))
+                    .find();
+        }
+        return SECURITY_KEY.matcher(key).matches() || POLICIES.contains(key);
+    }
+
+    /** Returns the key of which this name is a misspelling, without the prefix of a listener. */
+    public static Optional<String> intendedKey(String name) {
+        String plain = withoutPort(name);
+        if (ConfigTable.BROKER.find(plain).isPresent()
+                || ConfigTable.KAFKA.find(plain).isPresent()) {
+            return Optional.empty();
+        }
+        String dotted = plain.toLowerCase(Locale.ROOT).replace('_', '.').replace('-', '.');
+        return ConfigTable.BROKER
+                .nearest(dotted, 2)
+                .filter(key -> key.equals(dotted) || NameSuggestions.isTypo(dotted, key));
+    }
+
+    private static String withoutPort(String name) {
+        return PORT_PREFIX.matcher(name).replaceFirst("");
+    }
+
+    private static String hint(String name) {
+        return name.startsWith(BITNAMI_PREFIX)
+                ? "; remove CFG_ to apply it"
+                : intendedKey(name).map(key -> "; did you mean " + key + "?").orElse("");
+    }
+}
