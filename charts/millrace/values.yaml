@@ -34,7 +34,7 @@ tls:
   existingSecret: ""
   # The key of the CA certificate in that secret. Set it to "" if the certificate is from a public CA.
   caKey: ca.crt
-  # More DNS names for the generated certificate.
+  # More DNS names or IP addresses for the generated certificate.
   extraNames: []
 
 # Mutual TLS between brokers.
@@ -145,6 +145,8 @@ priorityClassName: ""
 podLabels: {}
 podAnnotations: {}
 
+# OpenShift assigns the user and group IDs, so the default ID 10001 is omitted there. auto detects it; set true for helm template.
+openShift: auto
 podSecurityContext:
   runAsNonRoot: true
   runAsUser: 10001

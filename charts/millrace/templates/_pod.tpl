@@ -9,6 +9,18 @@ resources:
   {{- toYaml .Values.resources | nindent 2 }}
 {{- end }}
 
+{{/* OpenShift rejects IDs outside the range of the namespace. IDs other than the image's are the operator's choice. */}}
+{{- define "millrace.podSecurityContext" -}}
+{{- $context := .Values.podSecurityContext | default dict }}
+{{- $mode := toString .Values.openShift }}
+{{- if or (eq $mode "true") (and (ne $mode "false") (.Capabilities.APIVersions.Has "security.openshift.io/v1")) }}
+  {{- range $key := list "runAsUser" "runAsGroup" "fsGroup" }}
+    {{- if eq (get $context $key | int) 10001 }}{{ $context = omit $context $key }}{{ end }}
+  {{- end }}
+{{- end }}
+{{- toYaml $context }}
+{{- end }}
+
 {{/* The input of files/start.sh. */}}
 {{- define "millrace.env" -}}
 - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}

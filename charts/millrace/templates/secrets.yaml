@@ -1,11 +1,22 @@
 {{/*
 Generated secrets keep their content across upgrades. A certificate is issued again, by the same CA, when its names change.
-The key of the CA is in a secret of its own, which no pod mounts. Takes the root context, a suffix and the DNS names.
+The key of the CA is in a secret of its own, which no pod mounts. Takes the root context, a suffix and the DNS names and IP addresses.
 */}}
 {{- define "millrace.certificate" -}}
 {{- $ := first . }}
 {{- $suffix := index . 1 }}
-{{- $names := last . }}
+{{- $names := list }}
+{{- $addresses := list }}
+{{- $recorded := list }}
+{{- range last . }}
+  {{- if regexMatch "^[0-9]+(\\.[0-9]+){3}$|:" . }}
+    {{- $addresses = append $addresses . }}
+    {{- $recorded = append $recorded (print "IP:" .) }}
+  {{- else }}
+    {{- $names = append $names . }}
+    {{- $recorded = append $recorded . }}
+  {{- end }}
+{{- end }}
 {{- $name := print (include "millrace.fullname" $) $suffix }}
 {{- $days := 3650 }}
 {{- $ca := dict }}
@@ -16,8 +27,8 @@ The key of the CA is in a secret of its own, which no pod mounts. Takes the root
 {{- end }}
 {{- $old := lookup "v1" "Secret" $.Release.Namespace $name }}
 {{- $data := $old.data | default dict }}
-{{- if or (ne (get $data "ca.crt") (b64enc $ca.Cert)) (ne (dig "metadata" "annotations" "millrace.io/names" "" $old) (join "," $names)) }}
-  {{- $issued := genSignedCert $name nil $names $days $ca }}
+{{- if or (ne (get $data "ca.crt") (b64enc $ca.Cert)) (ne (dig "metadata" "annotations" "millrace.io/names" "" $old) (join "," $recorded)) }}
+  {{- $issued := genSignedCert $name $addresses $names $days $ca }}
   {{- $data = dict "ca.crt" (b64enc $ca.Cert) "tls.crt" (b64enc $issued.Cert) "tls.key" (b64enc $issued.Key) }}
 {{- end }}
 ---
@@ -35,7 +46,7 @@ kind: Secret
 metadata:
   {{- include "millrace.metadata" (list $ $suffix) | nindent 2 }}
   annotations:
-    millrace.io/names: {{ join "," $names | quote }}
+    millrace.io/names: {{ join "," $recorded | quote }}
 type: kubernetes.io/tls
 data:
   {{- toYaml $data | nindent 2 }}

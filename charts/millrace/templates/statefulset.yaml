@@ -31,7 +31,7 @@ spec:
       enableServiceLinks: false
       terminationGracePeriodSeconds: {{ add .Values.rollout.safeToStopTimeoutSeconds .Values.rollout.shutdownTimeoutSeconds }}
       securityContext:
-        {{- toYaml .Values.podSecurityContext | nindent 8 }}
+        {{- include "millrace.podSecurityContext" . | nindent 8 }}
       {{- include "millrace.scheduling" . | nindent 6 }}
       {{- with .Values.imagePullSecrets }}
       imagePullSecrets:

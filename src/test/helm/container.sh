@@ -23,7 +23,7 @@ build_image() { # jar
   cp bin/millrace bin/share-classes "$image/opt/millrace/bin"
   cp "$1" "$image/opt/millrace/lib/millrace.jar"
   # An image can set configs in its environment. They must not override those of the chart.
-  image_env=(PATH=/usr/bin:/bin HOME=/nonexistent "JAVA_HOME=$jdk" MILLRACE_LISTENERS=PLAINTEXT://0.0.0.0:9092 MILLRACE_LOG_DIRS=/var/lib/millrace)
+  image_env=(PATH=/usr/bin:/bin HOME=/nonexistent "JAVA_HOME=$jdk" MILLRACE_LISTENERS=PLAINTEXT://0.0.0.0:9092 MILLRACE_LOG_DIRS=/var/lib/millrace MILLRACE_ENTRY_POINT=none)
 }
 
 create_network() {

@@ -40,6 +40,15 @@ all=$(quietly render --set tls.enabled=false,clusterTls.enabled=false,auth.enabl
 contains "$all" INTERNAL:PLAINTEXT 'scheme: HTTP}'
 lacks "$all" secretName
 
+step 'OpenShift, and IP addresses in the certificate'
+contains "$all" 'runAsUser: 10001'
+all=$(quietly render --api-versions security.openshift.io/v1 --set 'tls.existingSecret=,tls.extraNames={::1}' \
+  --set external.enabled=true,external.type=NodePort,external.host=192.0.2.7)
+lacks "$all" runAsUser: runAsGroup: fsGroup:
+names=$(sed -n 's/^  tls.crt: //p' <<<"$all" | tail -1 | base64 -d | openssl x509 -noout -text)
+contains "$names" 'IP Address:192.0.2.7' 'IP Address:0:0:0:0:0:0:0:1' DNS:localhost
+lacks "$names" DNS:192.0.2.7
+
 step 'Alert rules'
 rules=$(quietly render --set serviceMonitor.enabled=true,prometheusRule.enabled=true --show-only templates/prometheusrule.yaml)
 equal 'the list of alerts' "$(grep -o 'alert: .*' <<<"$rules")" "$(grep -o 'alert: .*' conf/alerts.yml)"
