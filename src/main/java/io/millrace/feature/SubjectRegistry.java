@@ -3,13 +3,31 @@ package io.millrace.feature;
 import io.millrace.common.Outcome;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The subjects of a schema registry, for a feature that manages them without depending on the feature that stores them.
  * It checks no permissions. Call it on an event loop.
  */
 public interface SubjectRegistry {
+    /** The setting for the compatibility level. */
+    String COMPATIBILITY = "compatibility";
+
+    /** The setting for the mode. */
+    String MODE = "mode";
+
+    /** The compatibility level of a subject that has none of its own. */
+    String INHERIT = "INHERIT";
+
+    /** The settings whose values are JSON objects. */
+    List<String> JSON_SETTINGS = List.of("defaultMetadata", "overrideMetadata", "defaultRuleSet", "overrideRuleSet");
+
+    /** All settings, named as in the registry's API. */
+    List<String> SETTINGS = Stream.concat(
+                    Stream.of(COMPATIBILITY, MODE, "normalize", "compatibilityGroup"), JSON_SETTINGS.stream())
+            .toList();
 
     /**
      * A schema without its subject and version. Immutable.
@@ -57,7 +75,13 @@ public interface SubjectRegistry {
     /** Registers a schema unless it is registered, and returns its version. */
     Future<Outcome<Integer>> register(String subject, Definition schema);
 
-    Future<Outcome<Boolean>> setCompatibility(String subject, String level);
+    /** Returns the subjects and contexts that have settings. The empty name stands for the registry. */
+    List<String> scopesWithSettings();
+
+    /** Returns the {@link #SETTINGS} that are set directly on a scope. */
+    Map<String, String> settings(String scope);
+
+    Future<Outcome<Boolean>> set(String scope, String setting, String value);
 
     /** Soft-deletes a subject. Records that use its schemas remain readable. */
     Future<Outcome<Boolean>> delete(String subject);

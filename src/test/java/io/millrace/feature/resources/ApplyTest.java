@@ -256,4 +256,42 @@ class ApplyTest {
         }
         assertThat(apply("root", "schemas: []", "--prune", "--yes").out()).contains("Applied 2 changes");
     }
+
+    @Test
+    @RequiresFeature("schemas")
+    void exportsTheSettingsOfTheRegistry() throws IOException {
+        String file = USERS + """
+                registry:
+                  - {compatibility: full, normalize: true, mode: readonly-override}
+                  - {subject: future, compatibility: none, mode: readonly, defaultMetadata: '{"properties": {"a": "b"}}'}
+                schemas:
+                  - {subject: own, compatibility: backward, schema: '"int"'}
+                  - subject: inherits
+                    compatibility: inherit
+                    versions: [{version: 1, schema: '"int"'}, {version: 2, schema: '"string"'}]
+                """;
+
+        String export;
+        try (HttpNode source = start("source", file)) {
+            export = run(source, "root", "export").out();
+        }
+
+        assertThat(export)
+                .contains(
+                        "compatibility: FULL",
+                        "normalize",
+                        "mode: READONLY_OVERRIDE",
+                        "mode: READONLY\n",
+                        "defaultMetadata",
+                        "compatibility: BACKWARD",
+                        "compatibility: INHERIT",
+                        "version: 2");
+        try (HttpNode copy =
+                start("copy", export.replaceAll("- name: (root|ops|guest)\n", "$0    password: {file: secret}\n"))) {
+            assertThat(run(copy, "root", "export").out()).isEqualTo(export);
+            assertThat(run(copy, "root", "apply", "-f", dir.resolve("copy.yaml").toString())
+                            .out())
+                    .contains("No changes");
+        }
+    }
 }

@@ -20,7 +20,10 @@ public record Declaration(
         Optional<List<User>> users,
         Optional<List<Acl>> acls,
         Optional<List<Quota>> quotas,
-        Optional<List<Subject>> schemas) {
+        Optional<List<Subject>> schemas,
+        List<RegistryScope> registry) {
+    /** The settings of a subject or a context, or of the schema registry if the name is empty. They are never pruned. */
+    public record RegistryScope(int line, String name, Map<String, String> settings) {}
 
     /** Config overrides, with quantities converted to plain numbers. */
     public record Configs(int line, Map<String, String> values) {

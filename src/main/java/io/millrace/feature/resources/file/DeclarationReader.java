@@ -50,8 +50,8 @@ final class DeclarationReader {
     }
 
     private Declaration declaration(YamlNode document) {
-        Fields file =
-                new Fields(document, "the file", List.of("topics", "configs", "users", "acls", "quotas", "schemas"));
+        Fields file = new Fields(
+                document, "the file", List.of("topics", "configs", "users", "acls", "quotas", "schemas", "registry"));
         Optional<Fields> configs = section(file, "configs")
                 .map(node -> new Fields(node, "the configs section", List.of("broker", "groups")));
         SchemaReader schemas = new SchemaReader(values);
@@ -71,7 +71,17 @@ final class DeclarationReader {
                             Declaration.Subject subject = schemas.read(item);
                             requireUnique(item, "Subject " + subject.name());
                             return subject;
-                        })));
+                        })),
+                section(file, "registry")
+                        .map(node -> each(
+                                node instanceof Mapping ? List.of(node) : node.items("registry"), this::registryScope))
+                        .orElse(List.of()));
+    }
+
+    private Declaration.RegistryScope registryScope(YamlNode node) {
+        Declaration.RegistryScope scope = SchemaReader.scope(node);
+        requireUnique(node, "The registry scope '" + scope.name() + "'");
+        return scope;
     }
 
     /** A key without a value counts as absent, so that a truncated file does not prune everything. */

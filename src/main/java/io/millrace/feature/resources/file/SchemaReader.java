@@ -1,5 +1,6 @@
 package io.millrace.feature.resources.file;
 
+import io.millrace.feature.SubjectRegistry;
 import io.millrace.feature.SubjectRegistry.Definition;
 import io.millrace.feature.SubjectRegistry.Reference;
 import io.millrace.feature.resources.file.Declaration.Schema;
@@ -11,16 +12,26 @@ import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Reads an item of the {@code schemas} section. As thread-safe as its inputs. */
+/** Reads the items of the {@code schemas} and {@code registry} sections. As thread-safe as its inputs. */
 final class SchemaReader {
     private static final List<String> SCHEMA_KEYS =
             List.of("type", "schema", "file", "references", "metadata", "ruleSet");
     private static final List<String> TYPES = List.of("AVRO", "PROTOBUF", "JSON");
     private static final List<String> LEVELS = List.of(
-            "NONE", "BACKWARD", "BACKWARD_TRANSITIVE", "FORWARD", "FORWARD_TRANSITIVE", "FULL", "FULL_TRANSITIVE");
+            "NONE",
+            "BACKWARD",
+            "BACKWARD_TRANSITIVE",
+            "FORWARD",
+            "FORWARD_TRANSITIVE",
+            "FULL",
+            "FULL_TRANSITIVE",
+            SubjectRegistry.INHERIT);
+    private static final List<String> MODES = List.of("READWRITE", "READONLY", "READONLY_OVERRIDE");
 
     private final ValueReader values;
 
@@ -51,6 +62,32 @@ final class SchemaReader {
             throw list.error("The list of versions is empty.");
         }
         return new Subject(node.line(), name, level, versions);
+    }
+
+    static Declaration.RegistryScope scope(YamlNode node) {
+        Fields fields = new Fields(
+                node,
+                "the registry's settings",
+                Stream.concat(Stream.of("subject"), SubjectRegistry.SETTINGS.stream())
+                        .toList());
+        Map<String, String> settings = new TreeMap<>();
+        for (String key : SubjectRegistry.SETTINGS) {
+            fields.find(key).map(value -> setting(fields, key, value)).ifPresent(value -> settings.put(key, value));
+        }
+        return new Declaration.RegistryScope(
+                node.line(),
+                fields.find("subject").map(name -> name.name("The subject")).orElse(""),
+                settings);
+    }
+
+    private static String setting(Fields fields, String key, YamlNode value) {
+        return switch (key) {
+            case SubjectRegistry.COMPATIBILITY -> oneOf(value, key, LEVELS);
+            case SubjectRegistry.MODE -> oneOf(value, key, MODES);
+            case "normalize" -> oneOf(value, key, List.of("TRUE", "FALSE")).toLowerCase(Locale.ROOT);
+            default ->
+                SubjectRegistry.JSON_SETTINGS.contains(key) ? json(fields, key).orElseThrow() : value.text(key);
+        };
     }
 
     private static List<String> withSchemaKeys(String... keys) {

@@ -47,22 +47,30 @@ final class SchemaPlanner {
 
     static void plan(Draft draft, Optional<SubjectRegistry> registry, ResourceWorker worker) {
         List<Subject> subjects = draft.file().schemas().orElse(List.of());
-        if (draft.file().schemas().isEmpty()
-                || (subjects.isEmpty() && !draft.request().prune())) {
+        if (subjects.isEmpty() && !prunes(draft) && draft.file().registry().isEmpty()) {
             return;
         }
         Outcome<List<String>> existing = registry.map(found -> worker.await(found::subjects))
                 .orElseGet(() -> Outcome.refused(
                         OperationError.Reason.UNSUPPORTED_VERSION, "This build has no schema registry."));
         if (existing instanceof Outcome.Done<List<String>> done) {
-            new SchemaPlanner(draft, registry.orElseThrow(), worker).plan(subjects, new TreeSet<>(done.value()));
+            new RegistryPlanner(draft, registry.orElseThrow(), worker)
+                    .planAround(() -> new SchemaPlanner(draft, registry.orElseThrow(), worker)
+                            .plan(subjects, new TreeSet<>(done.value())));
             return;
         }
         OperationError error = existing.error();
         subjects.forEach(subject -> draft.error(new PlanError(target(subject.name()), subject.line(), error)));
-        if (subjects.isEmpty()) {
+        draft.file()
+                .registry()
+                .forEach(scope -> draft.error(new PlanError(RegistryPlanner.target(scope), scope.line(), error)));
+        if (subjects.isEmpty() && prunes(draft)) {
             draft.error(new PlanError(ALL, 0, error));
         }
+    }
+
+    private static boolean prunes(Draft draft) {
+        return draft.request().prune() && draft.file().schemas().isPresent();
     }
 
     private void plan(List<Subject> subjects, Set<String> existing) {
@@ -88,7 +96,7 @@ final class SchemaPlanner {
                                 .toList())
                 .forEach(this::planSchema);
         finalLevels.forEach(draft::add);
-        if (draft.request().prune()) {
+        if (prunes(draft)) {
             existing.stream()
                     .filter(name -> !declared.containsKey(name) && draft.canSeeTopic(registry.topicOf(name)))
                     .forEach(this::delete);
@@ -101,7 +109,11 @@ final class SchemaPlanner {
             return;
         }
         String wanted = subject.compatibility().get();
-        String current = registry.compatibility(subject.name());
+        // An inherited level does not count if the file can change it.
+        String current = wanted.equals(SubjectRegistry.INHERIT)
+                        || !draft.file().registry().isEmpty()
+                ? registry.settings(subject.name()).getOrDefault(SubjectRegistry.COMPATIBILITY, SubjectRegistry.INHERIT)
+                : registry.compatibility(subject.name());
         boolean isHistory = subject.versions().size() > 1
                 && subject.versions().stream().allMatch(schema -> schema.label().isPresent());
         String first = isHistory && (!exists || current.equals(UNCHECKED)) ? UNCHECKED : wanted;
@@ -121,7 +133,8 @@ final class SchemaPlanner {
                 Verb.UPDATE,
                 "compatibility " + from + " -> " + to,
                 on(Operation.ALTER_CONFIGS, subject.name()),
-                new Action.Call(() -> worker.await(() -> registry.setCompatibility(subject.name(), to))));
+                new Action.Call(
+                        () -> worker.await(() -> registry.set(subject.name(), SubjectRegistry.COMPATIBILITY, to))));
     }
 
     private Stream<Schema> referenced(Schema schema) {

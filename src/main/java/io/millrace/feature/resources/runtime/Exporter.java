@@ -47,7 +47,7 @@ import java.util.stream.Collectors;
  * one call of {@link #export} on the {@link ResourceWorker}.
  */
 public final class Exporter {
-    private static final String DEFAULT_LEVEL = "BACKWARD";
+
     private static final Pattern UNQUOTED_VALUE = Pattern.compile("true|false|0|-?[1-9][0-9]{0,14}");
 
     private final ClusterImage image;
@@ -227,9 +227,10 @@ public final class Exporter {
                 .toList();
         section("schemas", subjects, subject -> {
             List<Version> versions = worker.await(() -> registry.versions(subject));
-            String level = registry.compatibility(subject);
+            String level =
+                    registry.settings(subject).getOrDefault(SubjectRegistry.COMPATIBILITY, SubjectRegistry.INHERIT);
             line(2, "- subject: " + quote(subject));
-            if (versions.size() > 1 || !level.equals(DEFAULT_LEVEL)) {
+            if (versions.size() > 1 || !level.equals(SubjectRegistry.INHERIT)) {
                 line(4, "compatibility: " + level);
             }
             line(4, "versions:");
@@ -239,6 +240,33 @@ public final class Exporter {
                         ProblemCode.UNPROCESSABLE, "The schemas of this cluster are too large for a resource file.");
             }
         });
+        settings(registry, Set.copyOf(subjects));
+    }
+
+    private void settings(SubjectRegistry registry, Set<String> exportedSubjects) {
+        List<List<String>> items = new ArrayList<>();
+        for (String scope : registry.scopesWithSettings()) {
+            Map<String, String> settings = new TreeMap<>(registry.settings(scope));
+            if (exportedSubjects.contains(scope)) {
+                settings.remove(SubjectRegistry.COMPATIBILITY);
+            }
+            String topic = registry.topicOf(scope);
+            if (settings.isEmpty()
+                    || !(topic.isEmpty() || allows(Operation.DESCRIBE_CONFIGS, ResourceKind.TOPIC, topic))) {
+                continue;
+            }
+            if (settings.remove(SubjectRegistry.MODE, "IMPORT")) {
+                omissions.add("The registry mode IMPORT is omitted, because schema IDs are not exported.");
+            }
+            List<String> lines = new ArrayList<>(scope.isEmpty() ? List.of() : List.of("subject: " + quote(scope)));
+            settings.forEach((key, value) -> lines.add(key + ": " + quote(value)));
+            if (!settings.isEmpty()) {
+                items.add(lines);
+            }
+        }
+        if (!items.isEmpty()) {
+            section("registry", items, lines -> item(2, lines));
+        }
     }
 
     private static List<String> versionLines(Version version) {

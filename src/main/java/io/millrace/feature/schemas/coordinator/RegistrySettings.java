@@ -137,6 +137,14 @@ public final class RegistrySettings {
                 .orElse(RegistryMode.READWRITE);
     }
 
+    /** Returns the subjects and contexts that have their own config or mode, sorted. */
+    public List<SubjectName> scopes() {
+        return Stream.concat(configs.keySet().stream(), modes.keySet().stream())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
     /** Returns the subjects that have their own mode. */
     List<SubjectName> subjectsWithMode() {
         return List.copyOf(modes.keySet());

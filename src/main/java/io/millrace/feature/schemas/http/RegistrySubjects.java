@@ -3,6 +3,7 @@ package io.millrace.feature.schemas.http;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.feature.SubjectRegistry;
+import io.millrace.feature.schemas.coordinator.RegistrySettings;
 import io.millrace.feature.schemas.coordinator.SchemaContent;
 import io.millrace.feature.schemas.coordinator.SchemaEventCodec;
 import io.millrace.feature.schemas.coordinator.SchemaVersion;
@@ -19,10 +20,12 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.net.http.HttpClient.Version;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** The registry as other features see it. Writes go to the leader. Thread-safe because it has no mutable state. */
@@ -106,9 +109,39 @@ final class RegistrySubjects implements SubjectRegistry {
     }
 
     @Override
-    public Future<Outcome<Boolean>> setCompatibility(String subject, String level) {
-        JsonObject body = new JsonObject().put(RequestedSettings.LEVEL_IN_REQUESTS, level);
-        return write(settings.configureOnLeader(), request(HttpMethod.PUT, subject, body))
+    public List<String> scopesWithSettings() {
+        return schemas.catalog().settings().scopes().stream()
+                .map(SubjectName::toString)
+                .toList();
+    }
+
+    @Override
+    public Map<String, String> settings(String scope) {
+        RegistrySettings all = schemas.catalog().settings();
+        Map<String, String> own = new TreeMap<>();
+        all.config(SubjectName.of(scope)).orElse(Map.of()).forEach((stored, value) -> {
+            String name = stored.equals(RegistrySettings.COMPATIBILITY) ? COMPATIBILITY : stored;
+            if (value != null && SETTINGS.contains(name)) {
+                own.put(name, JSON_SETTINGS.contains(name) ? Json.encode(value) : value.toString());
+            }
+        });
+        all.mode(SubjectName.of(scope)).ifPresent(mode -> own.put(MODE, mode.name()));
+        return own;
+    }
+
+    @Override
+    public Future<Outcome<Boolean>> set(String scope, String setting, String value) {
+        Object typed = switch (setting) {
+            case COMPATIBILITY -> value.equals(INHERIT) ? null : value;
+            case "normalize" -> Boolean.valueOf(value);
+            default -> JSON_SETTINGS.contains(setting) ? new JsonObject(value) : value;
+        };
+        return write(
+                        setting.equals(MODE) ? settings.setModeOnLeader() : settings.configureOnLeader(),
+                        request(
+                                HttpMethod.PUT,
+                                SubjectName.of(scope).qualifiedName(),
+                                new JsonObject().put(setting, typed)))
                 .map(outcome -> outcome.map(reply -> true));
     }
 

@@ -37,11 +37,17 @@ final class SettingResource {
     private final SchemaService schemas;
     private final RegistryLeader leader;
     private final ApiHandler configure;
+    private final ApiHandler setMode;
 
     SettingResource(SchemaService schemas, RegistryLeader leader) {
         this.schemas = schemas;
         this.leader = leader;
         this.configure = leader.onLeader("schema-configure", true, this::configure);
+        this.setMode = leader.onLeader("schema-set-mode", true, this::setMode);
+    }
+
+    ApiHandler setModeOnLeader() {
+        return setMode;
     }
 
     ApiHandler configureOnLeader() {
@@ -50,7 +56,6 @@ final class SettingResource {
 
     void addTo(RegistryRoutes routes) {
         ApiHandler forgetConfig = leader.onLeader("schema-forget-config", false, this::deleteConfig);
-        ApiHandler setMode = leader.onLeader("schema-set-mode", true, this::setMode);
         ApiHandler forgetMode = leader.onLeader("schema-forget-mode", false, this::deleteMode);
         for (String of : new String[] {"", "/{subject}"}) {
             routes.get("/config" + of, SubjectAccess.toConfig(DESCRIBE_CONFIGS), this::config, "defaultToGlobal")
