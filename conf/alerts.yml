@@ -87,11 +87,21 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: Consumer group {{ $labels.consumergroup }} has unconsumed records that are more than an hour old.
+      - alert: GroupIsFallingBehind
+        expr: sum(millrace_group_alerts{kind="group_falling_behind"}) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: A group is falling behind. It makes progress, but its lag is not shrinking. See millrace_group_health for the group.
+      - alert: GroupIsStopped
+        expr: sum(millrace_group_alerts{kind="no-owner"}) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: A group has partitions without a consumer. See millrace_group_health for the group.
       - alert: GroupIsStalled
         expr: sum(millrace_group_alerts{kind="standstill"}) > 0
         labels: {severity: warning}
         annotations:
-          summary: A consumer group is stalled. It has members and lag, but its committed offsets are not advancing. See /admin/alerts for the group.
+          summary: A group is stalled. A partition has a consumer and lag, but no progress. See /admin/alerts for the group.
       - alert: GroupLosesRecords
         expr: sum(millrace_group_alerts{kind="data-loss"}) > 0
         labels: {severity: critical}

@@ -1,6 +1,6 @@
 // Current problems, one per line: the message, its duration, and the suggested action.
 import { html } from '../lib/html.js';
-import { alertId } from '../lib/alerts.js';
+import { alertId, mergeOutage } from '../lib/alerts.js';
 import { duration } from '../lib/format.js';
 import { Link } from '../lib/router.js';
 import { nextStep } from '../pages/next-steps.js';
@@ -16,13 +16,13 @@ const shortened = (text, cut) => (cut || text.length > KEY_CHARS ? `${text.slice
 export const HotKeys = ({ keys = [] }) => keys.length > 0 && html` Most frequent keys: ${keys.map(({ key, key_base64: raw, key_cut: cut, share }, index) =>
   html`${index > 0 && ', '}<code>${shortened(key ?? `base64 ${raw}`, cut)}</code> (${(100 * share).toFixed(1)}%)`)}.`;
 
-/** Lists alerts in the given order, pending ones in gray. `here` omits the action link, for the page that it would lead to. */
+/** Lists alerts in the given order, pending ones in gray, and an outage as one row. `here` omits the action link, for the page that it would lead to. */
 export function Findings({ label, alerts, here = false }) {
-  return html`<ul class="findings" aria-label=${label}>${alerts.map((alert) => {
+  return html`<ul class="findings" aria-label=${label}>${mergeOutage(alerts).map((alert) => {
     const step = !here && nextStep(alert);
     return html`<li key=${alertId(alert) + Boolean(alert.young)} class="${alert.severity} ${alert.young ? 'young' : ''}">
       <${Icon} name=${alert.severity === 'notice' ? 'bell' : 'warning'} />
-      <span class="what">${alert.message}<${HotKeys} keys=${alert.keys} /></span>
+      <span class="what">${alert.message}<${HotKeys} keys=${alert.keys} />${alert.effects?.map(({ message }) => html`<span class="effect">${message}</span>`)}</span>
       <${Since} alert=${alert} />
       ${step && html`<${Link} class="button" href=${step.href}>${step.label}<//>`}
     </li>`;

@@ -10,7 +10,7 @@ import { useStore } from '../lib/store.js';
 import { nextTheme, theme } from '../lib/theme.js';
 import { zone } from '../lib/zone.js';
 import { useAlertTally } from '../lib/alerts.js';
-import { NAVIGATION, pageAt } from '../pages/index.js';
+import { NAVIGATION, NAVIGATION_GROUPS, pageAt } from '../pages/index.js';
 import { Account } from './Account.js';
 import { HelpDialog } from './HelpDialog.js';
 import { Icon } from './Icon.js';
@@ -84,7 +84,13 @@ function Side({ current }) {
     <${Link} class="brand" href="/" aria-label="Millrace overview"><${Mark} /><span>Millrace</span><//>
     <${Clusters} />
     <div class="nav">
-      ${NAVIGATION.filter((entry) => seesCluster || !entry.ofCluster || entry === current).map((entry) => html`<${NavigationLink} key=${entry.name} entry=${entry} current=${entry === current} alerts=${entry.name === 'alerts' ? alerts : 0} />`)}
+      ${NAVIGATION_GROUPS.map(({ heading, entries }) => {
+        const shown = entries.filter((entry) => seesCluster || !entry.ofCluster || entry === current);
+        return shown.length > 0 && html`<div key=${heading} role="group" aria-label=${heading || 'Status'}>
+          ${heading && html`<p class="heading" aria-hidden="true">${heading}</p>`}
+          ${shown.map((entry) => html`<${NavigationLink} key=${entry.name} entry=${entry} current=${entry === current} alerts=${entry.name === 'alerts' ? alerts : 0} />`)}
+        </div>`;
+      })}
     </div>
     ${node !== undefined && html`<footer>
       <span class="cut" title="The broker that serves this page">broker ${node}${version ? ` · ${version}` : ''}</span>

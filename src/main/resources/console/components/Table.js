@@ -1,5 +1,6 @@
 // Tables. A column is {key, title, width, number, sortable, cell(row)}. Without a width, `least` overrides its 240 px minimum.
-// A column with `stays` sticks to the right edge when the table scrolls. A `spare` column is hidden on a phone.
+// A column with `stays` sticks to the right edge when the table scrolls. A `spare` column is hidden on a phone, and
+// `phoneWidth` replaces the width there. In a virtual table, a column with `text(row)` is wide enough for that text.
 import { useLayoutEffect, useRef, useState } from '../vendor/preact-hooks.js';
 import { html } from '../lib/html.js';
 import { usePhone } from '../lib/phone.js';
@@ -82,7 +83,7 @@ const widths = (columns) => html`<colgroup>${columns.map((column) => html`<col k
 /** The columns that fit the screen. */
 function useFitting(columns) {
   const phone = usePhone();
-  return phone ? columns.filter(({ spare }) => !spare) : columns;
+  return phone ? columns.filter(({ spare }) => !spare).map((column) => ({ ...column, width: column.phoneWidth ?? column.width })) : columns;
 }
 
 /**
@@ -92,6 +93,23 @@ function useFitting(columns) {
 const LEAST_PX = 240;
 const least = ({ width, least: px = LEAST_PX }) => (width?.endsWith('px') ? parseInt(width, 10) : px);
 const narrowest = (columns) => `${columns.reduce((sum, column) => sum + least(column), 0)}px`;
+
+const MAX_TEXT_PX = 640;
+const CELL_PADDING_PX = 28;
+const canvas = document.createElement('canvas').getContext('2d');
+
+/** Raises the minimum width of columns to that of their longest text so far. It never shrinks, so that scrolling does not move columns back and forth. */
+function useTextWidths(columns, rows) {
+  const longest = useRef({}).current;
+  if (usePhone()) return columns;
+  return columns.map((column) => {
+    if (!column.text) return column;
+    const { fontSize, fontFamily } = getComputedStyle(document.body);
+    canvas.font = `520 ${fontSize} ${fontFamily}`;
+    longest[column.key] = Math.max(longest[column.key] ?? least(column), ...rows.map((row) => canvas.measureText(column.text(row)).width + CELL_PADDING_PX));
+    return { ...column, least: Math.min(MAX_TEXT_PX, Math.ceil(longest[column.key])) };
+  });
+}
 
 /** Numbers are right-aligned. Zeros are dimmed so that other values stand out. */
 function cells(columns, row) {
@@ -197,11 +215,12 @@ export function VirtualTable({ label, widths: kept, columns: all, pages, rowKey,
 
   const visible = [];
   for (let index = from; index < to; index++) visible.push([index, pages.rowAt(index)]);
+  const minWidth = narrowest(useTextWidths(columns, visible.flatMap(([, row]) => row ?? [])));
   // A new element for each height: Chromium 156 may keep a row as high as it was when only its style changes.
   const spacer = (key, rows) => rows > 0 && html`<tr key=${`${key} ${rows}`} class="spacer" aria-hidden="true"><td colspan=${columns.length} style=${{ height: `${rows * ROW_PX}px` }} /></tr>`;
   return html`<div class="table-box" ref=${box} onScroll=${look} tabindex="0" role="region" aria-label=${label}
       onKeyDown=${(event) => arrows(event, move, current >= 0 && onStep)}>
-    <table class="fixed ${onOpen ? 'opens' : ''}" style=${{ minWidth: narrowest(columns) }} aria-rowcount=${total + 1}>${widths(columns)}<${Head} columns=${columns} sort=${sort} onSort=${onSort} onWidth=${onWidth} />
+    <table class="fixed ${onOpen ? 'opens' : ''}" style=${{ minWidth }} aria-rowcount=${total + 1}>${widths(columns)}<${Head} columns=${columns} sort=${sort} onSort=${onSort} onWidth=${onWidth} />
       <tbody>
         ${spacer('above', from)}
         ${visible.map(([index, row]) => html`<tr key=${row ? rowKey(row) : index} aria-rowindex=${index + 2}

@@ -55,13 +55,10 @@ export const loud = (alerts = []) => alerts.filter(({ muted }) => !muted);
 
 export const useAlertTally = () => loud(useAlerts().value?.alerts).length;
 
-/** The broker's name for the alert about a stalled group. */
-export const STALLED = 'group_stalled';
-
 const RANK = { critical: 0, warning: 1, notice: 2 };
 
 /** Causes sort before their effects, and data loss sorts first among a group's alerts. Unlisted alerts sort in the middle. */
-const WEIGHT = { no_quorum: -1, 'data-loss': 0, poison: 1, unassigned_partitions: 1, [STALLED]: 1, rebalances: 3, under_replicated: 3, lag: 4 };
+const WEIGHT = { no_quorum: -1, 'data-loss': 0, poison: 1, unassigned_partitions: 1, group_stalled: 1, rebalances: 3, under_replicated: 3, lag: 4 };
 const weight = ({ name }) => WEIGHT[name] ?? 2;
 
 /** Sorts by severity, then by weight, then oldest first. */
@@ -72,3 +69,21 @@ export const findings = ({ alerts, young }) => [...loud(alerts), ...loud(young)]
 
 /** The identity of an alert. */
 export const alertId = ({ name, group, broker, path = '', link = '' }) => [name, group ?? broker ?? '', path, link].join(' ');
+
+/** Alerts that report a broker as unavailable, starting with the most general. */
+const OUTAGES = ['no_quorum', 'broker_not_active', 'broker_unresponsive'];
+
+/** Merges the alerts that unavailable brokers cause into one, which has the others as its `effects`. Keeps the order. */
+export function mergeOutage(alerts) {
+  const related = alerts.filter(({ name, waits_for: brokers }) => OUTAGES.includes(name) || brokers?.length);
+  if (related.length < 2) return alerts;
+  const cause = OUTAGES.flatMap((name) => related.filter((alert) => alert.name === name))[0] ?? related[0];
+  const outage = {
+    ...cause,
+    severity: related[0].severity,
+    young: related.every(({ young }) => young),
+    waits_for: [...new Set(related.flatMap(({ waits_for: brokers, broker }) => brokers ?? [broker]))],
+    effects: related.filter((alert) => alert !== cause),
+  };
+  return alerts.flatMap((alert) => (alert === related[0] ? [outage] : related.includes(alert) ? [] : [alert]));
+}

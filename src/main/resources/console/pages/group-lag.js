@@ -6,8 +6,8 @@ import { Chart } from '../components/Chart.js';
 import { Table, sorted } from '../components/Table.js';
 import { Badge, Panel } from '../components/parts.js';
 import { Empty } from '../components/states.js';
-import { Place } from './group-trouble.js';
-import { partitionLink, topicLink } from './links.js';
+import { PARTITION_HEALTH, Place } from './group-trouble.js';
+import { memberHref, partitionLink, topicLink } from './links.js';
 
 const DRAWN = 2;
 const COLOURS = ['--series-2', '--series-3'];
@@ -15,6 +15,7 @@ const COLOURS = ['--series-2', '--series-3'];
 const columns = (group, members) => [
   { key: 'topic', title: 'Topic', sortable: true, least: 180, cell: ({ topic }) => topicLink(topic) },
   { key: 'partition', title: 'Partition', number: true, sortable: true, width: '96px', cell: (of) => partitionLink(of, of.partition) },
+  PARTITION_HEALTH,
   { key: 'committed', title: 'Committed offset', spare: true, number: true, sortable: true, width: '148px', cell: ({ committed }) => count(committed) },
   { key: 'end', title: 'End offset', spare: true, number: true, sortable: true, width: '120px', cell: ({ end }) => orUnknown(count, end) },
   { key: 'lag', title: 'Lag', number: true, sortable: true, width: '170px', cell: (partition) => html`<${Lag} partition=${partition} />` },
@@ -25,9 +26,9 @@ const columns = (group, members) => [
 
 /** The member that a partition is assigned to, by client ID and host. */
 function Member({ group, id, member }) {
-  if (!id) return html`<span class="quiet">unassigned</span>`;
+  if (!id) return html`<span class="quiet">${group.members.length ? 'unassigned' : 'no member'}</span>`;
   if (!member) return html`<span class="quiet" title=${id}>unassigned (member left)</span>`;
-  return html`<span class="nowrap" title=${id}>${member.client || 'no client ID'} <span class="quiet"><${Place} group=${group} member=${member} /></span></span>`;
+  return html`<span class="nowrap" title=${id}><${Link} href=${memberHref(group.group, id)}>${member.client || 'no client ID'}<//> <span class="quiet"><${Place} group=${group} member=${member} /></span></span>`;
 }
 
 /** Records that read_committed consumers receive only when a transaction ends. They do not count as lag. */
@@ -40,7 +41,8 @@ function Lag({ partition }) {
     ${lost > 0 && html`<${Badge} tone="bad" title="Retention deleted records before they were consumed">data loss<//>`}
     ${held > 0 && html`<${Link} class="badge warn" href="/console/transactions"
       title="Blocked by an open transaction: read_committed consumers receive these records when it ends">${count(held)} blocked<//>`}
-    ${lag === null && partition.committed !== null ? 'unknown' : count(lag)}</span>`;
+    ${partition.lag_is_upper_bound && lag > 0 && html`<span class="quiet" title="There is no committed offset, so the whole log counts">at most</span>`}
+    ${orUnknown(count, lag)}</span>`;
 }
 
 /** A chart of the total lag and of the partitions with the most lag, and a table of the current lag by partition. */

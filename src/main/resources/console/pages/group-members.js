@@ -3,12 +3,12 @@ import { ago, plural } from '../lib/format.js';
 import { get } from '../lib/api.js';
 import { useLoad } from '../lib/load.js';
 import { quotaLabel, waitText } from '../lib/quotas.js';
-import { Link } from '../lib/router.js';
+import { Link, useQuery } from '../lib/router.js';
 import { Table } from '../components/Table.js';
 import { Badge } from '../components/parts.js';
 import { Empty } from '../components/states.js';
 import { Place } from './group-trouble.js';
-import { accessHref } from './links.js';
+import { accessHref, memberHref } from './links.js';
 
 const SHOWN_PARTITIONS = 12;
 
@@ -31,6 +31,8 @@ function Throttled({ client, use }) {
 /** The members of a group and their assigned partitions. */
 export function GroupMembers({ name, group }) {
   const use = useLoad((signal) => get('/admin/quotas/use', {}, signal), [], { everyMs: 5_000 }).value?.clients;
+  const [{ member: chosen }] = useQuery();
+  const one = group.members.find(({ member }) => member === chosen);
   const owned = new Map();
   group.partitions.forEach((partition) => partition.owner && owned.set(partition.owner, [...(owned.get(partition.owner) ?? []), partition]));
   const columns = [
@@ -41,5 +43,6 @@ export function GroupMembers({ name, group }) {
     { key: 'member', title: 'Member ID', spare: true, width: '200px', cell: ({ member }) => html`<code class="quiet" title=${member}>${member.length > 24 ? `${member.slice(0, 10)}…${member.slice(-10)}` : member}</code>` },
   ];
   if (!group.members.length) return html`<${Empty} title="No active members">The committed offsets are retained, and new members resume from them.<//>`;
-  return html`<${Table} airy label="Members of ${name}" columns=${columns} rows=${[...group.members].sort((one, other) => `${one.client} ${one.host}`.localeCompare(`${other.client} ${other.host}`))} rowKey=${({ member }) => member} />`;
+  return html`${chosen && html`<p class="quiet">${one ? html`Only one member is shown. <${Link} href=${memberHref(name, '')}>Show all members<//>` : `Member ${chosen} has left the group.`}</p>`}
+    <${Table} airy label="Members of ${name}" columns=${/share/i.test(group.type) ? columns.filter(({ key }) => key !== 'partitions') : columns} rows=${one ? [one] : [...group.members].sort((one, other) => `${one.client} ${one.host}`.localeCompare(`${other.client} ${other.host}`))} rowKey=${({ member }) => member} />`;
 }

@@ -5,6 +5,7 @@ import { count, duration, plural } from '../lib/format.js';
 import { Table } from '../components/Table.js';
 import { Figure } from '../components/parts.js';
 import { Empty, Loaded } from '../components/states.js';
+import { PARTITION_HEALTH } from './group-trouble.js';
 import { partitionLink } from './links.js';
 
 const sum = (partitions, field) => partitions.reduce((all, partition) => all + (partition[field] ?? 0), 0);
@@ -15,6 +16,7 @@ const attempts = (of = []) => of.map(({ deliveries, records }) => `${count(recor
 
 const COLUMNS = [
   { key: 'partition', title: 'Partition', least: 130, cell: (of) => partitionLink(of) },
+  { ...PARTITION_HEALTH, cell: ({ status }) => status && PARTITION_HEALTH.cell(status) },
   { key: 'lag', title: 'Lag', number: true, width: '96px', about: 'Records that have not been processed yet, including those in flight', cell: ({ lag }) => count(lag) },
   { key: 'flight', title: 'In flight', number: true, width: '96px', about: 'Records currently acquired by a consumer', cell: ({ in_flight: flying }) => count(flying) },
   { key: 'resting', title: 'Released', spare: true, number: true, width: '96px', about: 'Released records that will be redelivered after their backoff', cell: ({ resting, released }) => count(resting === undefined ? undefined : resting + released) },
@@ -25,12 +27,13 @@ const COLUMNS = [
 ];
 
 /** The records of a share group by state: unprocessed, in flight, released, or awaiting the DLQ. */
-export function GroupShares({ name }) {
+export function GroupShares({ name, group }) {
+  const statuses = new Map(group.partitions.map((of) => [`${of.topic}-${of.partition}`, of]));
   const load = useLoad((signal) => get(path`/admin/groups/${name}/shares`, {}, signal), [name], { everyMs: 2_000 });
   return html`<${Loaded} from=${load} what="Loading share partitions">${({ partitions, unanswered }) => (partitions.length === 0
     ? html`<${Empty} title="No share partitions">Partitions appear here when a member subscribes to their topic.<//>`
     : html`<${Now} partitions=${partitions} partial=${unanswered.length > 0 || partitions.some(({ lag, start_offset: start }) => lag === null && start !== null)} />
-      <${Table} label="Partitions of the group" columns=${COLUMNS} rows=${partitions} rowKey=${({ topic, partition }) => `${topic}-${partition}`} />`)}<//>`;
+      <${Table} label="Partitions of the group" columns=${COLUMNS} rows=${partitions.map((of) => ({ ...of, status: statuses.get(`${of.topic}-${of.partition}`) }))} rowKey=${({ topic, partition }) => `${topic}-${partition}`} />`)}<//>`;
 }
 
 function Now({ partitions, partial }) {

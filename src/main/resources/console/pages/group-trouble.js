@@ -1,10 +1,13 @@
 import { html } from '../lib/html.js';
-import { STALLED, byUrgency, useAlerts } from '../lib/alerts.js';
+import { byUrgency, useAlerts } from '../lib/alerts.js';
 import { duration } from '../lib/format.js';
-import { isSilent, stallReason } from '../lib/stall.js';
+import { healthOf } from '../lib/health.js';
+import { Link } from '../lib/router.js';
+import { isSilent, stallCause } from '../lib/stall.js';
 import { Badge } from '../components/parts.js';
+import { HEALTH_COLUMN, Health } from '../components/Health.js';
 import { Findings } from '../components/Findings.js';
-import { hostOf } from './links.js';
+import { hostOf, recordHref } from './links.js';
 
 /** The host of a member, or a warning if the member blocks a rebalance or has stopped sending heartbeats. */
 export function Place({ group, member }) {
@@ -13,13 +16,20 @@ export function Place({ group, member }) {
   return html`<${Badge} tone="warn" title="Last seen at ${hostOf(member)}. Members send a heartbeat every few seconds. This member will be removed when its session times out.">silent for ${duration(member.since_heard_ms)}<//>`;
 }
 
+/** The health of a partition, with a link to the first unconsumed record if it is stuck there. */
+export const PARTITION_HEALTH = {
+  ...HEALTH_COLUMN,
+  cell: (of) => html`<span class="nowrap"><${Health} of=${of} />${healthOf(of).tone === 'bad' && of.lag > 0 && html` <${Link} href=${recordHref(of, of.next_offset)}
+    title="The first unconsumed record. A stalled consumer is stuck on it or on a later record of the same poll.">at offset ${of.next_offset}<//>`}</span>`,
+};
+
 /** The problems of a group, most urgent first. */
 export function GroupTrouble({ group }) {
   const { alerts = [], young = [] } = useAlerts().value ?? {};
-  const message = stallReason(group);
-  const said = message && (group.members.length ? STALLED : 'unassigned_partitions'); // The alert that would duplicate the message.
-  const found = [...alerts, ...young].filter((alert) => alert.group === group.group && alert.name !== said).sort(byUrgency);
-  const since = group.since_commit_ms === null ? null : Date.now() - group.since_commit_ms;
-  const all = message ? [{ name: STALLED, severity: 'critical', message, since }, ...found] : found;
+  const { alert: name, tone } = healthOf(group);
+  const found = [...alerts, ...young].filter((alert) => alert.group === group.group && alert.name !== name).sort(byUrgency);
+  const severity = tone === 'bad' ? 'critical' : name ? 'warning' : 'notice';
+  const explained = group.health_message && group.health !== 'keeping_up';
+  const all = explained ? [{ name, severity, message: `${group.health_message} ${name ? stallCause(group) : ''}` }, ...found] : found;
   return all.length > 0 && html`<${Findings} label="Group problems" alerts=${all} here />`;
 }

@@ -4,6 +4,7 @@ import { get, path } from '../lib/api.js';
 import { useLoad } from '../lib/load.js';
 import { Link, navigate, partOf, useQuery } from '../lib/router.js';
 import { ago, count, duration, orUnknown, plural } from '../lib/format.js';
+import { Health } from '../components/Health.js';
 import { Page } from '../components/Page.js';
 import { ChangeButton, Figure, PageHead, Tabs } from '../components/parts.js';
 import { Failed, Loading, Problem } from '../components/states.js';
@@ -65,22 +66,23 @@ export default function GroupPage({ params: { group: name } }) {
   const members = group.members.length;
   const busy = members ? `The group has ${plural(members, 'active member')}. Stop its consumers first.` : '';
   return html`<${Page}>
-    <${PageHead} title=${name} about=${html`<span class="bar"><${GroupState} state=${group.state} /><span class="quiet">${group.type} protocol</span>
+    <${PageHead} title=${name} about=${html`<span class="bar"><${Health} of=${group} /><${GroupState} state=${group.state} /><span class="quiet">${group.type} protocol</span>
       <${Link} href=${accessHref('rules', { type: 'GROUP', name })}>ACLs<//></span>`}>
-      <${ChangeButton} needs=${{ group: 'READ', of: name }} onClick=${() => setDialog('reset')} reason=${busy || (group.partitions.length ? '' : 'The group has no committed offsets.')}>Reset offsets<//>
+      <${ChangeButton} needs=${{ group: 'READ', of: name }} onClick=${() => setDialog('reset')} reason=${busy || (shares && 'Use millrace group reset-offsets for a share group.') || (group.partitions.length ? '' : 'The group has no committed offsets.')}>Reset offsets<//>
       <${ChangeButton} needs=${{ group: 'DELETE', of: name }} class="danger" onClick=${() => setDialog('delete')} reason=${busy}>Delete<//>
     <//>
     <${Problem} error=${watch.error} />
-    ${!shares && html`<${GroupTrouble} group=${group} /><${Figures} group=${group} />`}
+    <${GroupTrouble} group=${group} />
+    ${!shares && html`<${Figures} group=${group} />`}
     <${Tabs} current=${tab} href=${(each) => groupHref(name) + (each === 'lag' || each === 'shares' ? '' : `?tab=${each}`)}
       tabs=${[shares ? ['shares', 'Records'] : ['lag', 'Lag', count(group.partitions.length)], ...(streams ? [['tasks', 'Tasks']] : []), ['members', 'Members', count(members)], ['history', 'Rebalances', count(group.rebalance_count)]]} />
-    ${tab === 'shares' && html`<${GroupShares} name=${name} />`}
+    ${tab === 'shares' && html`<${GroupShares} name=${name} group=${group} />`}
     ${tab === 'lag' && html`<${GroupLag} group=${group} points=${points} />`}
     ${tab === 'tasks' && html`<${GroupTasks} name=${name} />`}
     ${tab === 'members' && html`<${GroupMembers} name=${name} group=${group} />`}
     ${tab === 'history' && html`<${GroupHistory} name=${name} />`}
     ${dialog === 'reset' && html`<${ResetGroupDialog} name=${name} partitions=${group.partitions} onClose=${close} onDone=${watch.reload} />`}
-    ${dialog === 'delete' && html`<${DeleteGroupDialog} name=${name} partitions=${group.partitions} onClose=${close} onDone=${() => navigate('/console/groups')} />`}
+    ${dialog === 'delete' && html`<${DeleteGroupDialog} name=${name} partitions=${group.partitions.filter(({ committed }) => committed !== null)} onClose=${close} onDone=${() => navigate('/console/groups')} />`}
   <//>`;
 }
 

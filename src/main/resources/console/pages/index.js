@@ -29,23 +29,35 @@ import { match } from '../lib/router.js';
  * In navigation order. `g` followed by `key` is the shortcut, and `icon` is from components/Icon.js. Entries with `ofCluster` are hidden
  * from users without DESCRIBE on the cluster.
  */
-export const NAVIGATION = [
-  { name: 'overview', label: 'Overview', href: '/', key: 'o', icon: 'overview', ofCluster: true },
-  { name: 'topics', label: 'Topics', href: '/console/topics', key: 't', icon: 'topics' },
-  { name: 'messages', label: 'Messages', href: '/console/messages', key: 'm', icon: 'messages' },
-  { name: 'partitions', label: 'Partitions', href: '/console/partitions', key: 'p', icon: 'partitions' },
-  { name: 'groups', label: 'Groups', href: '/console/groups', key: 'g', icon: 'groups' },
-  { name: 'dead-letters', label: 'Dead-letter queues', href: '/console/dead-letters', key: 'd', icon: 'dlq', ofCluster: true },
-  { name: 'schedules', label: 'Schedules', href: '/console/schedules', key: 'l', icon: 'clock' },
-  { name: 'transactions', label: 'Transactions', href: '/console/transactions', key: 'x', icon: 'transactions' },
-  { name: 'subjects', label: 'Schemas', href: '/console/subjects', key: 's', icon: 'schemas' },
-  { name: 'tables', label: 'Tables', href: '/console/tables', key: 'q', icon: 'tables' },
-  { name: 'brokers', label: 'Brokers', href: '/console/brokers', key: 'b', icon: 'brokers', ofCluster: true },
-  { name: 'mirrors', label: 'Mirrors', href: '/console/mirrors', key: 'r', icon: 'link', ofCluster: true },
-  { name: 'access', label: 'Access', href: '/console/access', key: 'u', icon: 'access', ofCluster: true },
-  { name: 'audit', label: 'Audit log', href: '/console/audit', key: 'h', icon: 'audit', ofCluster: true },
-  { name: 'alerts', label: 'Alerts', href: '/console/alerts', key: 'a', icon: 'alerts', ofCluster: true },
+export const NAVIGATION_GROUPS = [
+  { heading: '', entries: [
+    { name: 'overview', label: 'Overview', href: '/', key: 'o', icon: 'overview', ofCluster: true },
+    { name: 'alerts', label: 'Alerts', href: '/console/alerts', key: 'a', icon: 'alerts', ofCluster: true },
+  ] },
+  { heading: 'Data', entries: [
+    { name: 'topics', label: 'Topics', href: '/console/topics', key: 't', icon: 'topics' },
+    { name: 'messages', label: 'Messages', href: '/console/messages', key: 'm', icon: 'messages' },
+    { name: 'subjects', label: 'Schemas', href: '/console/subjects', key: 's', icon: 'schemas' },
+    { name: 'schedules', label: 'Schedules', href: '/console/schedules', key: 'l', icon: 'clock' },
+    { name: 'tables', label: 'Tables', href: '/console/tables', key: 'q', icon: 'tables' },
+  ] },
+  { heading: 'Applications', entries: [
+    { name: 'groups', label: 'Groups', href: '/console/groups', key: 'g', icon: 'groups' },
+    { name: 'dead-letters', label: 'Dead-letter queues', href: '/console/dead-letters', key: 'd', icon: 'dlq', ofCluster: true },
+    { name: 'transactions', label: 'Transactions', href: '/console/transactions', key: 'x', icon: 'transactions' },
+  ] },
+  { heading: 'Cluster', entries: [
+    { name: 'brokers', label: 'Brokers', href: '/console/brokers', key: 'b', icon: 'brokers', ofCluster: true },
+    { name: 'partitions', label: 'Partitions', href: '/console/partitions', key: 'p', icon: 'partitions' },
+    { name: 'mirrors', label: 'Mirrors', href: '/console/mirrors', key: 'r', icon: 'link', ofCluster: true },
+  ] },
+  { heading: 'Security', entries: [
+    { name: 'access', label: 'Access', href: '/console/access', key: 'u', icon: 'access', ofCluster: true },
+    { name: 'audit', label: 'Audit log', href: '/console/audit', key: 'h', icon: 'audit', ofCluster: true },
+  ] },
 ];
+
+export const NAVIGATION = NAVIGATION_GROUPS.flatMap(({ entries }) => entries);
 
 /** `section` is the navigation entry of a page. `crumb` returns its breadcrumb. */
 const PAGES = [

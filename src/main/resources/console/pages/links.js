@@ -13,6 +13,10 @@ export const accessHref = (tab, query = {}) => url('/console/access', { tab: tab
 
 export const messagesHref = (topic, query = {}) => url(path`/console/messages/${topic}`, query);
 
+/** The Messages page with one record open. */
+export const recordHref = ({ topic, partition }, offset) => messagesHref(topic, { at: `${partition}:${offset}`, partitions: partition, mode: 'oldest', from: `offset:${offset}` });
+export const memberHref = (group, member) => url(groupHref(group), { tab: 'members', member });
+
 export const topicLink = (topic) => html`<${Link} href=${topicHref(topic)} title=${topic}>${topic}<//>`;
 export const partitionLink = (of, text = `${of.topic}-${of.partition}`) => html`<${Link} href=${partitionHref(of)} title="${of.topic}-${of.partition}">${text}<//>`;
 export const messagesButton = (topic, query) => html`<${Link} class="button" href=${messagesHref(topic, query)}><${Icon} name="messages" />Messages<//>`;

@@ -2,6 +2,7 @@ import { useEffect } from '../vendor/preact-hooks.js';
 import { html } from '../lib/html.js';
 import { get } from '../lib/api.js';
 import { findings, useAlerts } from '../lib/alerts.js';
+import { isHealthAlert } from '../lib/health.js';
 import { useLoad } from '../lib/load.js';
 import { useCluster, useRefusal } from '../lib/live.js';
 import { Link, navigate } from '../lib/router.js';
@@ -16,8 +17,9 @@ import { REPORTED, ReportAge } from '../components/ReportAge.js';
 import { BrokerDisks, BrokerState } from './brokers.js';
 import { brokerHref } from './links.js';
 import { Traffic, useTraffic } from './overview-traffic.js';
+import { BusiestTopics, UnhealthyGroups, useUnhealthyGroups } from './overview-workload.js';
 
-/** Current problems, brokers and traffic, in that order. */
+/** Current problems, groups and topics, brokers and traffic, in that order. */
 export default function OverviewPage() {
   const cluster = useCluster();
   const refusal = useRefusal();
@@ -27,26 +29,28 @@ export default function OverviewPage() {
   }, [refusal]);
   const disks = useLoad((signal) => get('/admin/disks', REPORTED, signal), [], { everyMs: 15_000 });
   const alerts = useAlerts();
+  const groups = useUnhealthyGroups(alerts.value?.alerts);
   if (refusal) return html`<${Page} />`;
   if (!cluster) return html`<${Page}><${PageHead} title="Overview" /><${ClusterUnseen} what="Loading cluster status" /><//>`;
   const { brokers, counts } = cluster;
   return html`<${Page}>
     <${PageHead} title="Overview" about=${`${plural(brokers.length, 'broker')}, ${plural(counts.topics, 'topic')}, ${plural(counts.partitions, 'partition')}`} />
-    <${Loaded} from=${alerts} what="Loading alerts">${(found) => html`<${Standing} found=${found} cluster=${cluster} />`}<//>
+    <${Loaded} from=${alerts} what="Loading alerts">${(found) => html`<${Standing} found=${found} cluster=${cluster} unhealthy=${groups.rows.length > 0} />`}<//>
+    <div class="columns"><${UnhealthyGroups} groups=${groups} /><${BusiestTopics} /></div>
     <${Panel} title="Brokers" actions=${html`<${ReportAge} of=${disks.value?.disks} />`}><${Table} bare label="Brokers" columns=${brokerColumns(disks.value)} rows=${brokers} rowKey=${({ id }) => id} /><//>
     <${Now} cluster=${cluster} />
   <//>`;
 }
 
-/** The list of current problems, or one green line if there are none. */
-function Standing({ found, cluster }) {
-  const wrong = findings(found);
+/** The list of current problems, or one green line if there are none. Unhealthy groups have their own panel. */
+function Standing({ found, cluster, unhealthy }) {
+  const wrong = findings(found).filter((alert) => !unhealthy || !isHealthAlert(alert));
   const down = cluster.brokers.some(({ state }) => state === 'UNREACHABLE');
   const muted = found.alerts.filter((alert) => alert.muted).length;
   return html`<section class="standing-now" aria-label="Current problems">
     ${wrong.length > 0
       ? html`<${Findings} label="Current problems" alerts=${wrong} />`
-      : !down && html`<p class="all-well"><${Icon} name="check" /><span><strong>The cluster is healthy.</strong> ${cluster.brokers.length === 1 ? 'The broker is online' : `All ${count(cluster.brokers.length)} brokers are online`}, and no partition, disk or group needs attention.</span></p>`}
+      : !down && !unhealthy && html`<p class="all-well"><${Icon} name="check" /><span><strong>The cluster is healthy.</strong> ${cluster.brokers.length === 1 ? 'The broker is online' : `All ${count(cluster.brokers.length)} brokers are online`}, and no partition, disk or group needs attention.</span></p>`}
     ${wrong.some(({ young }) => young) && html`<p class="quiet">Problems shown in gray have just started. If a broker restart caused them, they clear automatically.</p>`}
     ${found.notices.length > 0 && html`<${Findings} label="Notices" alerts=${found.notices} />`}
     ${muted > 0 && html`<p class="quiet"><${Link} href="/console/alerts">${plural(muted, 'alert is', 'alerts are')} muted<//></p>`}

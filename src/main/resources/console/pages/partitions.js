@@ -73,7 +73,7 @@ function PartitionList({ state, search }) {
   const columns = [
     { key: 'choose', title: 'Select', hidden: true, width: '40px', cell: (row) => html`<input type="checkbox" aria-label="Select ${id(row)}" checked=${chosen.has(id(row))}
       onChange=${(event) => choose(row, event.currentTarget.checked)} />` },
-    { key: 'topic', title: 'Partition', cell: (row) => partitionLink(row) },
+    { key: 'topic', title: 'Partition', text: id, cell: (row) => partitionLink(row) },
     { key: 'replicas', title: 'Replicas', width: '190px', about: 'Filled: leader. Dashed: not in the ISR.', cell: (row) => html`<${Nodes} partition=${row} />` },
     { key: 'state', title: 'State', width: '150px', cell: (row) => html`<${PartitionState} partition=${row} />` },
     { key: 'leader', title: 'Leader', number: true, width: '90px', cell: ({ leader }) => (leader < 0 ? 'none' : leader) },

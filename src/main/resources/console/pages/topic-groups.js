@@ -2,14 +2,16 @@ import { html } from '../lib/html.js';
 import { get, path } from '../lib/api.js';
 import { useLoad } from '../lib/load.js';
 import { count, duration, orUnknown } from '../lib/format.js';
+import { GroupState } from './groups.js';
 import { groupLink } from './links.js';
 import { Table } from '../components/Table.js';
-import { Badge } from '../components/parts.js';
+import { HEALTH_COLUMN } from '../components/Health.js';
 import { Empty, Incomplete, Loaded } from '../components/states.js';
 
 const COLUMNS = [
   { key: 'group', title: 'Group', cell: ({ group_id: id }) => groupLink(id) },
-  { key: 'state', title: 'State', width: '170px', cell: ({ state }) => html`<${Badge} tone=${/stable/i.test(state) ? 'good' : ''}>${state}<//>` },
+  HEALTH_COLUMN,
+  { key: 'state', title: 'State', width: '170px', cell: ({ state }) => html`<${GroupState} state=${state} />` },
   { key: 'type', title: 'Protocol', width: '120px', cell: ({ type }) => type },
   { key: 'members', title: 'Members', number: true, width: '110px', cell: ({ members }) => count(members) },
   { key: 'lag', title: 'Lag', number: true, width: '130px', about: 'Records not yet consumed', cell: ({ lag }) => orUnknown(count, lag) },

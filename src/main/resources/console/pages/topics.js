@@ -3,7 +3,7 @@ import { html } from '../lib/html.js';
 import { get } from '../lib/api.js';
 import { usePages } from '../lib/load.js';
 import { useKey } from '../lib/keys.js';
-import { useReadOnly } from '../lib/live.js';
+import { useCluster, useReadOnly } from '../lib/live.js';
 import { useNoCreation, useSeesCluster } from '../lib/rights.js';
 import { navigate, useQuery } from '../lib/router.js';
 import { bytes, bytesPerSecond, compact, count, orUnknown, plural } from '../lib/format.js';
@@ -20,18 +20,18 @@ import { ConfigureTopicsDialog, DeleteTopicsDialog, EmptyTopicsDialog } from './
 
 const PAGE_SIZE = 100;
 
-const columns = (chosen, choose, owned) => [
+const columns = (chosen, choose, owned, troubled) => [
   { key: 'choose', title: 'Select', hidden: true, spare: true, width: '38px', cell: ({ name, internal }) => !internal && html`<input type="checkbox" aria-label="Select ${name}"
     checked=${chosen.has(name)} onChange=${(event) => choose(name, event.currentTarget.checked)} />` },
-  { key: 'name', title: 'Name', sortable: true, least: 124, cell: ({ name, description, view_of: viewOf }) => html`${topicLink(name)}${viewOf && html` <small>view of ${viewOf}</small>`}${description && html` <small title=${description}>${description}</small>`}` },
+  { key: 'name', title: 'Name', sortable: true, least: 124, text: ({ name }) => name, cell: ({ name, description, view_of: viewOf }) => html`${topicLink(name)}${viewOf && html` <small>view of ${viewOf}</small>`}${description && html` <small title=${description}>${description}</small>`}` },
   ...(owned ? [{ key: 'owner', title: 'Owner', spare: true, width: '130px', cell: ({ owner }) => html`<span title=${owner}>${owner}</span>` }] : []),
-  { key: 'state', title: 'State', spare: true, width: '160px', cell: (topic) => html`<${TopicState} topic=${topic} />` },
-  { key: 'partitions', title: 'Partitions', spare: true, number: true, sortable: true, width: '116px', cell: ({ partitions }) => count(partitions) },
-  { key: 'replication_factor', title: 'Replicas', spare: true, number: true, width: '90px', cell: ({ replication_factor: replicas }) => replicas },
-  { key: 'records', title: 'Records', number: true, sortable: true, width: '108px', cell: ({ records }) => orUnknown(compact, records) },
-  { key: 'size', title: 'Size', number: true, sortable: true, width: '100px', about: 'Total size of the leader replicas', cell: (topic) => orUnknown(bytes, topic.size_bytes) },
-  { key: 'rate', title: 'Bytes in', spare: true, number: true, sortable: true, width: '110px', cell: (topic) => orUnknown(bytesPerSecond, topic.bytes_in_per_s) },
-  { key: 'out', title: 'Bytes out', spare: true, number: true, width: '110px', cell: (topic) => orUnknown(bytesPerSecond, topic.bytes_out_per_s) },
+  { key: 'state', title: 'State', spare: true, width: troubled ? '160px' : '92px', cell: (topic) => html`<${TopicState} topic=${topic} />` },
+  { key: 'partitions', title: 'Partitions', spare: true, number: true, sortable: true, width: '102px', cell: ({ partitions }) => count(partitions) },
+  { key: 'replication_factor', title: 'Replicas', spare: true, number: true, width: '80px', cell: ({ replication_factor: replicas }) => replicas },
+  { key: 'records', title: 'Records', number: true, sortable: true, width: '92px', cell: ({ records }) => orUnknown(compact, records) },
+  { key: 'size', title: 'Size', number: true, sortable: true, width: '88px', about: 'Total size of the leader replicas', cell: (topic) => orUnknown(bytes, topic.size_bytes) },
+  { key: 'rate', title: 'Bytes in', spare: true, number: true, sortable: true, width: '96px', cell: (topic) => orUnknown(bytesPerSecond, topic.bytes_in_per_s) },
+  { key: 'out', title: 'Bytes out', spare: true, number: true, width: '96px', cell: (topic) => orUnknown(bytesPerSecond, topic.bytes_out_per_s) },
 ];
 
 function TopicState({ topic }) {
@@ -97,6 +97,7 @@ export default function TopicsPage() {
 }
 
 function TopicList({ pages, search, sort, onSort, chosen, onChoose }) {
+  const troubled = useCluster(({ counts }) => counts.leaderless + counts.under_replicated > 0) ?? true; // Only then is the state a long text.
   const seesAll = useSeesCluster();
   if (pages.total === undefined) return pages.error ? html`<${Failed} error=${pages.error} retry=${pages.reload} />` : html`<${Loading} />`;
   if (pages.total === 0) {
@@ -108,5 +109,5 @@ function TopicList({ pages, search, sort, onSort, chosen, onChoose }) {
   }
   // Hide the owner column if no topic on the first page has an owner.
   const owned = Array.from({ length: Math.min(pages.total, PAGE_SIZE) }, (unused, index) => pages.rowAt(index)).some((topic) => topic?.owner);
-  return html`<${VirtualTable} label="Topics" columns=${columns(chosen, onChoose, owned)} pages=${pages} rowKey=${({ id }) => id} sort=${sort} onSort=${onSort} />`;
+  return html`<${VirtualTable} label="Topics" columns=${columns(chosen, onChoose, owned, troubled)} pages=${pages} rowKey=${({ id }) => id} sort=${sort} onSort=${onSort} />`;
 }

@@ -151,13 +151,12 @@ class ModulesIT {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-                    m.stallReason({ state: 'Stable', lag: 5, lag_ms: 90000, since_commit_ms: 300000, members: [{ client: 'a', host: '/10.0.0.1', since_heard_ms: 40000 }] }) | The group is stalled: lag is 5 records, and it has not committed for 5 min. No recent heartbeat from a on 10.0.0.1. Restart it.
-                    m.stallReason({ state: 'Empty', lag: 1, lag_ms: 90000, since_commit_ms: 300000, members: [] }) | The group has no active members, and lag is 1 record. Start its consumers.
-                    m.stallReason({ state: 'Stable', lag: 5, lag_ms: 90000, since_commit_ms: 3000, members: [] }) | ``
-                    m.stallReason({ state: 'Empty', lag: 7, lag_ms: 90000, since_commit_ms: 300000, members: [], last_trouble: 'member a-48ef5bfa-ea14-4dd7-98d7-3193a6fe1d47 sent no heartbeat for 45000 ms' }) | The group has no active members, and lag is 7 records. Its consumers were lost: member a sent no heartbeat for 45 s. They may be hung. Restart them.
+                    m.stallCause({ state: 'Stable', members: [{ client: 'a', host: '/10.0.0.1', since_heard_ms: 40000 }] }) | No recent heartbeat from a on 10.0.0.1.
+                    m.stallCause({ state: 'Empty', members: [] }) | ``
+                    m.stallCause({ state: 'Empty', members: [], last_failure_reason: 'member a-48ef5bfa-ea14-4dd7-98d7-3193a6fe1d47 sent no heartbeat for 45000 ms' }) | Its consumers were lost: member a sent no heartbeat for 45 s.
                     m.isSilent({ state: 'PreparingRebalance' }, { since_heard_ms: 40000 }) | false
                     """)
-    void aGroupThatStandsStillSaysWhyFirst(String expression, String result) {
+    void namesTheLikelyCauseOfAStall(String expression, String result) {
         assertThat(ask("stall.js", expression)).isEqualTo(result);
     }
 

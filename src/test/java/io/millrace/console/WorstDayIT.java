@@ -56,6 +56,9 @@ class WorstDayIT {
                             .getInteger("broker"))
                     .as("others tell the past of a broker that is away")
                     .isEqualTo(3);
+            assertThat(browser.all("[aria-label='Current problems'] li:has(a[href$='/brokers/3'])"))
+                    .as("one outage is one row")
+                    .hasSize(1);
             browser.screenshot("overview-broker-away");
 
             browser.press("Recover broker 3");
@@ -71,6 +74,9 @@ class WorstDayIT {
             assertThat(browser.await("dialog button.primary").isEnabled()).isFalse();
             browser.press("Cancel");
 
+            if (InstalledFeatures.contains("balancer")) {
+                switchBalancer(browser);
+            }
             takeBackAMove(browser);
 
             browser.open("/console/partitions?search=copied");
@@ -104,6 +110,17 @@ class WorstDayIT {
             browser.open("/");
             browser.await(".all-well");
         }
+    }
+
+    private static void switchBalancer(BrowserSession browser) {
+        browser.open("/console/brokers");
+        browser.await(".balancer", "not replaced while balance=off");
+        browser.screenshot("balancer-off");
+        browser.press("Required moves");
+        browser.await("dialog .plan", "dead brokers");
+        browser.screenshot("balancer-switch");
+        browser.press("Apply");
+        browser.await("[aria-label='Balancer mode'] [aria-pressed=true]", "Required moves");
     }
 
     /** The page searches the audit topic. */

@@ -11,6 +11,7 @@ import io.millrace.testkit.InProcessCommand;
 import io.millrace.testkit.PolledGroup;
 import io.millrace.testkit.RequiresFeature;
 import io.millrace.testkit.TestBroker;
+import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -63,6 +65,35 @@ class GroupCommandsIT {
         assertThat(succeed(broker, "group", "describe", group)).containsPattern(topic + " +0 +0");
         succeed(broker, "group", "delete", group, "--yes");
         assertThat(succeed(broker, "group", "list")).doesNotContain(group);
+    }
+
+    @Test
+    void countsPartitionsWithoutACommittedOffsetAndPrintsJson(ClientSession session) throws Exception {
+        String topic = session.topic(2, Map.of());
+        TestBroker broker = session.broker();
+        try (var producer = Clients.producer(broker.bootstrap(), Map.of());
+                var consumer = Clients.consumer(
+                        broker.bootstrap(), Map.of("group.id", group, "auto.offset.reset", "earliest"))) {
+            for (int i = 0; i < 6; i++) {
+                producer.send(new ProducerRecord<>(topic, i % 2, "key", "value"))
+                        .get();
+            }
+            consumer.subscribe(List.of(topic));
+            Await.until(
+                    "the consumer has joined",
+                    () -> !consumer.poll(Duration.ofMillis(100)).isEmpty());
+            consumer.commitSync(Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(1)));
+        }
+
+        JsonObject described = new JsonObject(succeed(broker, "group", "describe", group, "--lag", "--json"));
+
+        assertThat(described.getJsonArray("groups").getJsonObject(0).getLong("lag"))
+                .isEqualTo(5);
+        assertThat(succeed(broker, "group", "list", "--lag", "--state", "empty", "--type", "classic"))
+                .containsPattern(group + " +Classic +Empty +5");
+        assertThat(new JsonObject(succeed(broker, "group", "reset-offsets", group, "--to", "latest", "--json"))
+                        .getJsonArray("offsets"))
+                .containsExactly(JsonObject.of("topic", topic, "partition", 0, "before", 1, "offset", 3));
     }
 
     @Test

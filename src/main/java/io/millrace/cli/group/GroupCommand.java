@@ -20,7 +20,8 @@ public final class GroupCommand implements Runnable {
 
     public static CommandLine withSubcommands(Console console, Clock clock, List<GroupSubcommand> more) {
         CommandLine line = new CommandLine(new GroupCommand())
-                .addSubcommand("list", new GroupListCommand(console))
+                .addSubcommand("list", new GroupListCommand(console, clock))
+                .addSubcommand("health", new GroupHealthCommand(console))
                 .addSubcommand("describe", new GroupDescribeCommand(console, clock))
                 .addSubcommand("members", new GroupMembersCommand(console))
                 .addSubcommand("tasks", new GroupTasksCommand(console))

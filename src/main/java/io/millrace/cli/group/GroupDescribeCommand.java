@@ -5,18 +5,14 @@ import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.JsonOption;
 import io.millrace.cli.terminal.Table;
 import io.millrace.common.Clock;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.SortedMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,11 +22,23 @@ import picocli.CommandLine.Parameters;
 /** Shows the state of groups and their committed offset in each partition. */
 @Command(name = "describe", description = "Show the state and committed offsets of groups.")
 final class GroupDescribeCommand implements Callable<Integer> {
-    private static final String NOTHING = "-";
-    private static final String UNKNOWN = "unknown";
+    record Result(List<Described> groups) {}
+
+    record Described(
+            String groupId,
+            String type,
+            String state,
+            int members,
+            String assignor,
+            int coordinator,
+            @Nullable Long lag,
+            List<GroupOffsets.Partition> partitions) {}
 
     private final Console console;
     private final Clock clock;
+
+    @Mixin
+    private JsonOption json = new JsonOption();
 
     @Mixin
     private ClientOptions client = new ClientOptions();
@@ -51,101 +59,70 @@ final class GroupDescribeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, ExecutionException {
-        boolean complete = true;
+        List<Described> described = new ArrayList<>();
         try (Groups groups = Groups.connect(client)) {
+            GroupOffsets offsets = new GroupOffsets(groups, client, clock);
             for (ConsumerGroupDescription group : groups.describe(groupIds).values()) {
-                printHeading(group);
-                complete &= printOffsets(groups, group);
+                List<GroupOffsets.Partition> partitions = offsets.read(group, lag);
+                described.add(new Described(
+                        group.groupId(),
+                        group.type().toString(),
+                        group.groupState().toString(),
+                        group.members().size(),
+                        group.partitionAssignor(),
+                        group.coordinator().id(),
+                        lag ? GroupOffsets.totalLag(partitions) : null,
+                        partitions));
             }
         }
-        if (!complete) {
+        json.print(console, new Result(described), result -> result.groups().forEach(this::print));
+        if (lag && described.stream().anyMatch(group -> group.lag() == null)) {
             throw CommandFailure.failed("The lag of some partitions is unknown. See 'millrace cluster status'.");
         }
         return ExitCode.OK;
     }
 
-    private void printHeading(ConsumerGroupDescription group) {
-        String assignor = group.partitionAssignor().isEmpty() ? "" : ", assignor " + group.partitionAssignor();
-        console.println("Group " + group.groupId() + ", " + group.type() + ", " + group.groupState() + ", "
-                + DisplayFormat.count(group.members().size(), "member") + assignor + ", coordinator "
-                + group.coordinator().idString());
-    }
-
-    /** Prints the table, and returns whether all of its values are known. */
-    private boolean printOffsets(Groups groups, ConsumerGroupDescription group)
-            throws InterruptedException, ExecutionException {
-        SortedMap<TopicPartition, OffsetAndMetadata> committed = groups.committedOffsets(group.groupId());
-        Map<TopicPartition, String> owners = Groups.owners(group);
-        SortedMap<TopicPartition, String> partitions = Groups.byName();
-        committed.keySet().forEach(partition -> partitions.put(partition, NOTHING));
-        partitions.putAll(owners);
-        Map<TopicPartition, Long> ends =
-                lag ? groups.lastStableOffsets(partitions.keySet()) : Map.<TopicPartition, Long>of();
-        UnreadAges.Unread unread = new UnreadAges(client).readFirstUnread(unread(committed, ends), ends);
+    private void print(Described group) {
+        String assignor = group.assignor().isEmpty() ? "" : ", assignor " + group.assignor();
+        console.println("Group " + group.groupId() + ", " + group.type() + ", " + group.state() + ", "
+                + DisplayFormat.count(group.members(), "member") + assignor + ", coordinator " + group.coordinator());
         Table table = lag
                 ? new Table("topic", "partition", "committed", "end", "lag", "seconds", "owner")
                 : new Table("topic", "partition", "committed", "owner");
-        long total = 0;
-        for (Map.Entry<TopicPartition, String> entry : partitions.entrySet()) {
-            TopicPartition partition = entry.getKey();
-            @Nullable OffsetAndMetadata position = committed.get(partition);
-            List<Object> cells = new ArrayList<>(
-                    List.of(partition.topic(), partition.partition(), position == null ? NOTHING : position.offset()));
-            if (lag && !ends.containsKey(partition)) {
-                cells.addAll(List.of(UNKNOWN, UNKNOWN, UNKNOWN));
-            } else if (lag) {
-                long end = Groups.known(ends, partition);
-                cells.add(end);
-                long records = position == null || unread.emptyPartitions().contains(partition)
-                        ? 0
-                        : lag(position.offset(), end);
-                cells.add(position == null ? NOTHING : records);
-                cells.add(
-                        position == null
-                                ? NOTHING
-                                : seconds(records, unread.timestampsMs().get(partition)));
-                total += records;
+        for (GroupOffsets.Partition each : group.partitions()) {
+            List<Object> cells =
+                    new ArrayList<>(List.of(each.topic(), each.partition(), Cells.orDash(each.committedOffset())));
+            if (lag) {
+                Long seconds = each.lagMs() == null ? null : each.lagMs() / 1_000;
+                cells.addAll(List.of(
+                        Cells.orUnknown(each.endOffset()),
+                        Cells.orUnknown(each.lag()),
+                        each.lag() == null ? Cells.orUnknown(seconds) : Cells.orDash(seconds)));
             }
-            cells.add(entry.getValue());
+            cells.add(Cells.orDash(each.owner()));
             table.row(cells.toArray());
         }
         table.print(console);
-        int unknown = lag ? partitions.size() - ends.size() : 0;
+        if (lag) {
+            console.println("Total lag: " + total(group));
+        }
+    }
+
+    private static String total(Described group) {
+        String records = DisplayFormat.count(GroupOffsets.knownLag(group.partitions()), "record");
+        long unknown =
+                group.partitions().stream().filter(each -> each.lag() == null).count();
         if (unknown > 0) {
-            console.println("Total lag: unknown, at least " + DisplayFormat.count(total, "record")
-                    + ". No leader responded for " + DisplayFormat.count(unknown, "partition") + ".");
-        } else if (lag) {
-            int uncommitted = partitions.size() - committed.size();
-            console.println("Total lag: " + DisplayFormat.count(total, "record")
-                    + (uncommitted > 0
-                            ? ", not counting " + DisplayFormat.count(uncommitted, "partition")
-                                    + " without a committed offset"
-                            : ""));
+            return "unknown, at least " + records + ". No leader responded for "
+                    + DisplayFormat.count(unknown, "partition") + ".";
         }
-        return unknown == 0;
-    }
-
-    private static Map<TopicPartition, Long> unread(
-            Map<TopicPartition, OffsetAndMetadata> committed, Map<TopicPartition, Long> ends) {
-        Map<TopicPartition, Long> unread = new HashMap<>();
-        committed.forEach((partition, position) -> {
-            if (lag(position.offset(), ends.getOrDefault(partition, 0L)) > 0) {
-                unread.put(partition, position.offset());
-            }
-        });
-        return unread;
-    }
-
-    /** Returns the age of the first unconsumed record, or no value if it could not be read. */
-    private Object seconds(long records, @Nullable Long timestampMs) {
-        if (records == 0) {
-            return 0;
-        }
-        return timestampMs == null ? NOTHING : Math.max(0, clock.nowMs() - timestampMs) / 1_000;
-    }
-
-    /** Never negative, although the commit may be newer than the end offset, which was fetched earlier. */
-    static long lag(long committed, long endExclusive) {
-        return Math.max(0, endExclusive - committed);
+        long uncommitted = GroupOffsets.knownLag(group.partitions().stream()
+                .filter(each -> each.committedOffset() == null)
+                .toList());
+        return uncommitted == 0
+                ? records
+                : records + ", including all " + DisplayFormat.count(uncommitted, "record")
+                        + " of partitions without a committed offset."
+                        + " 'millrace group health' excludes those that auto.offset.reset skipped.";
     }
 }

@@ -6,9 +6,9 @@ import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.JsonOption;
 import io.millrace.cli.terminal.Table;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import io.millrace.http.group.GroupRebalances;
 import java.time.Instant;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -28,6 +28,9 @@ final class GroupHistoryCommand implements Callable<Integer> {
     private String groupId = "";
 
     @Mixin
+    private JsonOption json = new JsonOption();
+
+    @Mixin
     private NodeOptions http = new NodeOptions();
 
     GroupHistoryCommand(Console console) {
@@ -37,32 +40,29 @@ final class GroupHistoryCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         BrokerHttpClient node = http.httpClient();
-        BrokerHttpClient.Response answer =
+        BrokerHttpClient.Response response =
                 node.send("GET", "/admin/groups/" + BrokerHttpClient.urlEncode(groupId) + "/history", "");
-        if (answer.errorCode() == GROUP_NOT_FOUND) {
+        if (response.errorCode() == GROUP_NOT_FOUND) {
             throw CommandFailure.failed(
                     "Group " + groupId + " does not exist. Run 'millrace group list' to list groups.");
         }
-        JsonObject history = (JsonObject) node.requireSuccess(answer);
-        console.println("Group " + groupId + ": " + DisplayFormat.count(history.getLong("count", 0L), "rebalance")
+        json.print(console, node.read(response, GroupRebalances.class), this::print);
+        return ExitCode.OK;
+    }
+
+    private void print(GroupRebalances history) {
+        console.println("Group " + groupId + ": " + DisplayFormat.count(history.count(), "rebalance")
                 + " since the current coordinator loaded the group");
-        JsonArray rebalances = history.getJsonArray("rebalances", new JsonArray());
         Table table = new Table("started", "duration", "generation", "members", "expected", "reasons");
-        for (int i = 0; i < rebalances.size(); i++) {
-            JsonObject rebalance = rebalances.getJsonObject(i);
+        for (GroupRebalances.Entry rebalance : history.rebalances()) {
             table.row(
-                    Instant.ofEpochMilli(rebalance.getLong("began_ms")),
-                    rebalance.getLong("took_ms") + " ms",
-                    rebalance.getInteger("generation"),
-                    rebalance.getInteger("members"),
-                    rebalance.getString("trouble") == null ? "yes" : "no",
-                    String.join(
-                            "; ",
-                            rebalance.getJsonArray("reasons").stream()
-                                    .map(Object::toString)
-                                    .toList()));
+                    Instant.ofEpochMilli(rebalance.beganMs()),
+                    rebalance.tookMs() + " ms",
+                    rebalance.generation(),
+                    rebalance.members(),
+                    rebalance.failureReason() == null ? "yes" : "no",
+                    String.join("; ", rebalance.reasons()));
         }
         table.print(console);
-        return ExitCode.OK;
     }
 }

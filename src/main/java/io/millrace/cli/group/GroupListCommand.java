@@ -4,19 +4,25 @@ import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.JsonOption;
 import io.millrace.cli.terminal.Table;
+import io.millrace.common.Clock;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListGroupsOptions;
 import org.apache.kafka.clients.admin.ListGroupsResult;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -28,6 +34,10 @@ final class GroupListCommand implements Callable<Integer> {
             "The list is incomplete: the coordinator of some groups is down or did not respond. See 'millrace cluster status'.";
 
     private final Console console;
+    private final Clock clock;
+
+    @Mixin
+    private JsonOption json = new JsonOption();
 
     @Mixin
     private ClientOptions client = new ClientOptions();
@@ -46,7 +56,21 @@ final class GroupListCommand implements Callable<Integer> {
             description = "List only groups of these types: classic, consumer, share, streams.")
     private Set<String> types = Set.of();
 
-    GroupListCommand(Console console) {
+    @Option(
+            names = "--lag",
+            description = "Also show the lag of each group, in records. With many groups, 'group health' is faster.")
+    private boolean lag;
+
+    record Result(List<Listed> groups) {}
+
+    record Listed(
+            String groupId,
+            @Nullable String type,
+            @Nullable String state,
+            @Nullable Long lag) {}
+
+    GroupListCommand(Console console, Clock clock) {
+        this.clock = clock;
         this.console = console;
     }
 
@@ -60,26 +84,60 @@ final class GroupListCommand implements Callable<Integer> {
             List<GroupListing> listed = result.valid().get().stream()
                     .sorted(Comparator.comparing(GroupListing::groupId))
                     .toList();
-            Table table = new Table("group", "type", "state");
+            List<Listed> rows = new ArrayList<>();
             for (GroupListing group : listed) {
-                table.row(
+                rows.add(new Listed(
                         group.groupId(),
-                        group.type().map(GroupType::toString).orElse("-"),
-                        group.groupState().map(GroupState::toString).orElse("-"));
+                        group.type().map(GroupType::toString).orElse(null),
+                        group.groupState().map(GroupState::toString).orElse(null),
+                        lag ? lagOf(groups, group) : null));
             }
             Optional<Throwable> error = result.errors().get().stream().findFirst();
             if (error.isPresent() && listed.isEmpty()) {
                 throw new ExecutionException(error.get());
             }
-            table.print(console);
+            json.print(console, new Result(rows), this::print);
             if (error.isPresent()) {
                 throw CommandFailure.failed(INCOMPLETE, error.get());
             }
             if (groups.hasOfflineCoordinators()) {
                 throw CommandFailure.failed(INCOMPLETE);
             }
+            if (lag && rows.stream().anyMatch(group -> group.lag() == null)) {
+                throw CommandFailure.failed(
+                        "The lag of some groups is unknown. Run 'millrace group describe --lag' on one of them.");
+            }
         }
         return ExitCode.OK;
+    }
+
+    /** A group that consumes nothing, such as Kafka Connect's workers, or that has just been deleted has no lag. */
+    private @Nullable Long lagOf(Groups groups, GroupListing listed) throws InterruptedException {
+        if (!Set.of("", "consumer", "share", "streams").contains(listed.protocol())) {
+            return 0L;
+        }
+        try {
+            Optional<ConsumerGroupDescription> group = groups.find(listed.groupId());
+            return GroupOffsets.totalLag(
+                    group.isEmpty() ? List.of() : new GroupOffsets(groups, client, clock).read(group.get(), true));
+        } catch (ExecutionException failed) {
+            console.printErr("Failed to read the lag of group " + listed.groupId() + ": "
+                    + Objects.requireNonNullElse(failed.getCause(), failed).getMessage());
+            return null;
+        }
+    }
+
+    private void print(Result result) {
+        Table table = lag ? new Table("group", "type", "state", "lag") : new Table("group", "type", "state");
+        for (Listed group : result.groups()) {
+            List<Object> cells =
+                    new ArrayList<>(List.of(group.groupId(), Cells.orDash(group.type()), Cells.orDash(group.state())));
+            if (lag) {
+                cells.add(Cells.orUnknown(group.lag()));
+            }
+            table.row(cells.toArray());
+        }
+        table.print(console);
     }
 
     private static GroupState state(String text) {

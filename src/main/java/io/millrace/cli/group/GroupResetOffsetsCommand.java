@@ -6,6 +6,7 @@ import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.JsonOption;
 import io.millrace.cli.terminal.Table;
 import io.millrace.common.Clock;
 import java.time.Duration;
@@ -38,6 +39,9 @@ import picocli.CommandLine.Parameters;
 final class GroupResetOffsetsCommand implements Callable<Integer> {
     private final Console console;
     private final Clock clock;
+
+    @Mixin
+    private JsonOption json = new JsonOption();
 
     @Mixin
     private ClientOptions client = new ClientOptions();
@@ -94,6 +98,10 @@ final class GroupResetOffsetsCommand implements Callable<Integer> {
     @Option(names = "--execute", description = "Apply the plan. Without this option, the command is a dry run.")
     private boolean execute;
 
+    record Result(String groupId, boolean dryRun, List<Change> offsets) {}
+
+    record Change(String topic, int partition, @Nullable Long before, long offset) {}
+
     GroupResetOffsetsCommand(Console console, Clock clock) {
         this.console = console;
         this.clock = clock;
@@ -121,20 +129,28 @@ final class GroupResetOffsetsCommand implements Callable<Integer> {
                         + " has no committed offsets. Use --topic to select the partitions to reset.");
             }
             SortedMap<TopicPartition, Long> plan = plan(groups, partitions, committed, target);
-            show(plan, committed);
+            Result result = new Result(groupId, !execute, changes(plan, committed));
+            if (!json.enabled()) {
+                print(result);
+            }
             if (state.isEmpty() && rewinds(plan, committed)) {
                 warnAboutState(groups);
             }
-            toDelete.ifPresent(deleted -> deleted.plan().forEach(console::printlnAndFlush));
-            if (!execute) {
-                console.printlnAndFlush("Nothing was changed. Add --execute to apply this plan.");
-                return ExitCode.OK;
+            Console messages = json.messages(console);
+            toDelete.ifPresent(deleted -> deleted.plan().forEach(messages::printlnAndFlush));
+            if (execute) {
+                groups.alterOffsets(groupId, plan);
             }
-            groups.alterOffsets(groupId, plan);
-            console.printlnAndFlush(
-                    "Reset " + DisplayFormat.count(plan.size(), "offset") + " of group " + groupId + ".");
-            if (toDelete.isPresent()) {
-                toDelete.get().delete().forEach(console::printlnAndFlush);
+            json.print(
+                    console,
+                    result,
+                    printed -> console.printlnAndFlush(
+                            execute
+                                    ? "Reset " + DisplayFormat.count(plan.size(), "offset") + " of group " + groupId
+                                            + "."
+                                    : "Nothing was changed. Add --execute to apply this plan."));
+            if (execute && toDelete.isPresent()) {
+                toDelete.get().delete().forEach(messages::printlnAndFlush);
             }
         }
         return ExitCode.OK;
@@ -235,12 +251,21 @@ final class GroupResetOffsetsCommand implements Callable<Integer> {
         });
     }
 
-    private void show(SortedMap<TopicPartition, Long> plan, Map<TopicPartition, OffsetAndMetadata> committed) {
-        Table table = new Table("topic", "partition", "committed", "new");
+    private static List<Change> changes(
+            SortedMap<TopicPartition, Long> plan, Map<TopicPartition, OffsetAndMetadata> committed) {
+        List<Change> changes = new ArrayList<>();
         plan.forEach((partition, offset) -> {
             @Nullable OffsetAndMetadata now = committed.get(partition);
-            table.row(partition.topic(), partition.partition(), now == null ? "-" : now.offset(), offset);
+            changes.add(
+                    new Change(partition.topic(), partition.partition(), now == null ? null : now.offset(), offset));
         });
+        return changes;
+    }
+
+    private void print(Result result) {
+        Table table = new Table("topic", "partition", "committed", "new");
+        result.offsets()
+                .forEach(each -> table.row(each.topic(), each.partition(), Cells.orDash(each.before()), each.offset()));
         table.print(console);
     }
 }

@@ -4,25 +4,24 @@ import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.JsonOption;
 import io.millrace.cli.terminal.Table;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.StreamsGroupDescription;
 import org.apache.kafka.clients.admin.StreamsGroupMemberAssignment.TaskIds;
 import org.apache.kafka.clients.admin.StreamsGroupMemberDescription;
 import org.apache.kafka.clients.admin.StreamsGroupMemberDescription.TaskOffset;
-import org.apache.kafka.clients.admin.StreamsGroupSubtopologyDescription;
 import org.apache.kafka.common.GroupState;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -35,7 +34,6 @@ import picocli.CommandLine.Parameters;
                     + " uses group.protocol=streams."
         })
 final class GroupTasksCommand implements Callable<Integer> {
-    private static final String NOTHING = "-";
 
     /** Reported by a member that has not yet fetched the end offset of a changelog. */
     private static final long UNKNOWN_END = Long.MAX_VALUE;
@@ -43,10 +41,26 @@ final class GroupTasksCommand implements Callable<Integer> {
     private final Console console;
 
     @Mixin
+    private JsonOption json = new JsonOption();
+
+    @Mixin
     private ClientOptions client = new ClientOptions();
 
     @Parameters(paramLabel = "group", description = "Group ID (the application.id).")
     private String groupId = "";
+
+    record Result(String groupId, String state, List<Subtopology> subtopologies, List<Task> tasks) {}
+
+    record Subtopology(String id, List<String> sources, List<String> repartitionSinks, List<String> changelogs) {}
+
+    /** Only a standby task has a lag. */
+    record Task(
+            String task,
+            String role,
+            String instance,
+            String clientId,
+            String host,
+            @Nullable Long lag) {}
 
     GroupTasksCommand(Console console) {
         this.console = console;
@@ -62,31 +76,43 @@ final class GroupTasksCommand implements Callable<Integer> {
                         + " is not a Kafka Streams application with group.protocol=streams. Run 'millrace group members "
                         + groupId + "' to list its members.");
             }
-            show(group.get());
+            json.print(
+                    console,
+                    new Result(
+                            groupId,
+                            group.get().groupState().toString(),
+                            subtopologies(group.get()),
+                            tasks(group.get())),
+                    this::print);
             if (group.get().groupState() == GroupState.NOT_READY) {
-                console.println(waitsFor(
-                        group.get(), groups.admin().listTopics().names().get()));
+                json.messages(console)
+                        .println(waitsFor(
+                                group.get(), groups.admin().listTopics().names().get()));
             }
         }
         return ExitCode.OK;
     }
 
-    private void show(StreamsGroupDescription group) {
-        console.println("Group " + group.groupId() + ", " + group.groupState());
+    private void print(Result group) {
+        console.println("Group " + group.groupId() + ", " + group.state());
         Table parts = new Table("subtopology", "sources", "repartition sinks", "changelogs");
-        group.subtopologies().stream()
-                .sorted(Comparator.comparing(StreamsGroupSubtopologyDescription::subtopologyId))
+        group.subtopologies()
                 .forEach(part -> parts.row(
-                        part.subtopologyId(),
-                        named(concat(
-                                part.sourceTopics(),
-                                part.repartitionSourceTopics().keySet())),
-                        named(part.repartitionSinkTopics()),
-                        named(part.stateChangelogTopics().keySet())));
+                        part.id(),
+                        Cells.joined(part.sources()),
+                        Cells.joined(part.repartitionSinks()),
+                        Cells.joined(part.changelogs())));
         parts.print(console);
         console.println("");
         Table tasks = new Table("task", "role", "instance", "client", "host", "lag");
-        rows(group).forEach((task, rows) -> rows.forEach(row -> tasks.row(row.toArray())));
+        group.tasks()
+                .forEach(task -> tasks.row(
+                        task.task(),
+                        task.role(),
+                        task.instance(),
+                        task.clientId(),
+                        task.host(),
+                        Cells.orDash(task.lag())));
         tasks.print(console);
     }
 
@@ -103,47 +129,42 @@ final class GroupTasksCommand implements Callable<Integer> {
                         + ". If they do exist, you are not authorized to describe them.";
     }
 
-    private static List<String> concat(Collection<String> some, Collection<String> others) {
-        List<String> all = new ArrayList<>(some);
-        all.addAll(others);
-        return all;
+    private static List<Subtopology> subtopologies(StreamsGroupDescription group) {
+        return group.subtopologies().stream()
+                .map(part -> new Subtopology(
+                        part.subtopologyId(),
+                        Stream.concat(part.sourceTopics().stream(), part.repartitionSourceTopics().keySet().stream())
+                                .sorted()
+                                .toList(),
+                        part.repartitionSinkTopics().stream().sorted().toList(),
+                        part.stateChangelogTopics().keySet().stream().sorted().toList()))
+                .sorted(Comparator.comparing(Subtopology::id))
+                .toList();
     }
 
-    private static String named(Collection<String> topics) {
-        return topics.isEmpty()
-                ? NOTHING
-                : String.join(",", topics.stream().sorted().toList());
-    }
-
-    private static SortedMap<String, List<List<Object>>> rows(StreamsGroupDescription group) {
+    private static List<Task> tasks(StreamsGroupDescription group) {
         Map<String, Long> ends = new HashMap<>();
         group.members()
                 .forEach(member -> offsets(member.taskEndOffsets())
                         .forEach((task, end) -> ends.merge(task, end == UNKNOWN_END ? -1 : end, Math::max)));
         ends.values().removeIf(end -> end < 0);
-        SortedMap<String, List<List<Object>>> rows = new TreeMap<>();
+        List<Task> tasks = new ArrayList<>();
         for (StreamsGroupMemberDescription member : group.members()) {
             Map<String, Long> known = offsets(member.taskOffsets());
-            names(member.assignment().activeTasks()).forEach(task -> add(rows, task, "active", member, NOTHING));
-            names(member.assignment().standbyTasks()).forEach(task -> {
-                boolean told = known.containsKey(task) && ends.containsKey(task);
-                Object behind =
-                        told ? Math.max(0, ends.getOrDefault(task, 0L) - known.getOrDefault(task, 0L)) : NOTHING;
-                add(rows, task, "standby", member, behind);
-            });
+            names(member.assignment().activeTasks()).forEach(name -> tasks.add(task(name, "active", member, null)));
+            for (String name : names(member.assignment().standbyTasks())) {
+                Long offset = known.get(name);
+                Long end = ends.get(name);
+                tasks.add(task(
+                        name, "standby", member, offset == null || end == null ? null : Math.max(0, end - offset)));
+            }
         }
-        return rows;
+        tasks.sort(Comparator.comparing(Task::task).thenComparing(Task::role));
+        return tasks;
     }
 
-    private static void add(
-            SortedMap<String, List<List<Object>>> rows,
-            String task,
-            String role,
-            StreamsGroupMemberDescription member,
-            Object behind) {
-        List<List<Object>> ofTask = rows.computeIfAbsent(task, unused -> new ArrayList<>());
-        List<Object> row = List.of(task, role, member.processId(), member.clientId(), member.clientHost(), behind);
-        ofTask.add(role.equals("active") ? 0 : ofTask.size(), row);
+    private static Task task(String name, String role, StreamsGroupMemberDescription member, @Nullable Long lag) {
+        return new Task(name, role, member.processId(), member.clientId(), member.clientHost(), lag);
     }
 
     private static List<String> names(List<TaskIds> parts) {

@@ -127,7 +127,12 @@ final class Groups implements AutoCloseable {
         return committed;
     }
 
-    static <V> SortedMap<TopicPartition, V> byName() {
+    /** Returns the lag that came with a share group's offsets. It excludes records that were completed out of order. */
+    Optional<Long> shareLag(String groupId, TopicPartition partition) {
+        return shareGroups.lag(groupId, partition);
+    }
+
+    static <V extends @Nullable Object> SortedMap<TopicPartition, V> byName() {
         return new TreeMap<>((one, other) -> {
             int byTopic = one.topic().compareTo(other.topic());
             return byTopic != 0 ? byTopic : Integer.compare(one.partition(), other.partition());

@@ -1,5 +1,6 @@
 package io.millrace.cli.group;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 final class ShareGroupAdmin {
     private final Admin admin;
     private final Set<String> known = new HashSet<>();
+    private final Map<String, Map<TopicPartition, Long>> lags = new HashMap<>();
 
     ShareGroupAdmin(Admin admin) {
         this.admin = admin;
@@ -87,9 +89,17 @@ final class ShareGroupAdmin {
                 .forEach((partition, position) -> {
                     if (position != null && position.startOffset() >= 0) {
                         starts.put(partition, new OffsetAndMetadata(position.startOffset()));
+                        position.lag()
+                                .ifPresent(lag -> lags.computeIfAbsent(groupId, unused -> new HashMap<>())
+                                        .put(partition, lag));
                     }
                 });
         return starts;
+    }
+
+    /** Returns the lag as of the last call of {@link #startOffsets}. */
+    Optional<Long> lag(String groupId, TopicPartition partition) {
+        return Optional.ofNullable(lags.getOrDefault(groupId, Map.of()).get(partition));
     }
 
     void alterOffsets(String groupId, Map<TopicPartition, Long> offsets)

@@ -11,10 +11,15 @@ import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Reads the first unconsumed record of a group in each partition to determine its age. Confined to its command. */
 final class UnreadAges {
+    private static final Logger log = LoggerFactory.getLogger(UnreadAges.class);
+
     private static final Duration POLL_TIMEOUT = Duration.ofMillis(200);
     private static final int FETCH_BYTES = 64 * 1024;
 
@@ -62,6 +67,8 @@ final class UnreadAges {
                     }
                 }
             }
+        } catch (TopicAuthorizationException denied) {
+            log.debug("Not authorized to read the unconsumed records; their age is unknown", denied);
         }
         return unread;
     }

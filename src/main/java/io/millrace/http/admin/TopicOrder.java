@@ -2,6 +2,7 @@ package io.millrace.http.admin;
 
 import io.millrace.http.ApiRequest;
 import io.millrace.http.admin.TopicStats.TopicMetrics;
+import io.millrace.http.cluster.Sorting;
 import io.millrace.http.spec.Param;
 import io.millrace.metadata.TopicRegistration;
 import java.util.Comparator;

@@ -7,6 +7,7 @@ import io.millrace.coordinator.group.service.GroupDiagnostics;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.cluster.ScatterGather;
+import io.millrace.http.group.TopicGroup;
 import io.millrace.http.json.Doc;
 import io.millrace.http.json.LegacyName;
 import io.millrace.metadata.ClusterView;
@@ -14,12 +15,12 @@ import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.monitoring.BrokerDiagnostics;
 import io.millrace.monitoring.PartitionRates.Rate;
+import io.millrace.monitoring.UnavailablePartitions;
 import io.millrace.partition.service.PartitionRef;
 import io.millrace.partition.service.ProducerStateService;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -43,13 +44,13 @@ public final class TopicUsage {
             @Nullable Long bytes,
             @Nullable Double recordsInPerS,
             @Nullable Integer producers,
-            List<JsonObject> groups,
+            List<TopicGroup> groups,
 
             @Doc(ScatterGather.UNRESPONSIVE) @LegacyName("unanswered")
             List<Integer> unresponsiveBrokers) {}
 
     private record LocalUse(
-            long records, long bytes, double recordsInPerS, Set<Long> producers, List<JsonObject> groups) {}
+            long records, long bytes, double recordsInPerS, Set<Long> producers, List<TopicGroup> groups) {}
 
     private final ClusterView cluster;
     private final BrokerDiagnostics insight;
@@ -88,7 +89,7 @@ public final class TopicUsage {
                     List<LocalUse> found = responses.as(LocalUse.class);
                     var visible = found.stream()
                             .flatMap(use -> use.groups().stream())
-                            .filter(group -> GroupViews.isVisible(group, callerPermissions))
+                            .filter(group -> group.isVisibleTo(callerPermissions))
                             .toList();
                     if (!responses.coversAllLeaders(topic)) {
                         return new TopicUse(null, null, null, null, visible, responses.unresponsive());
@@ -108,7 +109,7 @@ public final class TopicUsage {
     private Future<List<LocalUse>> here(ApiRequest request) {
         TopicRegistration topic =
                 cluster.image().topic(request.pathParameter("topic")).orElseThrow();
-        var reading = GroupList.ofTopic(groups, topic.name()).toList();
+        var reading = TopicGroup.local(groups, UnavailablePartitions.NONE, topic.name());
         RecordAmount held = insight.replicas().leaderData(topic);
         Rate none = new Rate(topic.name(), Rate.ALL, 0, 0, 0);
         Rate rate = insight.history().rates().topics().getOrDefault(topic.name(), none);

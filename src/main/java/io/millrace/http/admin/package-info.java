@@ -1,5 +1,5 @@
 /**
- * The admin HTTP API for operators and scripts: topics, configs, partitions, brokers and groups. Lists support paging
+ * The admin HTTP API for operators and scripts: topics, configs, partitions and brokers. Lists support paging
  * and search, and every change supports {@code dry_run=true}.
  */
 @NullMarked

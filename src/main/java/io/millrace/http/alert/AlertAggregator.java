@@ -99,15 +99,6 @@ public final class AlertAggregator {
         Findings withAlerts(List<JsonObject> changed) {
             return new Findings(timeMs, changed, pending, notices, unresponsive, responded);
         }
-
-        ApiReply reply() {
-            return ApiReply.json(new JsonObject()
-                    .put("time_ms", timeMs)
-                    .put("alerts", new JsonArray(alerts))
-                    .put("young", new JsonArray(pending))
-                    .put("notices", new JsonArray(notices))
-                    .put("unanswered", new JsonArray(unresponsive)));
-        }
     }
 
     /** Returns the current findings. Muted alerts have {@code muted} and {@code muted_until_ms} set. */

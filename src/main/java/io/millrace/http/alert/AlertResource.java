@@ -1,42 +1,71 @@
 package io.millrace.http.alert;
 
-import static io.millrace.http.BodySchema.number;
-import static io.millrace.http.BodySchema.object;
-import static io.millrace.http.BodySchema.text;
 import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.ALTER;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
 import io.millrace.common.AlertNames;
-import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
-import io.millrace.http.JsonFields;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
+import io.millrace.http.json.Doc;
+import io.millrace.http.json.LegacyName;
+import io.millrace.http.json.Range;
+import io.millrace.http.spec.Param;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.controller.AlterConfig;
 import io.millrace.metadata.controller.ConfigOperation;
 import io.millrace.metadata.service.ConfigService;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Lists and mutes active alerts. Thread-safe because it has no mutable state. */
 public final class AlertResource {
     private static final long MAX_HOURS = 24 * 366;
     private static final long HOUR_MS = 3_600_000;
+    private static final String NAME_DOC = "Standard or legacy name of the alert, such as lag";
+    private static final String SUBJECT_DOC = "Group or broker of the alert. Omit it for a cluster-wide alert";
 
     private final AlertAggregator aggregator;
     private final AlertNotifier notifier;
     private final HotPartitionAlerts hotPartitions;
     private final ConfigService configs;
     private final LongSupplier nowMs;
+
+    record AlertReceivers(List<String> receivers) {}
+
+    record AlertTest(
+            @Doc("Delivery result for each receiver") @LegacyName("told")
+            List<Result> results) {
+        record Result(
+                String receiver,
+
+                @Doc("Null if the alert was delivered") @Nullable
+                String problem) {}
+    }
+
+    record NewAlertMute(
+            @Doc(NAME_DOC) String alert,
+            @Doc(SUBJECT_DOC) @Nullable String subject,
+
+            @Doc("Omit it to mute the alert permanently") @Range(min = 1, max = MAX_HOURS) @Nullable
+            Long hours) {}
+
+    record AlertMute(
+            String alert,
+            String name,
+            String subject,
+            @Nullable Long mutedUntilMs) {}
+
+    record AlertUnmute(boolean dryRun, String alert, String name, String subject) {}
 
     /**
      * Creates the resource.
@@ -58,71 +87,76 @@ public final class AlertResource {
     }
 
     public void addTo(RouteTable.Builder routes) {
-        routes.get("/admin/alerts", onCluster(DESCRIBE), this::list)
-                .get("/admin/alerts/receivers", onCluster(DESCRIBE), request -> receivers())
-                .post("/admin/alerts/test", onCluster(ALTER), request -> test())
-                .post("/admin/alerts/mutes", onCluster(ALTER), this::mute)
-                .body(object().withRequired("alert", text())
-                        .with("subject", text())
-                        .with("hours", number()))
-                .delete("/admin/alerts/mutes", onCluster(ALTER), this::unmute, "alert", "subject");
+        routes.get(
+                        "/admin/alerts",
+                        onCluster(DESCRIBE),
+                        "Lists the active alerts for brokers, partitions, disks, mirrors and groups")
+                .description(namesTable())
+                .handle(AlertList.class, this::list);
+        routes.get(
+                        "/admin/alerts/receivers",
+                        onCluster(DESCRIBE),
+                        "Lists the alert receivers, without their credentials")
+                .handleSync(AlertReceivers.class, request -> new AlertReceivers(notifier.receiverNames()));
+        routes.post(
+                        "/admin/alerts/test",
+                        onCluster(ALTER),
+                        "Sends a test alert to all receivers and returns the results")
+                .handle(AlertTest.class, request -> test());
+        routes.post("/admin/alerts/mutes", onCluster(ALTER), "Mutes an alert for a number of hours or indefinitely")
+                .handle(NewAlertMute.class, AlertMute.class, (request, body) -> mute(body));
+        routes.delete("/admin/alerts/mutes", onCluster(ALTER), "Unmutes an alert")
+                .destructive()
+                .query(Param.text("alert", NAME_DOC), Param.text("subject", SUBJECT_DOC))
+                .handle(AlertUnmute.class, this::unmute);
     }
 
-    private Future<ApiReply> list(ApiRequest request) {
+    /** Returns a Markdown table of the alerts that have two names. */
+    private static String namesTable() {
+        return AlertNames.renamed().entrySet().stream()
+                .map(names -> "| `" + names.getKey() + "` | `" + names.getValue() + "` |")
+                .collect(Collectors.joining(
+                        "\n", "The two names differ for these alerts:\n\n| `name` | `alert` |\n| --- | --- |\n", ""));
+    }
+
+    private Future<AlertList> list(ApiRequest request) {
         return aggregator
                 .findings(request.permissions()::canSeeTopic)
                 .compose(found -> hotPartitions
                         .forCaller(found.alerts(), request)
-                        .map(alerts -> found.withAlerts(alerts).reply()));
-    }
-
-    private Future<ApiReply> receivers() {
-        return Future.succeededFuture(
-                ApiReply.json(new JsonObject().put("receivers", new JsonArray(notifier.receiverNames()))));
+                        .map(alerts -> AlertList.of(found.withAlerts(alerts))));
     }
 
     /** Sends a test notification to the receivers and returns the results. */
-    private Future<ApiReply> test() {
+    private Future<AlertTest> test() {
         return notifier.sendTest().map(outcomes -> {
             if (outcomes.isEmpty()) {
                 throw new RequestRejectedException(
                         ProblemCode.UNPROCESSABLE,
                         "No alert receiver is configured. Set alert.webhook.url, or alert.mail.server and alert.mail.to.");
             }
-            JsonArray told = new JsonArray();
-            outcomes.forEach((receiver, problem) -> told.add(
-                    new JsonObject().put("receiver", receiver).put("problem", problem.isEmpty() ? null : problem)));
-            return ApiReply.json(new JsonObject().put("told", told));
+            return new AlertTest(outcomes.entrySet().stream()
+                    .map(each ->
+                            new AlertTest.Result(each.getKey(), each.getValue().isEmpty() ? null : each.getValue()))
+                    .toList());
         });
     }
 
-    /**
-     * Expects a body such as {@code {"alert": "lag", "subject": "billing", "hours": 8}}. The subject is a group or a
-     * broker. Omitting the hours mutes permanently.
-     */
-    private Future<ApiReply> mute(ApiRequest request) {
-        JsonFields body = request.json();
-        String kind = AlertNames.legacyName(body.requiredText("alert"));
-        String subject = body.text("subject").orElse("");
-        Optional<Long> untilMs = body.number("hours", 1, MAX_HOURS).map(hours -> nowMs.getAsLong() + hours * HOUR_MS);
-        body.rejectUnknownFields();
-        MutedAlerts.Mute mute = new MutedAlerts.Mute(kind, subject, untilMs);
-        return change(kind, subject, Optional.of(mute))
-                .map(done -> ApiReply.json(new JsonObject()
-                        .put("alert", kind)
-                        .put("name", AlertNames.standardName(kind))
-                        .put("subject", subject)
-                        .put("muted_until_ms", untilMs.orElse(null))));
+    private Future<AlertMute> mute(NewAlertMute body) {
+        String kind = AlertNames.legacyName(body.alert());
+        String subject = Objects.requireNonNullElse(body.subject(), "");
+        Optional<Long> untilMs = Optional.ofNullable(body.hours()).map(hours -> nowMs.getAsLong() + hours * HOUR_MS);
+        return change(kind, subject, Optional.of(new MutedAlerts.Mute(kind, subject, untilMs)))
+                .map(new AlertMute(kind, AlertNames.standardName(kind), subject, untilMs.orElse(null)));
     }
 
-    private Future<ApiReply> unmute(ApiRequest request) {
+    private Future<AlertUnmute> unmute(ApiRequest request) {
         String kind = AlertNames.legacyName(request.queryParameter("alert").orElse(""));
         String subject = request.queryParameter("subject").orElse("");
-        return change(kind, subject, Optional.empty())
-                .map(done -> ApiReply.json(new JsonObject()
-                        .put("alert", kind)
-                        .put("name", AlertNames.standardName(kind))
-                        .put("subject", subject)));
+        AlertUnmute result = new AlertUnmute(request.dryRun(), kind, AlertNames.standardName(kind), subject);
+        return request.dryRun()
+                ? Future.succeededFuture(result)
+                : change(kind, subject, Optional.empty()).map(result);
     }
 
     /** Replaces the entries for the same alert, and drops expired entries. */

@@ -7,7 +7,7 @@ import java.util.Map;
  * A condition that an {@link AlertSource} reports. Immutable.
  *
  * @param kind the value of the alert's {@code alert} field
- * @param subject additional fields that tell this alert from others of its kind
+ * @param subject additional fields that tell this alert from others of its kind; each must be in {@code AlertList.Subject}
  * @param isFailure whether it is critical and raised only once it has lasted; otherwise it is a warning, raised at once
  */
 public record LocalAlert(String kind, String message, Map<String, ?> subject, boolean isFailure) {

@@ -3,161 +3,131 @@ package io.millrace.http.group;
 import static io.millrace.http.RequiredPermissions.onGroup;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
-import io.millrace.coordinator.group.command.Rebalance;
-import io.millrace.coordinator.group.command.ViewGroups.MemberView;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.group.monitor.GroupLag;
-import io.millrace.coordinator.group.monitor.LagSeries;
 import io.millrace.coordinator.group.monitor.LogView;
-import io.millrace.coordinator.group.monitor.PartitionLag;
 import io.millrace.coordinator.group.service.GroupDiagnostics;
 import io.millrace.coordinator.runtime.CoordinatorLookup;
-import io.millrace.http.ApiHandler;
-import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.Problems;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
+import io.millrace.http.json.Doc;
+import io.millrace.http.spec.Param;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Serves group monitoring data: the current state at {@code GET /admin/groups/{group}/watch} and the history at {@code
- * lag-history}. Requests are forwarded to the group coordinator. Times are in milliseconds, and unknown values are
- * null. Thread-safe because it has no state of its own.
- */
+/** Serves the lag, health and history of a group from its coordinator. Thread-safe because it has no state of its own. */
 public final class GroupMonitorResource {
-    private static final int TIMEOUT_MS = 10_000;
     private static final int DRAWN_PARTITIONS = 10;
     private static final int MAX_PARTITIONS = 1_000;
 
     private final GroupDiagnostics diagnostics;
-    private final CoordinatorLookup coordinators;
-    private final ForwardedRequests forwarded;
+    private final CoordinatorForwarding forwarding;
+
+    record GroupOffsetLag(
+            String groupId,
+            @JsonUnwrapped GroupHealth verdict,
+            @Nullable Long lag,
+
+            @Doc("Part of the lag that is in partitions without a committed offset, which are not listed")
+            long uncommittedLag,
+
+            List<Partition> partitions) {
+        record Partition(
+                String topic,
+                int partition,
+                long committedOffset,
+                @Nullable Long endOffset,
+                @Nullable Long lag,
+                @JsonUnwrapped GroupHealth verdict) {}
+    }
+
+    /** Columns of equal length, oldest first. */
+    record GroupLagHistory(String group, List<Long> timeMs, List<Long> lag, List<Series> partitions) {
+        record Series(String topic, int partition, List<@Nullable Long> lag) {}
+    }
 
     public GroupMonitorResource(
             GroupDiagnostics diagnostics, CoordinatorLookup coordinators, ForwardedRequests forwarded) {
         this.diagnostics = diagnostics;
-        this.coordinators = coordinators;
-        this.forwarded = forwarded;
+        this.forwarding = new CoordinatorForwarding(coordinators, forwarded);
     }
 
     public void addTo(RouteTable.Builder routes) {
-        routes.get("/admin/groups/{group}/watch", onGroup(DESCRIBE), byCoordinator("group-watch", this::lag))
-                .get(
-                        "/admin/groups/{group}/lag-history",
+        routes.get(
+                        "/admin/groups/{group}/watch",
                         onGroup(DESCRIBE),
-                        byCoordinator("group-lag-history", this::lagHistory),
-                        "partitions");
+                        "Returns the health, lag and members of a group and its partitions")
+                .via(forwarding.as("group-watch", GroupStatus.class))
+                .handle(GroupStatus.class, request -> visibleLag(request).map(GroupStatus::of));
+        routes.get("/admin/groups/{group}/lag", onGroup(DESCRIBE), "Returns a group's lag per partition")
+                .via(forwarding.as("group-lag", GroupOffsetLag.class))
+                .handle(GroupOffsetLag.class, request -> visibleLag(request).map(GroupMonitorResource::offsetLag));
+        routes.get("/admin/groups/{group}/lag-history", onGroup(DESCRIBE), "Returns a group's lag over time")
+                .query(Param.number("partitions", "Number of partitions to return, starting with the highest lag"))
+                .via(forwarding.as("group-lag-history", GroupLagHistory.class))
+                .handle(GroupLagHistory.class, this::lagHistory);
+        routes.get("/admin/groups/{group}/history", onGroup(DESCRIBE), "Lists a group's rebalances with their reasons")
+                .via(forwarding.as("group-history", GroupRebalances.class))
+                .handle(
+                        GroupRebalances.class,
+                        request -> diagnostics
+                                .rebalanceHistory(request.pathParameter("group"))
+                                .map(outcome -> GroupRebalances.of(Problems.valueOf(outcome))));
     }
 
-    private ApiHandler byCoordinator(String kind, ApiHandler handler) {
-        return forwarded.byOwner(
-                kind,
-                request -> Future.succeededFuture(
-                        Problems.valueOf(coordinators.ofKnownGroup(request.pathParameter("group")))
-                                .nodeId()),
-                TIMEOUT_MS,
-                handler);
-    }
-
-    private Future<ApiReply> lag(ApiRequest request) {
+    private Future<GroupLag> visibleLag(ApiRequest request) {
         return diagnostics
                 .lag(request.pathParameter("group"))
-                .map(outcome -> ApiReply.json(
-                        json(Problems.valueOf(outcome).filterTopics(request.permissions()::canSeeTopic))));
+                .map(outcome -> Problems.valueOf(outcome).filterTopics(request.permissions()::canSeeTopic));
     }
 
-    private Future<ApiReply> lagHistory(ApiRequest request) {
+    private static GroupOffsetLag offsetLag(GroupLag group) {
+        return new GroupOffsetLag(
+                group.groupId(),
+                GroupHealth.of(group.health()),
+                group.isLagKnown() ? group.lag() : null,
+                group.partitions().stream()
+                        .filter(each -> each.committed().isEmpty())
+                        .mapToLong(each -> each.lag().orElse(0L))
+                        .sum(),
+                group.partitions().stream()
+                        .filter(each -> each.committed().isPresent())
+                        .map(each -> new GroupOffsetLag.Partition(
+                                each.partition().topic(),
+                                each.partition().partition(),
+                                each.committed().orElseThrow(),
+                                each.log().map(LogView::lastStableOffset).orElse(null),
+                                each.lag().orElse(null),
+                                GroupHealth.of(each.health())))
+                        .toList());
+    }
+
+    /** An existing group also has no history until its first check, so an empty one is told from that of an unknown group. */
+    private Future<GroupLagHistory> lagHistory(ApiRequest request) {
         String group = request.pathParameter("group");
-        int most = (int) request.queryNumber("partitions", DRAWN_PARTITIONS, 0, MAX_PARTITIONS);
+        int maxPartitions = (int) request.queryNumber("partitions", DRAWN_PARTITIONS, 0, MAX_PARTITIONS);
         return diagnostics
-                .lagHistory(group, most, request.permissions()::canSeeTopic)
-                .compose(course ->
-                        course.timesMs().isEmpty() ? requireGroup(group).map(course) : Future.succeededFuture(course))
-                .map(course -> ApiReply.json(json(course).put("group", group)));
+                .lagHistory(group, maxPartitions, request.permissions()::canSeeTopic)
+                .compose(series ->
+                        series.timesMs().isEmpty() ? visibleLag(request).map(series) : Future.succeededFuture(series))
+                .map(series -> new GroupLagHistory(
+                        group,
+                        series.timesMs(),
+                        series.lags(),
+                        series.partitions().entrySet().stream()
+                                .map(each -> column(each.getKey(), each.getValue()))
+                                .toList()));
     }
 
-    /**
-     * Fails if the group does not exist. An existing group also has no history until its first check.
-     */
-    private Future<Void> requireGroup(String group) {
-        return diagnostics.lag(group).map(Problems::valueOf).mapEmpty();
-    }
-
-    private static JsonObject json(LagSeries lagHistory) {
-        JsonArray partitions = new JsonArray();
-        lagHistory.partitions().forEach((partition, lags) -> {
-            JsonArray column = new JsonArray();
-            lags.forEach(lag -> column.add(lag.orElse(null)));
-            partitions.add(new JsonObject()
-                    .put("topic", partition.topic())
-                    .put("partition", partition.partition())
-                    .put("lag", column));
-        });
-        return new JsonObject()
-                .put("time_ms", new JsonArray(lagHistory.timesMs()))
-                .put("lag", new JsonArray(lagHistory.lags()))
-                .put("partitions", partitions);
-    }
-
-    private static JsonObject json(GroupLag look) {
-        JsonArray partitions = new JsonArray();
-        look.partitions().forEach(partition -> partitions.add(json(partition)));
-        JsonArray members = new JsonArray();
-        look.view().members().forEach(member -> members.add(json(member, look.checkedMs())));
-        return new JsonObject()
-                .put("group", look.groupId())
-                .put("state", look.view().state())
-                .put("type", look.view().type())
-                .put("lag", look.isLagKnown() ? look.lag() : null)
-                .put("lag_ms", look.isLagKnown() ? look.lagMs() : null)
-                .put("since_commit_ms", look.sinceCommitMs().orElse(null))
-                .put("since_heard_ms", look.sinceLastSeenMs().orElse(null))
-                .put("rebalance_count", look.view().rebalanceCount())
-                .put("last_trouble", lastFailureCause(look.view().rebalances()).orElse(null))
-                .put("members", members)
-                .put("partitions", partitions);
-    }
-
-    /** Returns the cause of the group's current state, if that state was not intended. */
-    private static Optional<String> lastFailureCause(List<Rebalance> rebalances) {
-        return rebalances.isEmpty()
-                ? Optional.empty()
-                : rebalances.get(rebalances.size() - 1).failureReason();
-    }
-
-    private static JsonObject json(MemberView member, long nowMs) {
-        return new JsonObject()
-                .put("member", member.memberId())
-                .put("instance", member.instanceId().orElse(null))
-                .put("client", member.client().clientId())
-                .put("host", member.client().clientHost())
-                .put("awaited", member.blocksRebalance())
-                .put(
-                        "since_heard_ms",
-                        member.lastSeenMs()
-                                .map(heardMs -> Math.max(0, nowMs - heardMs))
-                                .orElse(null));
-    }
-
-    private static JsonObject json(PartitionLag partition) {
-        return new JsonObject()
-                .put("topic", partition.partition().topic())
-                .put("partition", partition.partition().partition())
-                .put("committed", partition.committed().orElse(null))
-                .put("log_start", partition.log().map(LogView::logStartOffset).orElse(null))
-                .put(
-                        "last_stable",
-                        partition.log().map(LogView::lastStableOffset).orElse(null))
-                .put("end", partition.log().map(LogView::highWatermark).orElse(null))
-                .put("lag", partition.lag().orElse(null))
-                .put("lag_ms", partition.lagMs().orElse(null))
-                .put("unstable", partition.unstable())
-                .put("lost", partition.lost())
-                .put("since_commit_ms", partition.sinceCommitMs().orElse(null))
-                .put("owner", partition.ownerId().orElse(null));
+    private static GroupLagHistory.Series column(TopicPartition partition, List<Optional<Long>> lags) {
+        List<@Nullable Long> values = new ArrayList<>();
+        lags.forEach(lag -> values.add(lag.orElse(null)));
+        return new GroupLagHistory.Series(partition.topic(), partition.partition(), values);
     }
 }

@@ -1,4 +1,4 @@
-/** HTTP resources for group monitoring. */
+/** HTTP resources for groups: their members, offsets, lag and health. */
 @NullMarked
 package io.millrace.http.group;
 

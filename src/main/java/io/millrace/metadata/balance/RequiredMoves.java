@@ -107,6 +107,8 @@ final class RequiredMoves {
         String down = "Broker %d has been down for %s.".formatted(broker.id, Amounts.duration(downMs(broker)));
         if (isDead(broker)) {
             evacuate(broker, Reason.BROKER_DOWN, down, partition -> true);
+        } else if (fleet.settings.mode() == BalanceSettings.Mode.OFF) {
+            draft.waitFor(Cause.BROKER_DOWN, broker, down + " Its replicas are not replaced while balance=off.");
         } else {
             draft.waitFor(
                     Cause.BROKER_DOWN,

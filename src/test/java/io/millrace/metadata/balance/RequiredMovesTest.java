@@ -177,6 +177,17 @@ class RequiredMovesTest {
     }
 
     @Test
+    void promisesNoReplacementWhenOff() {
+        cluster.settings = BalanceSettings.defaults(Mode.OFF);
+        addTopic(3, MB);
+
+        cluster.stop(1);
+
+        assertThat(cluster.planner.preview(cluster.input()).waits())
+                .anyMatch(wait -> wait.explanation().contains("not replaced while balance=off"));
+    }
+
+    @Test
     void movesNothingWhenOffButPreviewsTheMoves() {
         cluster.settings = BalanceSettings.defaults(Mode.OFF);
         addTopic(3, MB);

@@ -201,12 +201,19 @@ final class HealthEvaluator {
         }
         // Without a trend, only the age of the records can show that the consumer is close to the end.
         boolean recent = partition.lagMs().orElse(NEVER) < allowingForCommits(windowMs);
-        boolean keptUp = progress.health().status() == HealthStatus.KEEPING_UP && !busy;
-        return !progress.isAssumed() && (keptUp || (recent && !busy)) ? Health.KEEPING_UP : Health.UNKNOWN;
+        boolean keptUp = progress.health().status() == HealthStatus.KEEPING_UP;
+        return (keptUp || recent) && !busy && !progress.isAssumed() && !isOverdue(progress)
+                ? Health.KEEPING_UP
+                : Health.UNKNOWN;
     }
 
     private boolean isAdvancingBehind(PartitionProgress progress) {
-        return progress.isBehind() && progress.waitingMs(checkedMs) < allowingForCommits(windowMs / 2);
+        return progress.isBehind() && !isOverdue(progress);
+    }
+
+    /** Returns whether a partition should have advanced by now, although it may be too early to call it stalled. */
+    private boolean isOverdue(PartitionProgress progress) {
+        return progress.waitingMs(checkedMs) >= allowingForCommits(windowMs / 2);
     }
 
     /** A short retention is no risk to a consumer that keeps up, or that catches up in time. */

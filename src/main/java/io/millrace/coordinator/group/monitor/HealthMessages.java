@@ -52,7 +52,7 @@ public final class HealthMessages {
         }
         return affected.stream().allMatch(PartitionLag::isLagAssumed)
                 ? "It has no committed offset for " + names(affected) + ", so all records there count as lag."
-                : "It has lag, and no trend has been measured.";
+                : "It has lag, and too little recent progress to measure a trend.";
     }
 
     private static String stopped(GroupLag group, List<PartitionLag> affected) {

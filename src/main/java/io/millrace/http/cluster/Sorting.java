@@ -1,4 +1,4 @@
-package io.millrace.http.admin;
+package io.millrace.http.cluster;
 
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
@@ -7,9 +7,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /** The requested sort order of a list, from the {@code sort} and {@code order} parameters. Immutable. */
-record Sorting(String by, boolean descending) {
+public record Sorting(String by, boolean descending) {
     /** Parses the sort order. The first of the known fields is the default. */
-    static Sorting of(ApiRequest request, List<String> known) {
+    public static Sorting of(ApiRequest request, List<String> known) {
         String by = request.queryParameter("sort").orElse(known.get(0));
         String order = request.queryParameter("order").orElse("asc");
         if (!known.contains(by)) {
@@ -24,7 +24,7 @@ record Sorting(String by, boolean descending) {
         return new Sorting(by, order.equals("desc"));
     }
 
-    <T> Comparator<T> directed(Comparator<T> ascending) {
+    public <T> Comparator<T> directed(Comparator<T> ascending) {
         return descending ? ascending.reversed() : ascending;
     }
 }

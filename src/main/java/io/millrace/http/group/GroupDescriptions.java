@@ -1,4 +1,4 @@
-package io.millrace.http.admin;
+package io.millrace.http.group;
 
 import io.millrace.common.Outcome;
 import io.millrace.coordinator.group.command.ConsumerGroupDescribe;
@@ -13,8 +13,6 @@ import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.metadata.ClusterView;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 
 /** Describes the current state of groups of any protocol. Thread-safe because it has no state of its own. */
 public final class GroupDescriptions {
@@ -26,50 +24,32 @@ public final class GroupDescriptions {
         this.cluster = cluster;
     }
 
-    Future<JsonObject> of(String groupId, CallerPermissions callerPermissions) {
+    Future<GroupDetails> of(String groupId, CallerPermissions callerPermissions) {
         return groups.submit(groupId, new ConsumerGroupDescribe(groupId))
                 .compose(outcome -> outcome instanceof Outcome.Done<ConsumerGroupDescribe.Reply> done
-                        ? Future.succeededFuture(GroupViews.toJson(done.value(), cluster.image(), callerPermissions))
+                        ? Future.succeededFuture(GroupDetails.of(done.value(), cluster.image(), callerPermissions))
                         : ofOtherProtocol(groupId));
     }
 
-    private Future<JsonObject> ofOtherProtocol(String groupId) {
+    private Future<GroupDetails> ofOtherProtocol(String groupId) {
         return groups.submit(groupId, new StreamsGroupDescribe(groupId))
                 .compose(outcome -> outcome instanceof Outcome.Done<StreamsGroupDescribe.Reply> done
-                        ? Future.succeededFuture(GroupViews.toJson(done.value()))
+                        ? Future.succeededFuture(GroupDetails.of(done.value()))
                         : ofShareOrClassic(groupId));
     }
 
-    private Future<JsonObject> ofShareOrClassic(String groupId) {
+    private Future<GroupDetails> ofShareOrClassic(String groupId) {
         return groups.submit(groupId, new ShareGroupDescribe(groupId))
                 .compose(outcome -> outcome instanceof Outcome.Done<ShareGroupDescribe.Reply> done
-                        ? Future.succeededFuture(toJson(done.value()))
+                        ? Future.succeededFuture(GroupDetails.of(done.value()))
                         : groups.submit(groupId, new DescribeGroup(groupId))
-                                .map(classic -> GroupViews.toJson(Problems.valueOf(classic))));
-    }
-
-    /** Its partitions are at {@code /admin/groups/{group}/shares}. */
-    private static JsonObject toJson(ShareGroupDescribe.Reply group) {
-        JsonArray members = new JsonArray();
-        group.members()
-                .forEach(member -> members.add(new JsonObject()
-                        .put("member_id", member.memberId())
-                        .put("client_id", member.client().clientId())
-                        .put("client_host", member.client().clientHost())
-                        .put("member_epoch", member.memberEpoch())));
-        return new JsonObject()
-                .put("group_id", group.groupId())
-                .put("type", "share")
-                .put("state", group.state())
-                .put("epoch", group.groupEpoch())
-                .put("assignor", group.assignorName())
-                .put("members", members);
+                                .map(classic -> GroupDetails.of(Problems.valueOf(classic))));
     }
 
     /** Returns the group if it has no members. Guards changes that members would undo or prevent, in dry runs too. */
-    Future<JsonObject> requireEmpty(String groupId, CallerPermissions callerPermissions) {
+    Future<GroupDetails> requireEmpty(String groupId, CallerPermissions callerPermissions) {
         return of(groupId, callerPermissions).map(group -> {
-            if (!group.getJsonArray("members").isEmpty()) {
+            if (!group.members().isEmpty()) {
                 throw new RequestRejectedException(notEmptyError(groupId));
             }
             return group;

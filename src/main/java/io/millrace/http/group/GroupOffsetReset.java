@@ -1,10 +1,4 @@
-package io.millrace.http.admin;
-
-import static io.millrace.http.BodySchema.listOf;
-import static io.millrace.http.BodySchema.number;
-import static io.millrace.http.BodySchema.object;
-import static io.millrace.http.BodySchema.oneOf;
-import static io.millrace.http.BodySchema.text;
+package io.millrace.http.group;
 
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
@@ -14,17 +8,18 @@ import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.command.OffsetFetch;
 import io.millrace.coordinator.group.command.OffsetFetch.FetchedOffset;
 import io.millrace.coordinator.group.service.GroupService;
-import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
-import io.millrace.http.BodySchema;
 import io.millrace.http.CallerPermissions;
-import io.millrace.http.JsonFields;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RoutePermission;
 import io.millrace.http.cluster.RoutedOffsets;
+import io.millrace.http.json.Doc;
+import io.millrace.http.json.LegacyName;
+import io.millrace.http.json.OneOf;
+import io.millrace.http.json.Range;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.TopicRegistration;
@@ -33,12 +28,12 @@ import io.millrace.partition.service.OffsetService.OffsetQuery;
 import io.millrace.partition.service.PartitionRef;
 import io.millrace.security.access.Operation;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Resets a group's committed offsets: to the earliest or latest offset, to an offset or a timestamp, or by a relative
@@ -46,12 +41,54 @@ import java.util.Optional;
  * positions. Thread-safe because it has no mutable state.
  */
 public final class GroupOffsetReset {
-    static final BodySchema BODY = object().withRequired("topic", text())
-            .with("partitions", listOf(number()))
-            .withRequired("to", oneOf("earliest", "latest", "offset", "timestamp", "shift"))
-            .with("offset", number())
-            .with("by", number())
-            .with("timestamp", number());
+    record OffsetReset(
+            String topic,
+            @Doc("Defaults to all partitions") @Nullable List<Integer> partitions,
+
+            @OneOf({"earliest", "latest", "offset", "timestamp", "shift"})
+            String to,
+
+            @Doc("Only with to=offset") @Range(min = 0) @Nullable
+            Long offset,
+
+            @Doc("Only with to=shift. It can be negative") @Range(min = -Long.MAX_VALUE) @Nullable
+            Long by,
+
+            @Doc("Only with to=timestamp") @Range(min = 0) @Nullable
+            Long timestamp) {
+
+        OffsetReset {
+            rejectUnused("offset", offset, "offset", to);
+            rejectUnused("by", by, "shift", to);
+            rejectUnused("timestamp", timestamp, "timestamp", to);
+            if (partitions != null && partitions.isEmpty()) {
+                throw new RequestRejectedException(
+                        ProblemCode.UNPROCESSABLE, "The field 'partitions' is empty. Omit it to reset all partitions.");
+            }
+        }
+
+        private static void rejectUnused(String field, @Nullable Long value, String appliesTo, String to) {
+            if (value != null && !appliesTo.equals(to)) {
+                throw new RequestRejectedException(
+                        ProblemCode.UNPROCESSABLE,
+                        "The field '" + field + "' applies only if 'to' is '" + appliesTo + "', not '" + to
+                                + "'. Remove it, or change 'to'.");
+            }
+        }
+    }
+
+    record OffsetResetPlan(
+            boolean dryRun,
+            String groupId,
+
+            @Doc("Committed offsets before and after the reset") @LegacyName("positions")
+            List<Partition> offsets,
+
+            @Doc("Topics that hold the state of a Kafka Streams application, which a reset does not change")
+            List<String> states) {
+        record Partition(
+                String topic, int partition, @Nullable Long before, long offset) {}
+    }
 
     private final GroupService groups;
     private final GroupDescriptions descriptions;
@@ -77,27 +114,17 @@ public final class GroupOffsetReset {
         }
     }
 
-    /**
-     * Expects a body such as {@code {"topic": "t", "partitions": [0], "to": "earliest"}}. Omitting the partitions
-     * selects all.
-     */
-    Future<ApiReply> reset(ApiRequest request) {
+    Future<OffsetResetPlan> reset(ApiRequest request, OffsetReset body) {
         String groupId = request.pathParameter("group");
-        boolean dryRun = request.queryFlag("dry_run");
-        JsonFields body = request.json();
-        TopicRegistration topic = topic(body.requiredText("topic"), request.permissions());
-        List<Integer> partitions = partitions(topic, body.numbers("partitions"));
-        String to = body.requiredText("to");
-        Optional<Long> offset = body.number("offset", 0, Long.MAX_VALUE);
-        Optional<Long> timestamp = body.number("timestamp", 0, Long.MAX_VALUE);
-        Optional<Long> by = body.number("by", -Long.MAX_VALUE, Long.MAX_VALUE);
-        body.rejectUnknownFields();
+        boolean dryRun = request.dryRun();
+        TopicRegistration topic = topic(body.topic(), request.permissions());
+        List<Integer> partitions = partitions(topic, Objects.requireNonNullElse(body.partitions(), List.of()));
         List<Future<OffsetChange>> found = new ArrayList<>();
         for (int partition : partitions) {
             PartitionRef place = new PartitionRef(topic.id(), topic.name(), partition, -1);
-            Future<Long> target = to.equals("shift")
-                    ? shifted(groupId, place, required(by, "by"))
-                    : target(place, to, offset, timestamp);
+            Future<Long> target = body.to().equals("shift")
+                    ? shifted(groupId, place, required(body.by(), "by"))
+                    : target(place, body.to(), body.offset(), body.timestamp());
             found.add(target.map(there -> new OffsetChange(topic, partition, there)));
         }
         boolean first = isDryRunWithoutCoordinator(request);
@@ -108,11 +135,8 @@ public final class GroupOffsetReset {
                     ? Future.succeededFuture(Collections.nCopies(moves.size(), OffsetFetch.NO_OFFSET))
                     : committed(groupId, moves);
             return present.compose(before -> (dryRun ? Future.<Void>succeededFuture() : commit(groupId, moves))
-                    .map(done -> ApiReply.json(new JsonObject()
-                            .put("dry_run", dryRun)
-                            .put("group_id", groupId)
-                            .put("positions", offsetsJson(before, moves))
-                            .put("states", new JsonArray(stateTopics(groupId, request.permissions()))))));
+                    .map(done -> new OffsetResetPlan(
+                            dryRun, groupId, changes(before, moves), stateTopics(groupId, request.permissions()))));
         });
     }
 
@@ -172,7 +196,7 @@ public final class GroupOffsetReset {
                 : chosen;
     }
 
-    private Future<Long> target(PartitionRef place, String to, Optional<Long> offset, Optional<Long> timestamp) {
+    private Future<Long> target(PartitionRef place, String to, @Nullable Long offset, @Nullable Long timestamp) {
         OffsetQuery latest = new OffsetQuery.Latest(FetchIsolation.HIGH_WATERMARK);
         return switch (to) {
             case "earliest" -> offsets.find(place, new OffsetQuery.Earliest()).map(Problems::valueOf);
@@ -209,9 +233,10 @@ public final class GroupOffsetReset {
         });
     }
 
-    private static long required(Optional<Long> value, String name) {
-        return value.orElseThrow(() -> new RequestRejectedException(
-                ProblemCode.UNPROCESSABLE, "The field '" + name + "' is missing from the request body."));
+    private static long required(@Nullable Long value, String name) {
+        return Optional.ofNullable(value)
+                .orElseThrow(() -> new RequestRejectedException(
+                        ProblemCode.UNPROCESSABLE, "The field '" + name + "' is missing from the request body."));
     }
 
     /** Clamps an offset to the readable range of the log. */
@@ -244,19 +269,16 @@ public final class GroupOffsetReset {
         });
     }
 
-    /** Renders each new offset with the previous one, which is null if there was none. */
-    private static JsonArray offsetsJson(List<Long> before, List<OffsetChange> moves) {
-        JsonArray positions = new JsonArray();
+    /** Pairs each new offset with the previous one, which is null if there was none. */
+    private static List<OffsetResetPlan.Partition> changes(List<Long> before, List<OffsetChange> moves) {
+        List<OffsetResetPlan.Partition> changes = new ArrayList<>();
         for (int index = 0; index < moves.size(); index++) {
             OffsetChange move = moves.get(index);
             long now = before.get(index);
-            positions.add(new JsonObject()
-                    .put("topic", move.topic().name())
-                    .put("partition", move.partition())
-                    .put("before", now == OffsetFetch.NO_OFFSET ? null : now)
-                    .put("offset", move.offset()));
+            changes.add(new OffsetResetPlan.Partition(
+                    move.topic().name(), move.partition(), now == OffsetFetch.NO_OFFSET ? null : now, move.offset()));
         }
-        return positions;
+        return changes;
     }
 
     /** Returns the topics that hold a Kafka Streams application's state, which a reset does not change. */

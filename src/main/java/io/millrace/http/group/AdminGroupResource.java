@@ -1,0 +1,135 @@
+package io.millrace.http.group;
+
+import static io.millrace.http.RequiredPermissions.onGroup;
+import static io.millrace.http.RequiredPermissions.onTopic;
+import static io.millrace.security.access.Operation.DELETE;
+import static io.millrace.security.access.Operation.DESCRIBE;
+import static io.millrace.security.access.Operation.READ;
+
+import io.millrace.coordinator.group.command.DeleteGroup;
+import io.millrace.coordinator.group.service.GroupDiagnostics;
+import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.coordinator.runtime.CoordinatorLookup;
+import io.millrace.http.ApiRequest;
+import io.millrace.http.Problems;
+import io.millrace.http.RouteTable;
+import io.millrace.http.cluster.ForwardedRequests;
+import io.millrace.http.cluster.ScatterGather;
+import io.millrace.http.json.Doc;
+import io.millrace.http.json.LegacyName;
+import io.millrace.http.proxy.TopicViews;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.InternalTopics;
+import io.millrace.monitoring.UnavailablePartitions;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * Serves groups: listing, members, deletion and offset resets. Requests are forwarded to the group
+ * coordinator. Thread-safe because it has no mutable state.
+ */
+public final class AdminGroupResource {
+
+    private static final String OF_TOPIC_HERE = "topic-groups";
+
+    private final GroupService groups;
+    private final CoordinatorLookup coordinators;
+    private final ForwardedRequests forwarded;
+    private final ClusterView cluster;
+    private final ScatterGather nodes;
+    private final GroupDiagnostics diagnostics;
+    private final Supplier<UnavailablePartitions> unavailable;
+    private final GroupDescriptions descriptions;
+    private final GroupOffsetReset reset;
+
+    record TopicGroups(
+            List<TopicGroup> groups,
+
+            @Doc(ScatterGather.UNRESPONSIVE) @LegacyName("unanswered")
+            List<Integer> unresponsiveBrokers) {}
+
+    record GroupDeletion(boolean dryRun, String groupId) {}
+
+    public AdminGroupResource(
+            GroupService groups,
+            CoordinatorLookup coordinators,
+            ForwardedRequests forwarded,
+            ClusterView cluster,
+            ScatterGather nodes,
+            GroupDiagnostics diagnostics,
+            Supplier<UnavailablePartitions> unavailable,
+            GroupDescriptions descriptions,
+            GroupOffsetReset reset) {
+        this.groups = groups;
+        this.coordinators = coordinators;
+        this.forwarded = forwarded;
+        this.cluster = cluster;
+        this.nodes = nodes;
+        this.diagnostics = diagnostics;
+        this.unavailable = unavailable;
+        this.descriptions = descriptions;
+        this.reset = reset;
+    }
+
+    public void addTo(RouteTable.Builder routes) {
+        new GroupList(groups, diagnostics, unavailable, nodes).addTo(routes);
+        nodes.serveSync(
+                OF_TOPIC_HERE,
+                request -> TopicGroup.local(diagnostics, unavailable.get(), request.pathParameter("topic")));
+        CoordinatorForwarding forwarding = new CoordinatorForwarding(coordinators, forwarded);
+        routes.get("/admin/topics/{topic}/groups", onTopic(DESCRIBE), "Lists the groups that consume a topic")
+                .handle(TopicGroups.class, this::ofTopic);
+        routes.get("/admin/groups/{group}", onGroup(DESCRIBE), "Describes a group and its members")
+                .via(forwarding.as("group", GroupDetails.class))
+                .handle(
+                        GroupDetails.class,
+                        request -> descriptions.of(request.pathParameter("group"), request.permissions()));
+        routes.post("/admin/groups/{group}/reset", onGroup(READ), "Resets the committed offsets of an empty group")
+                .destructive()
+                .via(forwarded.toOwner(
+                        "group-reset",
+                        this::resetBy,
+                        CoordinatorForwarding.TIMEOUT_MS,
+                        GroupOffsetReset.OffsetResetPlan.class))
+                .handle(GroupOffsetReset.OffsetReset.class, GroupOffsetReset.OffsetResetPlan.class, reset::reset);
+        routes.delete("/admin/groups/{group}", onGroup(DELETE), "Deletes an empty group and its committed offsets")
+                .destructive()
+                .via(forwarding.as("group-delete", GroupDeletion.class))
+                .handle(GroupDeletion.class, this::delete);
+    }
+
+    /**
+     * A reset can create a group, but a dry run must create nothing. This broker therefore handles dry runs while the
+     * cluster has never had a group.
+     */
+    private Future<Integer> resetBy(ApiRequest request) {
+        return reset.isDryRunWithoutCoordinator(request)
+                ? Future.succeededFuture(forwarded.nodeId())
+                : coordinators
+                        .ofGroup(request.pathParameter("group"))
+                        .map(outcome -> Problems.valueOf(outcome).nodeId());
+    }
+
+    /** Lists the groups with committed offsets in a topic, as of the latest group check. */
+    private Future<TopicGroups> ofTopic(ApiRequest request) {
+        new TopicViews(cluster).topic(request);
+        return nodes.queryLeaders(OF_TOPIC_HERE, request, InternalTopics.CONSUMER_OFFSETS)
+                .map(responses -> new TopicGroups(
+                        responses.as(TopicGroup.class).stream()
+                                .filter(group -> group.isVisibleTo(request.permissions()))
+                                .toList(),
+                        responses.unresponsive()));
+    }
+
+    private Future<GroupDeletion> delete(ApiRequest request) {
+        String groupId = request.pathParameter("group");
+        boolean dryRun = request.dryRun();
+        return descriptions
+                .requireEmpty(groupId, request.permissions())
+                .compose(group -> dryRun
+                        ? Future.succeededFuture()
+                        : groups.submit(groupId, new DeleteGroup(groupId)).map(Problems::valueOf))
+                .map(done -> new GroupDeletion(dryRun, groupId));
+    }
+}

@@ -1,0 +1,24 @@
+// The health of groups and their partitions. The broker determines it, and the console only displays it.
+import { duration } from './format.js';
+
+/** `alert` is the alert that an unhealthy status raises. */
+export const HEALTH = {
+  keeping_up: { label: 'keeping up', tone: 'good' },
+  unknown: { label: 'unknown', tone: '' },
+  catching_up: { label: 'catching up', tone: 'accent' },
+  falling_behind: { label: 'falling behind', tone: 'warn', alert: 'group_falling_behind' },
+  stopped: { label: 'stopped', tone: 'warn', alert: 'unassigned_partitions' },
+  stalled: { label: 'stalled', tone: 'bad', alert: 'group_stalled' },
+  losing_records: { label: 'losing records', tone: 'bad', alert: 'data-loss' },
+};
+
+export const healthOf = ({ health }) => HEALTH[health] ?? HEALTH.unknown;
+
+/** "catching up, 4 min left" */
+export function healthText(of) {
+  if (of.loss_in_ms) return `loses records in ${duration(of.loss_in_ms)}`;
+  return of.health === 'catching_up' ? `catching up, ${duration(of.catch_up_ms)} left` : healthOf(of).label;
+}
+
+/** Whether an alert only repeats the health of its group. */
+export const isHealthAlert = ({ name }) => name === 'lag' || Object.values(HEALTH).some(({ alert }) => alert === name);

@@ -1,0 +1,56 @@
+// The Overview's panels of unhealthy groups and of the busiest topics.
+import { html } from '../lib/html.js';
+import { get } from '../lib/api.js';
+import { healthOf } from '../lib/health.js';
+import { useLoad } from '../lib/load.js';
+import { Link } from '../lib/router.js';
+import { bytesPerSecond, count, orUnknown } from '../lib/format.js';
+import { HEALTH_COLUMN } from '../components/Health.js';
+import { REPORTED } from '../components/ReportAge.js';
+import { Table } from '../components/Table.js';
+import { Panel } from '../components/parts.js';
+import { Incomplete, Loaded } from '../components/states.js';
+import { groupLink, topicLink } from './links.js';
+
+const ROWS = 6;
+const EVERY_MS = 5_000;
+
+const GROUP_COLUMNS = [
+  { key: 'group', title: 'Group', cell: ({ group_id: id }) => html`<span class="anywhere">${groupLink(id)}</span>` },
+  { ...HEALTH_COLUMN, width: undefined },
+  { key: 'lag', title: 'Lag', number: true, width: '96px', cell: ({ lag }) => orUnknown(count, lag) },
+];
+
+const TOPIC_COLUMNS = [
+  { key: 'topic', title: 'Topic', cell: ({ name }) => html`<span class="anywhere">${topicLink(name)}</span>` },
+  { key: 'in', title: 'Bytes in', number: true, width: '96px', cell: (topic) => orUnknown(bytesPerSecond, topic.bytes_in_per_s) },
+  { key: 'out', title: 'Bytes out', number: true, width: '96px', cell: (topic) => orUnknown(bytesPerSecond, topic.bytes_out_per_s) },
+];
+
+/** Loads the worst groups. `rows` omits those whose alert is muted. */
+export function useUnhealthyGroups(alerts = []) {
+  const muted = alerts.filter((alert) => alert.muted && alert.group);
+  const size = ROWS + muted.length;
+  const load = useLoad((signal) => get('/admin/groups', { unhealthy: true, page_size: size }, signal), [size], { everyMs: EVERY_MS });
+  const isMuted = (group) => muted.some((alert) => alert.group === group.group_id && alert.name === healthOf(group).alert);
+  return { ...load, rows: (load.value?.groups ?? []).filter((group) => !isMuted(group)).slice(0, ROWS) };
+}
+
+export function UnhealthyGroups({ groups }) {
+  const total = groups.value?.total;
+  return html`<${Panel} title="Unhealthy groups" actions=${total > 0 && html`<${Link} href="/console/groups?unhealthy=true">View all ${count(total)}<//>`}>
+    <${Loaded} from=${groups} what="Loading groups">${({ unanswered }) => html`<${Incomplete} unanswered=${unanswered} what="Groups" />${groups.rows.length
+      ? html`<${Table} bare label="Unhealthy groups" columns=${GROUP_COLUMNS} rows=${groups.rows} rowKey=${({ group_id: id }) => id} />`
+      : !unanswered.length && html`<p class="inside quiet">${total ? 'The alerts of all unhealthy groups are muted.' : 'No group is known to be falling behind, stalled, stopped or losing records.'}</p>`}`}<//>
+  <//>`;
+}
+
+export function BusiestTopics() {
+  const load = useLoad((signal) => get('/admin/topics', { ...REPORTED, sort: 'rate', order: 'desc', page_size: ROWS }, signal), [], { everyMs: EVERY_MS });
+  const rows = (load.value?.topics ?? []).filter((topic) => topic.bytes_in_per_s !== 0);
+  return html`<${Panel} title="Busiest topics" actions=${html`<${Link} href="/console/topics?sort=rate&order=desc">View all<//>`}>
+    <${Loaded} from=${load} what="Loading topics">${() => (rows.length
+      ? html`<${Table} bare label="Busiest topics" columns=${TOPIC_COLUMNS} rows=${rows} rowKey=${({ id }) => id} />`
+      : html`<p class="inside quiet">No produce traffic is reported.</p>`)}<//>
+  <//>`;
+}
