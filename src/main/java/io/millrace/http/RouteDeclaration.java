@@ -24,6 +24,7 @@ import java.util.function.UnaryOperator;
  */
 public final class RouteDeclaration {
     private static final int OK = 200;
+    private static final int CREATED = 201;
     private static final int NO_CONTENT = 204;
 
     private final RouteTable.Builder table;
@@ -42,6 +43,7 @@ public final class RouteDeclaration {
     private boolean destructive;
     private boolean readOnly;
     private boolean lenient;
+    private boolean creates;
     private boolean negotiates;
     private Optional<ErrorFormat> errorFormat = Optional.empty();
     private Optional<ApiHandler> undelivered = Optional.empty();
@@ -60,6 +62,11 @@ public final class RouteDeclaration {
     public RouteDeclaration alsoAt(String path) {
         paths.add(path);
         return this;
+    }
+
+    /** Applies declarations that several routes share. */
+    public RouteDeclaration with(UnaryOperator<RouteDeclaration> shared) {
+        return shared.apply(this);
     }
 
     /** Adds Markdown to the summary. */
@@ -82,6 +89,12 @@ public final class RouteDeclaration {
     /** Adds the {@code dry_run} parameter. The handler must obey {@link ApiRequest#dryRun}. */
     public RouteDeclaration dryRun() {
         return query(Param.DRY_RUN);
+    }
+
+    /** Responds with 201, or with 200 to a dry run. */
+    public RouteDeclaration creates() {
+        creates = true;
+        return dryRun();
     }
 
     /** Marks a route that deletes data or state. It has a dry run, and is never lenient. */
@@ -174,6 +187,9 @@ public final class RouteDeclaration {
     public RouteDeclaration returns(JsonShape shape) {
         List<Content> bodies = responses.computeIfAbsent(status, code -> new ArrayList<>());
         bodies.add(new Content(responseType, shape));
+        if (creates) {
+            responses.put(CREATED, bodies);
+        }
         if (negotiates) {
             bodies.add(new Content(ApiReply.JSON, shape));
         }
@@ -236,7 +252,8 @@ public final class RouteDeclaration {
 
     private ApiReply reply(ApiRequest request, Object result) {
         boolean plain = negotiates && MediaTypes.isListed(request.header("accept"), ApiReply.JSON);
-        return ApiReply.of(status, plain ? ApiReply.JSON : responseType, ApiJson.write(result));
+        int code = creates && !request.dryRun() ? CREATED : status;
+        return ApiReply.of(code, plain ? ApiReply.JSON : responseType, ApiJson.write(result));
     }
 
     private boolean isLenient() {

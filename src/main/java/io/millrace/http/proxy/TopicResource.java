@@ -14,7 +14,6 @@ import io.millrace.http.Problems;
 import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.RoutedOffsets;
-import io.millrace.http.json.ApiJson;
 import io.millrace.http.json.Range;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.PartitionRegistration;
@@ -37,7 +36,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Serves topics, partitions, offsets and brokers, and creates topics. Thread-safe because it has no mutable state. */
 public final class TopicResource {
-    private static final int CREATED = 201;
 
     public record About(String name, String version, String bridgeVersion, String clusterId) {}
 
@@ -136,12 +134,8 @@ public final class TopicResource {
                 .handle(OffsetRange.class, this::offsets);
         routes.post("/admin/topics", CHECKED_BY_RESOURCE, "Creates a topic")
                 .operationId("createTopic")
-                .dryRun()
-                .accepts(NewTopic.class)
-                .returns(CreatedTopic.class)
-                .status(CREATED)
-                .returns(CreatedTopic.class)
-                .handleRaw(this::create);
+                .creates()
+                .handle(NewTopic.class, CreatedTopic.class, this::create);
     }
 
     private About about(ApiRequest request) {
@@ -181,8 +175,7 @@ public final class TopicResource {
                         .map(end -> new OffsetRange(Problems.valueOf(first), Problems.valueOf(end))));
     }
 
-    private Future<ApiReply> create(ApiRequest request) {
-        NewTopic body = request.bodyAs(NewTopic.class);
+    private Future<CreatedTopic> create(ApiRequest request, NewTopic body) {
         String name = body.topicName();
         request.permissions().requireCreation(name);
         int partitions = Objects.requireNonNullElse(body.partitionsCount(), CreateTopic.DEFAULT);
@@ -194,9 +187,7 @@ public final class TopicResource {
                 .byWriterOf(request.permissions()::mayWrite);
         return topics.create(List.of(command), dryRun).map(outcomes -> {
             TopicRegistration created = Problems.valueOf(outcomes.get(0));
-            CreatedTopic plan =
-                    new CreatedTopic(created.name(), created.partitions().size(), dryRun, partitions(created), configs.warnings(created));
-            return ApiReply.of(dryRun ? 200 : CREATED, ApiReply.JSON, ApiJson.write(plan));
+            return new CreatedTopic(created.name(), created.partitions().size(), dryRun, partitions(created), configs.warnings(created));
         });
     }
 }

@@ -1,5 +1,8 @@
 package io.millrace.http.user;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.millrace.http.json.Doc;
+import io.millrace.http.json.LegacyName;
 import io.millrace.http.user.AclImpactChecks.Check;
 import io.millrace.security.access.AclAuthorizer;
 import io.millrace.security.access.AclEntry;
@@ -7,8 +10,6 @@ import io.millrace.security.access.AclSet;
 import io.millrace.security.access.Caller;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourcePattern;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -38,13 +39,23 @@ record AclChangeImpact(List<Loss> losses, boolean complete, boolean callerKeepsA
     }
 
     /** The operations that a principal loses on a resource pattern. */
-    record Loss(String principal, ResourcePattern pattern, List<Operation> operations) {
-        JsonObject json() {
-            JsonArray names = new JsonArray();
-            operations.forEach(operation -> names.add(operation.name()));
-            return AclJson.json(pattern).put("principal", principal).put("operations", names);
-        }
-    }
+    record Loss(String principal, ResourcePattern pattern, List<Operation> operations) {}
+
+    record Revoked(@JsonUnwrapped AclJson.Resource resource, String principal, List<Operation> operations) {}
+
+    record Summary(
+            List<Revoked> losses,
+
+            @Doc("Number of principals that lose permissions") @LegacyName("people")
+            long affectedPrincipals,
+
+            boolean complete,
+
+            @Doc("Whether the caller loses the permission to manage users and ACLs") @LegacyName("locks_you_out")
+            boolean callerLosesAdmin,
+
+            @Doc("Whether no principal would be left that can manage users and ACLs") @LegacyName("nobody_left")
+            boolean noAdminRemains) {}
 
     /**
      * Compares the permissions before and after a change.
@@ -103,14 +114,12 @@ record AclChangeImpact(List<Loss> losses, boolean complete, boolean callerKeepsA
         return control.of(caller).allowsOnCluster(Operation.ALTER);
     }
 
-    JsonObject json() {
-        JsonArray shown = new JsonArray();
-        losses.stream().limit(MAX_SHOWN).forEach(loss -> shown.add(loss.json()));
-        return new JsonObject()
-                .put("losses", shown)
-                .put("people", losses.stream().map(Loss::principal).distinct().count())
-                .put("complete", complete)
-                .put("locks_you_out", !callerKeepsAdmin)
-                .put("nobody_left", !anyAdminRemains);
+    Summary summary() {
+        List<Revoked> shown = losses.stream()
+                .limit(MAX_SHOWN)
+                .map(loss -> new Revoked(AclJson.Resource.of(loss.pattern()), loss.principal(), loss.operations()))
+                .toList();
+        long affected = losses.stream().map(Loss::principal).distinct().count();
+        return new Summary(shown, affected, complete, !callerKeepsAdmin, !anyAdminRemains);
     }
 }

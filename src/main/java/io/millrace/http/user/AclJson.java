@@ -1,14 +1,11 @@
 package io.millrace.http.user;
 
-import static io.millrace.http.BodySchema.object;
-import static io.millrace.http.BodySchema.oneOf;
-import static io.millrace.http.BodySchema.text;
-
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.millrace.common.text.Whitespace;
-import io.millrace.http.BodySchema;
-import io.millrace.http.JsonFields;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
+import io.millrace.http.json.Doc;
+import io.millrace.http.json.OneOf;
 import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.AddressRange;
 import io.millrace.security.access.Operation;
@@ -16,11 +13,13 @@ import io.millrace.security.access.PrincipalParser;
 import io.millrace.security.access.ResourceKind;
 import io.millrace.security.access.ResourcePattern;
 import io.millrace.security.access.RoleMember;
-import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Converts ACLs to and from JSON, using Kafka's names. Lowercase and dashed spellings are also accepted. Stateless. */
 final class AclJson {
@@ -28,47 +27,62 @@ final class AclJson {
     static final String PREFIXED = "PREFIXED";
     static final String ALLOW = "ALLOW";
     static final String DENY = "DENY";
+    static final String RESOURCE_TYPES = "TOPIC, GROUP, CLUSTER, TRANSACTIONAL_ID, DELEGATION_TOKEN or USER";
 
-    private static final BodySchema ACL = object().withRequired("principal", text())
-            .withRequired("operation", oneOf(names(Operation.values())))
-            .withRequired("resource_type", oneOf(names(ResourceKind.values())))
-            .with("resource_name", text())
-            .with("pattern_type", oneOf(LITERAL, PREFIXED))
-            .with("host", text())
-            .with("permission", oneOf(ALLOW, DENY));
+    record NewAcl(
+            String principal,
+            @Doc("Kafka ACL operation, such as READ or ALL") String operation,
+            @Doc(RESOURCE_TYPES) String resourceType,
 
-    /** The body of a request that creates ACLs. */
-    static final BodySchema ACLS = object().withRequired("acls", BodySchema.listOf(ACL));
+            @Doc("Required except for the cluster") @Nullable
+            String resourceName,
+
+            @OneOf({LITERAL, PREFIXED}) @Nullable String patternType,
+            @Nullable String host,
+            @OneOf({ALLOW, DENY}) @Nullable String permission) {}
+
+    record Resource(
+            ResourceKind resourceType,
+            String resourceName,
+            @OneOf({LITERAL, PREFIXED}) String patternType) {
+        static Resource of(ResourcePattern pattern) {
+            return new Resource(pattern.kind(), pattern.name(), pattern.prefixed() ? PREFIXED : LITERAL);
+        }
+    }
+
+    record Acl(
+            @JsonUnwrapped Resource resource,
+            String principal,
+            String host,
+            Operation operation,
+            @OneOf({ALLOW, DENY}) String permission) {
+        static Acl of(AclEntry acl) {
+            return new Acl(
+                    Resource.of(acl.pattern()),
+                    acl.principal(),
+                    acl.host(),
+                    acl.operation(),
+                    acl.allows() ? ALLOW : DENY);
+        }
+
+        static List<Acl> ofAll(Collection<AclEntry> acls) {
+            return acls.stream().map(Acl::of).toList();
+        }
+    }
 
     private AclJson() {}
 
-    static JsonObject json(AclEntry parseAcl) {
-        return json(parseAcl.pattern())
-                .put("principal", parseAcl.principal())
-                .put("host", parseAcl.host())
-                .put("operation", parseAcl.operation().name())
-                .put("permission", parseAcl.allows() ? ALLOW : DENY);
-    }
-
-    static JsonObject json(ResourcePattern pattern) {
-        return new JsonObject()
-                .put("resource_type", pattern.kind().name())
-                .put("resource_name", pattern.name())
-                .put("pattern_type", pattern.prefixed() ? PREFIXED : LITERAL);
-    }
-
     /** Parses one ACL of a request. */
-    static AclEntry parseAcl(JsonFields fields) {
-        String who = principal(fields.requiredText("principal"));
-        Operation operation = parseEnum(Operation.values(), "operation", fields.requiredText("operation"));
-        ResourceKind kind = parseEnum(ResourceKind.values(), "resource_type", fields.requiredText("resource_type"));
-        String name = kind == ResourceKind.CLUSTER
-                ? fields.text("resource_name").orElse(ResourcePattern.CLUSTER_NAME)
-                : fields.requiredText("resource_name");
-        String pattern = parseChoice("pattern_type", fields.text("pattern_type").orElse(LITERAL), LITERAL, PREFIXED);
-        String host = fields.text("host").orElse(AclEntry.ANY_HOST);
-        String permission = parseChoice("permission", fields.text("permission").orElse(ALLOW), ALLOW, DENY);
-        fields.rejectUnknownFields();
+    static AclEntry parseAcl(NewAcl acl) {
+        String who = principal(acl.principal());
+        Operation operation = parseEnum(Operation.values(), "operation", acl.operation());
+        ResourceKind kind = parseEnum(ResourceKind.values(), "resource_type", acl.resourceType());
+        String name = Objects.requireNonNullElse(
+                acl.resourceName(), kind == ResourceKind.CLUSTER ? ResourcePattern.CLUSTER_NAME : "");
+        String pattern =
+                parseChoice("pattern_type", Objects.requireNonNullElse(acl.patternType(), LITERAL), LITERAL, PREFIXED);
+        String host = Objects.requireNonNullElse(acl.host(), AclEntry.ANY_HOST);
+        String permission = parseChoice("permission", Objects.requireNonNullElse(acl.permission(), ALLOW), ALLOW, DENY);
         check(kind, name, operation, host);
         PrincipalParser.validate(who).or(() -> Whitespace.validationError(name)).ifPresent(why -> {
             throw invalid(why);
@@ -87,7 +101,7 @@ final class AclJson {
 
     private static void check(ResourceKind kind, String name, Operation operation, String host) {
         if (name.isEmpty()) {
-            throw invalid("resource_name must not be empty. Use * to match all names.");
+            throw invalid("The field 'resource_name' is missing or empty. Use * to match all names.");
         }
         if (kind == ResourceKind.CLUSTER && !name.equals(ResourcePattern.CLUSTER_NAME)) {
             throw invalid(
@@ -125,8 +139,8 @@ final class AclJson {
     }
 
     /** Parses an enum constant. */
-    static <E extends Enum<E>> E parseEnum(E[] values, String field, String parseChoice) {
-        String name = parseChoice(field, parseChoice, names(values));
+    static <E extends Enum<E>> E parseEnum(E[] values, String field, String given) {
+        String name = parseChoice(field, given, names(values));
         return Arrays.stream(values)
                 .filter(value -> value.name().equals(name))
                 .findFirst()

@@ -1,6 +1,7 @@
 package io.millrace.http.user;
 
 import io.millrace.http.ApiRequest;
+import io.millrace.http.spec.Param;
 import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
@@ -18,9 +19,23 @@ record AclQueryFilter(List<Predicate<AclEntry>> parts) implements Predicate<AclE
 
     private static final String ANY = "ANY";
 
-    static final String[] PARAMETERS = {
-        "principal", "host", "operation", "permission", "resource_type", "resource_name", "pattern_type", "search"
-    };
+    static final List<Param> PERMISSION = List.of(
+            Param.text("principal", "Username, or a principal as type:name"),
+            Param.text("operation", "Kafka ACL operation, such as READ or ALL"),
+            Param.text("resource_type", AclJson.RESOURCE_TYPES),
+            Param.text("resource_name", "Name of the resource"));
+
+    static final List<Param> DETAILS = List.of(
+            Param.text("host", "Host of the ACL: an IP address, a CIDR range, or * for all hosts"),
+            Param.oneOf("permission", "Permission type of the ACL", "ALLOW", "DENY"),
+            Param.oneOf(
+                    "pattern_type",
+                    "Resource pattern type. MATCH selects every ACL that applies to resource_name",
+                    "LITERAL",
+                    "PREFIXED",
+                    "MATCH",
+                    "ANY"),
+            Param.text("search", "Substring to match in the principal or the resource name"));
 
     AclQueryFilter {
         parts = List.copyOf(parts);

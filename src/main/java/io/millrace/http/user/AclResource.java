@@ -4,31 +4,29 @@ import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.ALTER;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.millrace.common.TopN;
-import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
-import io.millrace.http.JsonFields;
 import io.millrace.http.Page;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.access.CallerHeaders;
+import io.millrace.http.json.Required;
+import io.millrace.http.user.AclJson.Acl;
 import io.millrace.metadata.access.AccessService;
 import io.millrace.security.access.AclAuthorizer;
 import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.AclSet;
 import io.millrace.security.access.RoleMember;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Serves ACLs. Thread-safe because it has no state of its own. */
 final class AclResource {
@@ -41,6 +39,14 @@ final class AclResource {
             .thenComparing(AclEntry::operation)
             .thenComparing(AclEntry::host)
             .thenComparing(AclEntry::allows);
+
+    record AclList(@JsonUnwrapped Page.Position position, List<Acl> acls) {}
+
+    record NewAcls(@Required List<AclJson.NewAcl> acls) {}
+
+    record AddedAcls(List<Acl> added, List<Acl> existing, AclChangeImpact.Summary effects) {}
+
+    record RemovedAcls(List<Acl> removed, AclChangeImpact.Summary effects) {}
 
     private final AccessService access;
     private final AclAuthorizer authorizer;
@@ -58,42 +64,43 @@ final class AclResource {
     }
 
     void addTo(RouteTable.Builder routes) {
-        routes.get(
-                        "/admin/acls",
-                        onCluster(DESCRIBE),
-                        this::list,
-                        Stream.concat(Stream.of("page", "page_size"), Stream.of(AclQueryFilter.PARAMETERS))
-                                .toArray(String[]::new))
-                .post("/admin/acls", onCluster(ALTER), this::add, "dry_run")
-                .body(AclJson.ACLS)
-                .delete(
+        routes.get("/admin/acls", onCluster(DESCRIBE), "Lists the ACLs that match all parameters")
+                .query(Page.QUERY)
+                .query(AclQueryFilter.PERMISSION)
+                .query(AclQueryFilter.DETAILS)
+                .handleSync(AclList.class, this::list);
+        routes.post(
                         "/admin/acls",
                         onCluster(ALTER),
-                        this::remove,
-                        Stream.concat(Stream.of("dry_run"), Stream.of(AclQueryFilter.PARAMETERS))
-                                .toArray(String[]::new));
+                        "Creates ACLs. dry_run returns the new ACLs and the permissions that each principal would lose")
+                .dryRun()
+                .accepts(NewAcls.class)
+                .handle(AddedAcls.class, this::add);
+        routes.delete(
+                        "/admin/acls",
+                        onCluster(ALTER),
+                        "Deletes the ACLs that match all parameters. dry_run returns the ACLs and the permissions that each principal would lose")
+                .destructive()
+                .query(AclQueryFilter.PERMISSION)
+                .query(AclQueryFilter.DETAILS)
+                .handle(RemovedAcls.class, this::remove);
     }
 
-    private Future<ApiReply> list(ApiRequest request) {
+    private AclList list(ApiRequest request) {
         requireAclsEnabled();
         AclQueryFilter filter = AclQueryFilter.of(request);
         Page page = Page.of(request);
         List<AclEntry> found = access.acls().stream().filter(filter).toList();
         List<AclEntry> first = TopN.of(found.stream(), page.end(), BY_PRINCIPAL);
-        return Future.succeededFuture(
-                ApiReply.json(page.json("acls", first, AclJson::json).put("total", found.size())));
+        return new AclList(page.in(found), Acl.ofAll(page.of(first)));
     }
 
-    /**
-     * Expects a body such as {@code {"acls": [{"principal": "ann", "operation": "READ", "resource_type": "TOPIC",
-     * "resource_name": "orders"}]}}.
-     */
-    private Future<ApiReply> add(ApiRequest request) {
+    private Future<AddedAcls> add(ApiRequest request) {
         requireAclsEnabled();
-        JsonFields body = request.json();
-        List<AclEntry> wanted =
-                body.objects("acls").stream().map(AclJson::parseAcl).distinct().toList();
-        body.rejectUnknownFields();
+        List<AclEntry> wanted = request.bodyAs(NewAcls.class).acls().stream()
+                .map(AclJson::parseAcl)
+                .distinct()
+                .toList();
         if (wanted.isEmpty() || wanted.size() > MAX_ACLS) {
             throw new RequestRejectedException(
                     ProblemCode.UNPROCESSABLE,
@@ -105,19 +112,16 @@ final class AclResource {
                 wanted.stream().filter(rule -> !known.contains(rule)).toList();
         Set<AclEntry> after = new LinkedHashSet<>(before);
         after.addAll(added);
-        JsonObject reply = new JsonObject()
-                .put("added", json(added))
-                .put("existing", json(wanted.stream().filter(known::contains).toList()))
-                .put("effects", effects(before, after, added, request).json());
-        return request.queryFlag("dry_run")
-                ? Future.succeededFuture(ApiReply.json(reply))
-                : access.add(wanted).map(outcome -> {
-                    Problems.valueOf(outcome);
-                    return ApiReply.json(reply);
-                });
+        AddedAcls plan = new AddedAcls(
+                Acl.ofAll(added),
+                Acl.ofAll(wanted.stream().filter(known::contains).toList()),
+                effects(before, after, added, request).summary());
+        return request.dryRun()
+                ? Future.succeededFuture(plan)
+                : access.add(wanted).map(Problems::valueOf).map(plan);
     }
 
-    private Future<ApiReply> remove(ApiRequest request) {
+    private Future<RemovedAcls> remove(ApiRequest request) {
         requireAclsEnabled();
         AclQueryFilter filter = AclQueryFilter.of(request);
         if (filter.matchesAll()) {
@@ -129,18 +133,15 @@ final class AclResource {
         List<AclEntry> before = access.acls();
         List<AclEntry> removed =
                 before.stream().filter(filter).sorted(BY_PRINCIPAL).toList();
-        JsonObject effects = effects(
+        AclChangeImpact.Summary effects = effects(
                         before, before.stream().filter(filter.negate()).toList(), removed, request)
-                .json();
-        return request.queryFlag("dry_run")
-                ? Future.succeededFuture(removal(removed, effects))
+                .summary();
+        return request.dryRun()
+                ? Future.succeededFuture(new RemovedAcls(Acl.ofAll(removed), effects))
                 : access.remove(List.of(
                                 rule -> filter.test(rule) && RoleMember.of(rule).isEmpty()))
-                        .map(outcome -> removal(Problems.valueOf(outcome).get(0), effects));
-    }
-
-    private static ApiReply removal(List<AclEntry> removed, JsonObject effects) {
-        return ApiReply.json(new JsonObject().put("removed", json(removed)).put("effects", effects));
+                        .map(outcome -> new RemovedAcls(
+                                Acl.ofAll(Problems.valueOf(outcome).get(0)), effects));
     }
 
     private AclChangeImpact effects(
@@ -152,12 +153,6 @@ final class AclResource {
 
     private AclSet index(Collection<AclEntry> rules) {
         return access.index().with(rules);
-    }
-
-    static JsonArray json(Collection<AclEntry> rules) {
-        JsonArray array = new JsonArray();
-        rules.forEach(rule -> array.add(AclJson.json(rule)));
-        return array;
     }
 
     private void requireAclsEnabled() {

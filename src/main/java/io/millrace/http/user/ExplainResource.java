@@ -1,27 +1,31 @@
 package io.millrace.http.user;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
-import io.millrace.http.ApiReply;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
+import io.millrace.http.json.Doc;
+import io.millrace.http.json.LegacyName;
+import io.millrace.http.spec.Param;
+import io.millrace.http.user.AclJson.Acl;
 import io.millrace.metadata.access.AccessService;
-import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.AuthorizationDecision;
 import io.millrace.security.access.Caller;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
 import io.millrace.security.access.ResourcePattern;
-import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Explains what a principal may do and which ACLs decide it. Thread-safe because it has no state of its own. */
 final class ExplainResource {
@@ -29,6 +33,25 @@ final class ExplainResource {
      * The maximum number of ACLs listed per decision. If none is decisive, all ACLs on the resource would be listed.
      */
     private static final int MAX_REASONS = 100;
+
+    record DecidingAcl(
+            @JsonUnwrapped Acl acl,
+
+            @Doc("Role member (user or group) through which the ACL applies")
+            @LegacyName("through")
+            @JsonInclude(NON_NULL)
+            @Nullable
+            String viaMember) {}
+
+    record AclDecision(Operation operation, boolean allowed, String reason, List<DecidingAcl> acls, int aclsTotal) {}
+
+    record AclExplanation(
+            String principal,
+            ResourceKind resourceType,
+            String resourceName,
+            String host,
+            @JsonUnwrapped @Nullable AclDecision decision,
+            @JsonInclude(NON_NULL) @Nullable List<AclDecision> decisions) {}
 
     private final AccessService access;
 
@@ -38,19 +61,18 @@ final class ExplainResource {
 
     void addTo(RouteTable.Builder routes) {
         routes.get(
-                "/admin/acls/explain",
-                onCluster(DESCRIBE),
-                this::explain,
-                "principal",
-                "groups",
-                "operation",
-                "resource_type",
-                "resource_name",
-                "host");
+                        "/admin/acls/explain",
+                        onCluster(DESCRIBE),
+                        "Checks whether a principal is authorized for an operation, and returns the deciding ACLs. Without an operation, checks all operations")
+                .query(AclQueryFilter.PERMISSION)
+                .query(
+                        Param.text("groups", "Comma-separated groups that the principal receives on authentication"),
+                        Param.text("host", "IP address of the client"))
+                .handleSync(AclExplanation.class, this::explain);
     }
 
     /** Explains one operation or, if none is given, every operation of the resource type. */
-    private Future<ApiReply> explain(ApiRequest request) {
+    private AclExplanation explain(ApiRequest request) {
         if (!access.isEnabled()) {
             throw AclResource.aclsDisabledError();
         }
@@ -63,18 +85,13 @@ final class ExplainResource {
         String name = kind == ResourceKind.CLUSTER
                 ? ResourcePattern.CLUSTER_NAME
                 : requiredParameter(request, "resource_name");
-        JsonObject reply = new JsonObject()
-                .put("principal", caller.principal())
-                .put("resource_type", kind.name())
-                .put("resource_name", name)
-                .put("host", caller.host());
-        Function<Operation, JsonObject> decision = operation -> decision(caller, operation, kind, name);
-        return Future.succeededFuture(ApiReply.json(request.queryParameter("operation")
-                .map(word -> reply.mergeIn(decision.apply(AclJson.parseEnum(Operation.values(), "operation", word))))
-                .orElseGet(() -> reply.put(
-                        "decisions",
-                        new JsonArray(
-                                AclJson.operations(kind).stream().map(decision).toList())))));
+        Function<Operation, AclDecision> decide = operation -> decision(caller, operation, kind, name);
+        AclDecision one = request.queryParameter("operation")
+                .map(word -> decide.apply(AclJson.parseEnum(Operation.values(), "operation", word)))
+                .orElse(null);
+        List<AclDecision> all =
+                one == null ? AclJson.operations(kind).stream().map(decide).toList() : null;
+        return new AclExplanation(caller.principal(), kind, name, caller.host(), one, all);
     }
 
     private static Set<String> groups(ApiRequest request) {
@@ -84,24 +101,21 @@ final class ExplainResource {
                 .collect(Collectors.toSet());
     }
 
-    private JsonObject decision(Caller caller, Operation operation, ResourceKind kind, String name) {
-        AuthorizationDecision authorizationDecision =
+    private AclDecision decision(Caller caller, Operation operation, ResourceKind kind, String name) {
+        AuthorizationDecision decision =
                 access.explain(caller, operation, kind, name).orElseThrow(AclResource::aclsDisabledError);
-        JsonArray reasons = new JsonArray();
-        authorizationDecision.acls().stream().limit(MAX_REASONS).forEach(rule -> reasons.add(reason(rule, caller)));
-        return new JsonObject()
-                .put("operation", operation.name())
-                .put("allowed", authorizationDecision.allowed())
-                .put("reason", authorizationDecision.reason().name())
-                .put("acls", reasons)
-                .put("acls_total", authorizationDecision.acls().size());
-    }
-
-    /** Renders an ACL. For a role's ACL, adds the user or group {@code through} which the caller has the role. */
-    private JsonObject reason(AclEntry rule, Caller caller) {
-        JsonObject reason = AclJson.json(rule);
-        access.roles().grantedVia(rule.principal(), caller).ifPresent(member -> reason.put("through", member));
-        return reason;
+        List<DecidingAcl> acls = decision.acls().stream()
+                .limit(MAX_REASONS)
+                .map(acl -> new DecidingAcl(
+                        Acl.of(acl),
+                        access.roles().grantedVia(acl.principal(), caller).orElse(null)))
+                .toList();
+        return new AclDecision(
+                operation,
+                decision.allowed(),
+                decision.reason().name(),
+                acls,
+                decision.acls().size());
     }
 
     private static String requiredParameter(ApiRequest request, String name) {

@@ -1,53 +1,71 @@
 package io.millrace.http.user;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 import static io.millrace.http.RequiredPermissions.NONE;
 
-import io.millrace.http.ApiReply;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.RouteTable;
+import io.millrace.http.spec.Param;
 import io.millrace.security.access.Access;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
 import io.millrace.security.access.ResourcePattern;
-import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Returns the caller's own permissions, so that a page offers only allowed actions. Stateless. */
 final class OwnPermissionsResource {
+    @JsonInclude(NON_NULL)
+    record OwnPermissions(
+            String principal,
+            List<Operation> cluster,
+            boolean createTopics,
+            boolean writeTopics,
+            @Nullable List<Operation> topic,
+            @Nullable List<Operation> group,
+            @Nullable List<Operation> transaction) {}
+
     private OwnPermissionsResource() {}
 
     static void addTo(RouteTable.Builder routes) {
-        routes.get("/admin/rights", NONE, OwnPermissionsResource::listPermissions, "topic", "group", "transaction");
+        routes.get(
+                        "/admin/rights",
+                        NONE,
+                        "Lists the caller's authorized operations on the cluster and on the specified topic, group and transactional ID")
+                .query(
+                        Param.text("topic", "Topic for which to list the authorized operations"),
+                        Param.text("group", "Group for which to list the authorized operations"),
+                        Param.text("transaction", "Transactional ID for which to list the authorized operations"))
+                .handleSync(OwnPermissions.class, OwnPermissionsResource::listPermissions);
     }
 
     /**
      * Lists the allowed operations on the cluster and on the named topic, group and transactional ID, which need not
      * exist.
      */
-    private static Future<ApiReply> listPermissions(ApiRequest request) {
+    private static OwnPermissions listPermissions(ApiRequest request) {
         Access access = request.permissions().access();
-        JsonObject reply = new JsonObject()
-                .put("principal", request.permissions().caller().principal())
-                .put("cluster", allowed(access, ResourceKind.CLUSTER, ResourcePattern.CLUSTER_NAME))
-                .put(
-                        "create_topics",
-                        access.allowsOnCluster(Operation.CREATE)
-                                || access.allowsByResourceType(Operation.CREATE, ResourceKind.TOPIC))
-                .put("write_topics", access.allowsByResourceType(Operation.WRITE, ResourceKind.TOPIC));
-        request.queryParameter("topic")
-                .ifPresent(name -> reply.put("topic", allowed(access, ResourceKind.TOPIC, name)));
-        request.queryParameter("group")
-                .ifPresent(name -> reply.put("group", allowed(access, ResourceKind.GROUP, name)));
-        request.queryParameter("transaction")
-                .ifPresent(name -> reply.put("transaction", allowed(access, ResourceKind.TRANSACTIONAL_ID, name)));
-        return Future.succeededFuture(ApiReply.json(reply));
+        return new OwnPermissions(
+                request.permissions().caller().principal(),
+                allowed(access, ResourceKind.CLUSTER, ResourcePattern.CLUSTER_NAME),
+                access.allowsOnCluster(Operation.CREATE)
+                        || access.allowsByResourceType(Operation.CREATE, ResourceKind.TOPIC),
+                access.allowsByResourceType(Operation.WRITE, ResourceKind.TOPIC),
+                ifNamed(request, "topic", ResourceKind.TOPIC),
+                ifNamed(request, "group", ResourceKind.GROUP),
+                ifNamed(request, "transaction", ResourceKind.TRANSACTIONAL_ID));
     }
 
-    private static JsonArray allowed(Access access, ResourceKind kind, String name) {
-        return new JsonArray(AclJson.operations(kind).stream()
+    private static @Nullable List<Operation> ifNamed(ApiRequest request, String parameter, ResourceKind kind) {
+        return request.queryParameter(parameter)
+                .map(name -> allowed(request.permissions().access(), kind, name))
+                .orElse(null);
+    }
+
+    private static List<Operation> allowed(Access access, ResourceKind kind, String name) {
+        return AclJson.operations(kind).stream()
                 .filter(operation -> access.allows(operation, kind, name))
-                .map(Operation::name)
-                .toList());
+                .toList();
     }
 }

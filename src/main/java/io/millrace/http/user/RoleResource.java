@@ -1,23 +1,20 @@
 package io.millrace.http.user;
 
-import static io.millrace.http.BodySchema.listOf;
-import static io.millrace.http.BodySchema.object;
-import static io.millrace.http.BodySchema.text;
 import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.ALTER;
 import static io.millrace.security.access.Operation.DESCRIBE;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 
-import io.millrace.http.ApiReply;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.millrace.http.ApiRequest;
-import io.millrace.http.JsonFields;
 import io.millrace.http.Page;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.access.CallerHeaders;
+import io.millrace.http.user.AclJson.Acl;
 import io.millrace.metadata.access.AccessService;
 import io.millrace.security.access.AclAuthorizer;
 import io.millrace.security.access.AclEntry;
@@ -25,9 +22,6 @@ import io.millrace.security.access.AclSet;
 import io.millrace.security.access.RoleMember;
 import io.millrace.security.access.Roles;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +33,22 @@ import java.util.TreeSet;
  * state of its own.
  */
 final class RoleResource {
-    private static final int CREATED = 201;
+
+    record Role(String name, Set<String> members, long acls) {
+        Role {
+            members = new TreeSet<>(members);
+        }
+    }
+
+    record RoleList(@JsonUnwrapped Page.Position position, List<Role> roles) {}
+
+    record NewRole(String name, List<String> members) {}
+
+    record MemberChanges(List<String> add, List<String> remove) {}
+
+    record RoleChange(@JsonUnwrapped Role role, AclChangeImpact.Summary effects) {}
+
+    record RoleDeletion(String name, Set<String> members, List<Acl> acls, AclChangeImpact.Summary effects) {}
 
     private final AccessService access;
     private final AclAuthorizer authorizer;
@@ -57,40 +66,47 @@ final class RoleResource {
     }
 
     void addTo(RouteTable.Builder routes) {
-        routes.get("/admin/roles", onCluster(DESCRIBE), this::list, "page", "page_size", "search")
-                .post("/admin/roles", onCluster(ALTER), this::create, "dry_run")
-                .body(object().withRequired("name", text()).withRequired("members", listOf(text())))
-                .patch("/admin/roles/{role}", onCluster(ALTER), this::change, "dry_run")
-                .body(object().with("add", listOf(text())).with("remove", listOf(text())))
-                .delete("/admin/roles/{role}", onCluster(ALTER), this::delete, "dry_run");
+        routes.get("/admin/roles", onCluster(DESCRIBE), "Lists roles with their members and ACL counts")
+                .query(Page.QUERY)
+                .handleSync(RoleList.class, this::list);
+        routes.post(
+                        "/admin/roles",
+                        onCluster(ALTER),
+                        "Creates a role and assigns it to users and groups. dry_run returns the effects")
+                .creates()
+                .handle(NewRole.class, RoleChange.class, this::create);
+        routes.patch(
+                        "/admin/roles/{role}",
+                        onCluster(ALTER),
+                        "Adds and removes the members of a role. dry_run returns the effects")
+                .destructive()
+                .handle(MemberChanges.class, RoleChange.class, this::change);
+        routes.delete(
+                        "/admin/roles/{role}",
+                        onCluster(ALTER),
+                        "Deletes a role and its ACLs. dry_run returns the ACLs and the permissions that each principal would lose")
+                .destructive()
+                .handle(RoleDeletion.class, this::delete);
     }
 
-    private Future<ApiReply> list(ApiRequest request) {
+    private RoleList list(ApiRequest request) {
         requireAclsEnabled();
         Page page = Page.of(request);
         AclSet now = access.index();
         Map<String, Long> rules = now.all().stream().collect(groupingBy(AclEntry::principal, counting()));
         List<String> found = now.roleNames().stream().filter(page::matches).toList();
-        return Future.succeededFuture(page.reply(
-                "roles",
-                found,
-                role -> json(role, now.roles().of(role), rules.getOrDefault(Roles.principal(role), 0L))));
+        return new RoleList(
+                page.in(found),
+                page.of(found).stream()
+                        .map(role ->
+                                new Role(role, now.roles().of(role), rules.getOrDefault(Roles.principal(role), 0L)))
+                        .toList());
     }
 
-    private static JsonObject json(String role, Collection<String> members, long rules) {
-        return new JsonObject()
-                .put("name", role)
-                .put("members", new JsonArray(List.copyOf(new TreeSet<>(members))))
-                .put("acls", rules);
-    }
-
-    /** Expects a body such as {@code {"name": "analyst", "members": ["ann", "group:ops"]}}. */
-    private Future<ApiReply> create(ApiRequest request) {
+    private Future<RoleChange> create(ApiRequest request, NewRole body) {
         requireAclsEnabled();
-        JsonFields body = request.json();
-        String role = body.requiredText("name");
-        List<String> members = members(role, body, "members");
-        body.rejectUnknownFields();
+        String role = body.name();
+        List<String> members = members(role, body.members());
         rejectBlankNames(role, members);
         if (members.isEmpty()) {
             throw AclJson.invalid("Specify at least one member. A role consists of its members and the ACLs for "
@@ -100,24 +116,18 @@ final class RoleResource {
             throw new RequestRejectedException(
                     ProblemCode.ROLE_EXISTS, "Role '" + role + "' already exists. Use PATCH to add members.");
         }
-        return alter(request, role, members, List.of())
-                .map(reply ->
-                        ApiReply.of(request.queryFlag("dry_run") ? 200 : CREATED, ApiReply.JSON, reply.toBuffer()));
+        return alter(request, role, members, List.of());
     }
 
-    private Future<ApiReply> change(ApiRequest request) {
+    private Future<RoleChange> change(ApiRequest request, MemberChanges body) {
         String role = existingRole(request);
-        JsonFields body = request.json();
-        List<String> gets = members(role, body, "add");
-        List<String> loses = members(role, body, "remove");
-        body.rejectUnknownFields();
-        rejectBlankNames(role, gets);
-        return alter(request, role, gets, loses).map(ApiReply::json);
+        List<String> added = members(role, body.add());
+        rejectBlankNames(role, added);
+        return alter(request, role, added, members(role, body.remove()));
     }
 
-    private static List<String> members(String role, JsonFields body, String field) {
-        return (body.isNonNull(field) ? body.texts(field) : List.<String>of())
-                .stream().map(who -> member(role, who)).distinct().toList();
+    private static List<String> members(String role, List<String> names) {
+        return names.stream().map(who -> member(role, who)).distinct().toList();
     }
 
     private static void rejectBlankNames(String role, List<String> gets) {
@@ -137,37 +147,37 @@ final class RoleResource {
         return member.member();
     }
 
-    private Future<JsonObject> alter(ApiRequest request, String role, List<String> gets, List<String> loses) {
+    private Future<RoleChange> alter(ApiRequest request, String role, List<String> gets, List<String> loses) {
         AclSet before = access.index();
         Set<String> members = new HashSet<>(before.roles().of(role));
         members.addAll(gets);
         loses.forEach(members::remove);
         int rules = before.forRole(role).size();
-        JsonObject effects = effects(before, before.with(before.roles().with(role, members)), role, request);
-        return request.queryFlag("dry_run")
-                ? Future.succeededFuture(json(role, members, rules).put("effects", effects))
+        AclChangeImpact.Summary effects =
+                effects(before, before.with(before.roles().with(role, members)), role, request);
+        return request.dryRun()
+                ? Future.succeededFuture(new RoleChange(new Role(role, members, rules), effects))
                 : access.alterRole(role, gets, loses)
                         .map(outcome ->
-                                json(role, Problems.valueOf(outcome), rules).put("effects", effects));
+                                new RoleChange(new Role(role, Set.copyOf(Problems.valueOf(outcome)), rules), effects));
     }
 
-    private Future<ApiReply> delete(ApiRequest request) {
+    private Future<RoleDeletion> delete(ApiRequest request) {
         String role = existingRole(request);
         AclSet before = access.index();
         List<AclEntry> rules = before.forRole(role);
         List<AclEntry> others =
                 before.all().stream().filter(rule -> !rules.contains(rule)).toList();
         AclSet after = before.with(others).with(before.roles().with(role, Set.of()));
-        JsonObject reply = json(role, before.roles().of(role), rules.size())
-                .put("acls", AclResource.json(rules))
-                .put("effects", effects(before, after, role, request));
-        return request.queryFlag("dry_run")
-                ? Future.succeededFuture(ApiReply.json(reply))
-                : access.deleteRole(role)
-                        .map(outcome -> ApiReply.json(reply.put("acls", AclResource.json(Problems.valueOf(outcome)))));
+        AclChangeImpact.Summary effects = effects(before, after, role, request);
+        Future<List<AclEntry>> removed = request.dryRun()
+                ? Future.succeededFuture(rules)
+                : access.deleteRole(role).map(Problems::valueOf);
+        return removed.map(
+                acls -> new RoleDeletion(role, new TreeSet<>(before.roles().of(role)), Acl.ofAll(acls), effects));
     }
 
-    private JsonObject effects(AclSet before, AclSet after, String role, ApiRequest request) {
+    private AclChangeImpact.Summary effects(AclSet before, AclSet after, String role, ApiRequest request) {
         return AclChangeImpact.of(
                         authorizer,
                         before,
@@ -175,7 +185,7 @@ final class RoleResource {
                         before.forRole(role),
                         knownPrincipals.principals(before),
                         CallerHeaders.read(request))
-                .json();
+                .summary();
     }
 
     private String existingRole(ApiRequest request) {

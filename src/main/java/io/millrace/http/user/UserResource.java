@@ -1,16 +1,16 @@
 package io.millrace.http.user;
 
-import static io.millrace.http.BodySchema.object;
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 import static io.millrace.http.BodySchema.text;
 import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.ALTER;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.millrace.common.Secret;
 import io.millrace.common.text.Whitespace;
-import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
-import io.millrace.http.JsonFields;
 import io.millrace.http.Page;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
@@ -18,6 +18,10 @@ import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.access.CallerHeaders;
+import io.millrace.http.json.Doc;
+import io.millrace.http.json.LegacyName;
+import io.millrace.http.spec.Param;
+import io.millrace.http.user.AclJson.Acl;
 import io.millrace.metadata.access.AccessService;
 import io.millrace.metadata.controller.security.UserChange;
 import io.millrace.metadata.service.UserService;
@@ -28,8 +32,6 @@ import io.millrace.security.login.PasswordGenerator;
 import io.millrace.security.login.ScramCredential;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -43,8 +45,49 @@ import org.jspecify.annotations.Nullable;
  * no state of its own.
  */
 final class UserResource {
-    private static final int CREATED = 201;
+
     private static final int MAX_NAME = 1_000;
+
+    record User(
+            String name,
+            List<String> mechanisms,
+            long acls,
+            @LegacyName("you") boolean isCaller) {}
+
+    record UserList(
+            @JsonUnwrapped Page.Position position,
+            List<User> users,
+            @Nullable String advice,
+            @Nullable String protocol,
+
+            @Doc("Why passwords cannot be set over this connection") @Nullable
+            String noPasswords) {}
+
+    /** A response has the password only if the broker generated it. */
+    record UserCredentials(
+            String name, @JsonInclude(NON_NULL) @Nullable String password) {
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
+
+    record NewPassword(
+            @Doc("Omit to generate a password") @Nullable String password) {
+        @Override
+        public String toString() {
+            return "NewPassword";
+        }
+    }
+
+    record UserDeletion(
+            String name,
+            List<Acl> acls,
+            List<String> roles,
+            @LegacyName("you") boolean isCaller,
+
+            @Doc("Whether no principal would be left that can manage users and ACLs") @LegacyName("nobody_left")
+            boolean noAdminRemains) {}
 
     private final Vertx vertx;
     private final UserService users;
@@ -71,36 +114,47 @@ final class UserResource {
     }
 
     void addTo(RouteTable.Builder routes) {
-        routes.get("/admin/users", onCluster(DESCRIBE), this::list, "page", "page_size", "search")
-                .post("/admin/users", onCluster(ALTER), this::create, "dry_run")
-                .body(object().withRequired("name", text()).with("password", text()))
-                .post("/admin/users/{user}/password", onCluster(ALTER), this::changePassword)
-                .body(object().with("password", text()))
-                .delete("/admin/users/{user}", onCluster(ALTER), this::delete, "dry_run", "acls");
+        routes.get("/admin/users", onCluster(DESCRIBE), "Lists the users that authenticate with a password")
+                .query(Page.QUERY)
+                .handleSync(UserList.class, this::list);
+        routes.post(
+                        "/admin/users",
+                        onCluster(ALTER),
+                        "Creates a user. If no password is specified, one is generated and returned only in this response")
+                .creates()
+                .handle(UserCredentials.class, UserCredentials.class, this::create);
+        routes.post(
+                        "/admin/users/{user}/password",
+                        onCluster(ALTER),
+                        "Changes a user's password and closes the connections that authenticated with the old one")
+                .destructive()
+                .handle(NewPassword.class, UserCredentials.class, this::changePassword);
+        routes.delete("/admin/users/{user}", onCluster(ALTER), "Deletes a user. dry_run returns the effects")
+                .destructive()
+                .query(Param.flag("acls", "Whether to also delete the user's ACLs and role memberships"))
+                .handle(UserDeletion.class, this::delete);
     }
 
-    private Future<ApiReply> list(ApiRequest request) {
+    private UserList list(ApiRequest request) {
         Page page = Page.of(request);
         Map<String, Long> rules =
                 access.acls().stream().collect(Collectors.groupingBy(AclEntry::principal, Collectors.counting()));
         Map<String, List<ScramCredential>> known = users.users().credentials();
         List<String> found =
                 known.keySet().stream().filter(page::matches).sorted().toList();
-        JsonObject reply = page.json(
-                "users",
-                found,
-                user -> new JsonObject()
-                        .put("name", user)
-                        .put("mechanisms", mechanisms(known.getOrDefault(user, List.of())))
-                        .put("acls", rules.getOrDefault(KnownPrincipals.principal(user), 0L))
-                        .put("you", isCaller(user, request)));
-        return Future.succeededFuture(ApiReply.json(reply.put("advice", advice())
-                .put("protocol", knownPrincipals.protocol().orElse(null))
-                .put(
-                        "no_passwords",
-                        SecureTransportCheck.rejection(request)
-                                .map(Problem::detail)
-                                .orElse(null))));
+        List<User> shown = page.of(found).stream()
+                .map(user -> new User(
+                        user,
+                        mechanisms(known.getOrDefault(user, List.of())),
+                        rules.getOrDefault(KnownPrincipals.principal(user), 0L),
+                        isCaller(user, request)))
+                .toList();
+        return new UserList(
+                page.in(found),
+                shown,
+                advice(),
+                knownPrincipals.protocol().orElse(null),
+                SecureTransportCheck.rejection(request).map(Problem::detail).orElse(null));
     }
 
     /** Returns config advice if unauthenticated access is possible, and otherwise null. */
@@ -111,27 +165,21 @@ final class UserResource {
                         + ". To require authentication, use a SASL_SSL listener, and set http.login=true for HTTP.";
     }
 
-    private static JsonArray mechanisms(List<ScramCredential> credentials) {
-        return new JsonArray(credentials.stream()
+    private static List<String> mechanisms(List<ScramCredential> credentials) {
+        return credentials.stream()
                 .map(credential -> credential.mechanism().mechanismName())
                 .sorted()
-                .toList());
+                .toList();
     }
 
     private static boolean isCaller(String user, ApiRequest request) {
         return CallerHeaders.read(request).principal().equals(KnownPrincipals.principal(user));
     }
 
-    /**
-     * Expects a body such as {@code {"name": "ann"}}. If there is no password, one is generated and returned only in
-     * this response.
-     */
-    private Future<ApiReply> create(ApiRequest request) {
+    private Future<UserCredentials> create(ApiRequest request, UserCredentials body) {
         requireSecureTransport(request);
-        JsonFields body = request.json();
-        String name = body.requiredText("name");
-        Optional<Secret> given = givenPassword(body);
-        body.rejectUnknownFields();
+        String name = body.name();
+        Optional<Secret> given = givenPassword(body.password());
         if (name.isBlank() || name.length() > MAX_NAME || name.chars().anyMatch(Character::isISOControl)) {
             throw new RequestRejectedException(
                     ProblemCode.UNPROCESSABLE,
@@ -147,22 +195,16 @@ final class UserResource {
                     "User '" + name
                             + "' already exists. You can change the password without affecting the user's ACLs.");
         }
-        return request.queryFlag("dry_run")
-                ? Future.succeededFuture(ApiReply.json(new JsonObject().put("name", name)))
-                : setPassword(name, given).map(reply -> ApiReply.of(CREATED, ApiReply.JSON, reply.toBuffer()));
+        return setPassword(name, given, request.dryRun());
     }
 
-    private Future<ApiReply> changePassword(ApiRequest request) {
+    private Future<UserCredentials> changePassword(ApiRequest request, NewPassword body) {
         requireSecureTransport(request);
-        String user = existingUser(request);
-        JsonFields body = request.json();
-        Optional<Secret> given = givenPassword(body);
-        body.rejectUnknownFields();
-        return setPassword(user, given).map(ApiReply::json);
+        return setPassword(existingUser(request), givenPassword(body.password()), request.dryRun());
     }
 
-    private static Optional<Secret> givenPassword(JsonFields body) {
-        Optional<String> password = body.text("password");
+    private static Optional<Secret> givenPassword(@Nullable String text) {
+        Optional<String> password = Optional.ofNullable(text);
         if (password.filter(String::isEmpty).isPresent()) {
             throw new RequestRejectedException(
                     ProblemCode.UNPROCESSABLE,
@@ -177,56 +219,49 @@ final class UserResource {
         });
     }
 
-    private Future<JsonObject> setPassword(String user, Optional<Secret> given) {
-        Secret password = given.orElseGet(PasswordGenerator::generate);
-        JsonObject reply = new JsonObject().put("name", user);
-        if (given.isEmpty()) {
-            reply.put("password", password.reveal());
+    private Future<UserCredentials> setPassword(String user, Optional<Secret> given, boolean dryRun) {
+        if (dryRun) {
+            return Future.succeededFuture(new UserCredentials(user, null));
         }
+        Secret password = given.orElseGet(PasswordGenerator::generate);
         return vertx.executeBlocking(() -> UserService.passwordChanges(user, password), false)
                 .compose(users::alter)
-                .map(outcome -> {
-                    Problems.valueOf(outcome);
-                    return reply;
-                });
+                .map(Problems::valueOf)
+                .map(new UserCredentials(user, given.isEmpty() ? password.reveal() : null));
     }
 
     /**
      * Deletes the user's credentials. With {@code acls}, also deletes its role memberships and the ACLs that apply only
      * to it.
      */
-    private Future<ApiReply> delete(ApiRequest request) {
+    private Future<UserDeletion> delete(ApiRequest request) {
         String user = existingUser(request);
         boolean withRules = request.queryFlag("acls");
         List<AclEntry> rules = access.acls().stream()
                 .filter(rule -> rule.principal().equals(KnownPrincipals.principal(user)))
                 .toList();
-        JsonArray shown = new JsonArray();
-        rules.forEach(rule -> shown.add(AclJson.json(rule)));
-        JsonObject reply = new JsonObject()
-                .put("name", user)
-                .put("acls", shown)
-                .put("roles", new JsonArray(access.roles().ofMember(KnownPrincipals.principal(user))))
-                .put("you", isCaller(user, request))
-                .put("nobody_left", isLastAdmin(user));
-        if (request.queryFlag("dry_run")) {
-            return Future.succeededFuture(ApiReply.json(reply));
+        UserDeletion reply = new UserDeletion(
+                user,
+                Acl.ofAll(rules),
+                access.roles().ofMember(KnownPrincipals.principal(user)),
+                isCaller(user, request),
+                isLastAdmin(user));
+        if (request.dryRun()) {
+            return Future.succeededFuture(reply);
         }
         List<UserChange> changes = users.users().of(user).stream()
                 .map(credential -> new UserChange(user, credential.mechanism(), Optional.empty()))
                 .toList();
         return users.alter(changes).compose(outcome -> {
             Problems.valueOf(outcome);
-            return withRules ? removeAcls(user, reply) : Future.succeededFuture(ApiReply.json(reply));
+            return withRules ? removeAcls(user, reply) : Future.succeededFuture(reply);
         });
     }
 
-    private Future<ApiReply> removeAcls(String user, JsonObject reply) {
+    private Future<UserDeletion> removeAcls(String user, UserDeletion reply) {
         return access.remove(List.of(rule -> rule.principal().equals(KnownPrincipals.principal(user))))
-                .map(outcome -> {
-                    Problems.valueOf(outcome);
-                    return ApiReply.json(reply);
-                });
+                .map(Problems::valueOf)
+                .map(reply);
     }
 
     /** Returns whether this is the last user who may change users and ACLs. */
