@@ -8,6 +8,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
+import java.util.function.Predicate;
 
 /** Parses JSON request bodies and binds them to records. Stateless. */
 public final class RequestBodies {
@@ -51,15 +52,14 @@ public final class RequestBodies {
         }
     }
 
-    /** Rejects a body that has any field. */
-    static void requireEmpty(Buffer body) {
+    /** Rejects the matching fields of a body that the route does not read. */
+    static void rejectFields(Buffer body, Predicate<String> rejected) {
         JsonObject object = parse(body);
-        if (!object.isEmpty()) {
+        object.fieldNames().stream().filter(rejected).findFirst().ifPresent(name -> {
             throw new RequestRejectedException(
                     ProblemCode.UNKNOWN_FIELD,
-                    "Unknown field '" + object.fieldNames().iterator().next()
-                            + "' in the request body. This route takes no body." + hint(object));
-        }
+                    "Unknown field '" + name + "' in the request body. This route takes no body." + hint(object));
+        });
     }
 
     private static String hint(JsonObject body) {

@@ -1,5 +1,6 @@
 package io.millrace.http;
 
+import io.millrace.http.spec.Param;
 import io.millrace.http.spec.RouteSpec;
 import io.vertx.core.http.HttpMethod;
 import java.util.Optional;
@@ -67,7 +68,9 @@ public record Route(
     public void rejectIgnoredInput(ApiRequest request) {
         if (spec.hasDryRun()) {
             if (spec.requests().isEmpty() && body.isEmpty()) {
-                RequestBodies.requireEmpty(request.body());
+                // The Strimzi bridge ignores such a body, and some of its clients send their topics to unsubscribe.
+                boolean ignorable = !spec.destructive() && !operation.isEmpty();
+                RequestBodies.rejectFields(request.body(), name -> !ignorable || name.equals(Param.DRY_RUN.name()));
             }
         } else if (isMutating() && request.dryRun()) {
             throw new RequestRejectedException(

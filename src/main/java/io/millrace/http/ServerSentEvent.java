@@ -12,6 +12,9 @@ import io.vertx.core.buffer.Buffer;
  */
 public record ServerSentEvent(String id, String name, Buffer data) {
 
+    /** The data of the {@code error} event that ends a stream. */
+    public record Failure(String message) {}
+
     /** An event without an id. */
     public static ServerSentEvent named(String name, Object fields) {
         return new ServerSentEvent("", name, ApiJson.write(fields));

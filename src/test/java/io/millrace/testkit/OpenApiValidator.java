@@ -1,6 +1,8 @@
 package io.millrace.testkit;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -15,11 +17,17 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Checks responses against an OpenAPI document. Unlike the document, it rejects undeclared fields. Thread-safe. */
 public final class OpenApiValidator {
-    private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    private static final ObjectMapper JSON = new ObjectMapper(JsonFactory.builder()
+                    .streamReadConstraints(StreamReadConstraints.builder()
+                            .maxNestingDepth(1_100)
+                            .build())
+                    .build())
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     private static final SchemaRegistry REGISTRY =
             SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12);
 
@@ -79,10 +87,19 @@ public final class OpenApiValidator {
     private static Stream<String> values(String mediaType, String body) {
         return switch (mediaType) {
             case MediaTypes.NDJSON -> body.lines().filter(line -> !line.isBlank());
-            case MediaTypes.EVENT_STREAM ->
-                body.lines().filter(line -> line.startsWith("data:")).map(line -> line.substring("data:".length()));
+            case MediaTypes.EVENT_STREAM -> eventData(body);
             default -> MediaTypes.isJson(mediaType) && !body.isEmpty() ? Stream.of(body) : Stream.empty();
         };
+    }
+
+    /** Returns the data of each Server-Sent Event. */
+    public static Stream<String> eventData(String body) {
+        return Stream.of(body.split("\n\n"))
+                .map(event -> event.lines()
+                        .filter(line -> line.startsWith("data:"))
+                        .map(line -> line.substring("data:".length()))
+                        .collect(Collectors.joining("\n")))
+                .filter(data -> !data.isEmpty());
     }
 
     private Schema compile(JsonNode schema) {
@@ -91,7 +108,8 @@ public final class OpenApiValidator {
         return REGISTRY.getSchema(root);
     }
 
-    private static JsonNode parse(String text) {
+    /** Parses strict JSON. */
+    public static JsonNode parse(String text) {
         try {
             return JSON.readTree(text);
         } catch (JsonProcessingException invalid) {

@@ -65,6 +65,7 @@ public final class ClusterStream {
                 .get("/admin/stream", onCluster(DESCRIBE), "Streams the cluster state as Server-Sent Events")
                 .produces(MediaTypes.EVENT_STREAM)
                 .returns(ClusterState.class)
+                .returns(ServerSentEvent.Failure.class)
                 .stream(this::open);
     }
 

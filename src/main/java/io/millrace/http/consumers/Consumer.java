@@ -4,7 +4,6 @@ import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.HttpMemory;
-import io.millrace.http.JsonFields;
 import io.millrace.http.PollDeadline;
 import io.millrace.http.PollSequencer;
 import io.millrace.http.ProblemCode;
@@ -75,7 +74,7 @@ final class Consumer {
         this.groupId = groupId;
         this.name = name;
         this.rawConfig = rawConfig;
-        this.settings = ConsumerSettings.read(JsonFields.read(rawConfig.toBuffer()));
+        this.settings = ConsumerSettings.read(rawConfig);
         this.membership = membership;
         this.pollSequencer = new PollSequencer(name);
         this.manualAssignment = new ManualAssignment(cluster);

@@ -11,7 +11,6 @@ import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.InMemoryFetchResult;
 import io.millrace.http.cluster.RoutedReads;
 import io.millrace.http.decoding.RecordFormatConverter;
-import io.millrace.http.decoding.SchemaNotLoadedException;
 import io.millrace.http.records.FetchedRecordExtractor;
 import io.millrace.http.records.RecordArray;
 import io.millrace.partition.service.FetchCommand;
@@ -88,8 +87,9 @@ final class ConsumerFetcher {
             for (int index = 0; index < places.size(); index++) {
                 try {
                     take(places.get(index), wanted.get(index).offset(), outcomes.get(index), records);
-                } catch (RequestRejectedException | SchemaNotLoadedException toTell) {
-                    unreadable.add(toTell);
+                } catch (RuntimeException failure) {
+                    // The positions have moved past the records so far, so they must be returned. A later poll fails.
+                    unreadable.add(failure);
                 }
             }
             if (records.count() == 0 && !unreadable.isEmpty()) {

@@ -6,7 +6,6 @@ import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.HttpMemory;
-import io.millrace.http.JsonFields;
 import io.millrace.http.PollDeadline;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
@@ -235,7 +234,7 @@ public final class ConsumerHub {
     Consumer create(String groupId, JsonObject settings) {
         requireDefaultType(settings);
         UUID memberId = new UUID(random.nextLong(), random.nextLong());
-        ConsumerSettings wanted = ConsumerSettings.read(JsonFields.read(settings.toBuffer()));
+        ConsumerSettings wanted = ConsumerSettings.read(settings);
         String name = wanted.name().orElse("consumer-" + memberId);
         requireFree(groupId, name);
         Consumer consumer = make(groupId, name, memberId.toString(), settings);

@@ -1,9 +1,5 @@
 package io.millrace.http.consumers;
 
-import static io.millrace.http.BodySchema.listOf;
-import static io.millrace.http.BodySchema.number;
-import static io.millrace.http.BodySchema.object;
-import static io.millrace.http.BodySchema.text;
 import static io.millrace.http.RequiredPermissions.onGroup;
 import static io.millrace.security.access.Operation.READ;
 
@@ -14,27 +10,39 @@ import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.BaseUri;
-import io.millrace.http.BodySchema;
-import io.millrace.http.JsonFields;
 import io.millrace.http.MediaTypes;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
+import io.millrace.http.RequestBodies;
 import io.millrace.http.RequestRejectedException;
+import io.millrace.http.RouteDeclaration;
 import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
+import io.millrace.http.consumers.ConsumerMessages.CommitResult;
+import io.millrace.http.consumers.ConsumerMessages.ConsumerOffsets;
+import io.millrace.http.consumers.ConsumerMessages.ConsumerPartitions;
+import io.millrace.http.consumers.ConsumerMessages.CreatedConsumer;
+import io.millrace.http.consumers.ConsumerMessages.NewConsumer;
+import io.millrace.http.consumers.ConsumerMessages.Subscribe;
+import io.millrace.http.consumers.ConsumerMessages.Subscription;
+import io.millrace.http.json.ApiJson;
+import io.millrace.http.json.JsonShape;
+import io.millrace.http.proxy.NamedPartition;
 import io.millrace.http.proxy.ReadOptionsParser;
 import io.millrace.http.records.EmbeddedFormat;
+import io.millrace.http.records.RecordShapes;
+import io.millrace.http.spec.Param;
 import io.millrace.metadata.ClusterView;
 import io.millrace.security.access.Operation;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -51,6 +59,7 @@ public final class ConsumerResource {
     /** The path of a consumer. */
     public static final String INSTANCE = "/consumers/{group}/instances/{name}";
 
+    private static final String SUBSCRIPTION = "consumer-subscription";
     private static final int DEFAULT_MAX_BYTES = 1 << 20;
     private static final int MAX_BYTES = 16 << 20;
     private static final int MAX_TIMEOUT_MS = 60_000;
@@ -76,68 +85,114 @@ public final class ConsumerResource {
     }
 
     public void addTo(RouteTable.Builder routes) {
-        BodySchema place = object().withRequired("topic", text()).withRequired("partition", number());
-        BodySchema places = object().with("partitions", listOf(place));
-        BodySchema offsets = object().with(
-                        "offsets", listOf(place.withRequired("offset", number()).with("metadata", text())));
-        routes.post("/consumers/{group}", onGroup(READ), owned("consumer-create", this::create))
-                .body(ConsumerSettings.BODY)
+        routes.post(
+                        "/consumers/{group}",
+                        onGroup(READ),
+                        "Creates a consumer instance in a group. Any broker can serve its requests")
                 .operationId("createConsumer")
-                .delete(INSTANCE, onGroup(READ), owned("consumer-delete", this::delete, ConsumerType::delete))
+                .via(local -> byOwner("consumer-create", hub.onHub(local)))
+                .accepts(NewConsumer.class)
+                .produces(MediaTypes.KAFKA_V2)
+                .handleSync(CreatedConsumer.class, this::create);
+        routes.delete(INSTANCE, onGroup(READ), "Deletes a consumer instance")
                 .operationId("deleteConsumer")
-                .post(
-                        INSTANCE + "/subscription",
-                        onGroup(READ),
-                        owned("consumer-subscribe", this::subscribe, this::subscribeOtherType))
-                .body(object().with("topics", listOf(text())).with("topic_pattern", text()))
-                .operationId("subscribe")
-                .get(
-                        INSTANCE + "/subscription",
-                        onGroup(READ),
-                        owned("consumer-subscription", this::subscription, ConsumerType::subscription))
-                .operationId("listSubscriptions")
-                .delete(
-                        INSTANCE + "/subscription",
-                        onGroup(READ),
-                        owned("consumer-unsubscribe", this::unsubscribe, ConsumerType::unsubscribe))
-                .operationId("unsubscribe")
-                .post(INSTANCE + "/assignments", onGroup(READ), positioned("consumer-assign", this::assign))
-                .body(places)
-                .operationId("assign")
-                .get(INSTANCE + "/assignments", onGroup(READ), positioned("consumer-assignments", this::assignments))
-                .get(
-                        INSTANCE + "/records",
-                        onGroup(READ),
-                        owned("consumer-records", this::records, ConsumerType::records),
-                        "timeout",
-                        "max_bytes")
+                .destructive()
+                .with(this::plansWithSubscription)
+                .via(owned("consumer-delete", ConsumerType::delete))
+                .handle(Void.class, request -> hub.remove(hub.find(request)).mapEmpty());
+        routes.get(INSTANCE + "/records", onGroup(READ), "Polls for records")
                 .operationId("poll")
-                .onUndelivered(owned("consumer-undelivered", this::undelivered, ConsumerType::undelivered));
+                .with(RecordShapes::returnsRecords)
+                .onUndelivered(
+                        owned("consumer-undelivered", ConsumerType::undelivered).apply(this::undelivered))
+                .via(owned("consumer-records", ConsumerType::records))
+                .handleRaw(this::records);
+        addSubscriptionRoutes(routes);
+        addOffsetRoutes(routes);
         hub.otherTypes().forEach(type -> type.addRoutes(routes, this));
-        routes.post(INSTANCE + "/offsets", onGroup(READ), positioned("consumer-commit", positions::commit))
-                .body(offsets)
-                .operationId("commit")
-                .get(
+    }
+
+    private void addSubscriptionRoutes(RouteTable.Builder routes) {
+        routes.post(INSTANCE + "/subscription", onGroup(READ), "Subscribes a consumer to topics")
+                .operationId("subscribe")
+                .via(owned("consumer-subscribe", this::subscribeOtherType))
+                .accepts(Subscribe.class)
+                .handle(Void.class, this::subscribe);
+        routes.get(INSTANCE + "/subscription", onGroup(READ), "Returns a consumer's subscription")
+                .operationId("listSubscriptions")
+                .via(owned(SUBSCRIPTION, ConsumerType::subscription))
+                .produces(MediaTypes.KAFKA_V2)
+                .handleSync(Subscription.class, this::subscription);
+        routes.delete(
+                        INSTANCE + "/subscription",
+                        onGroup(READ),
+                        "Removes a consumer's subscription or manual assignment")
+                .operationId("unsubscribe")
+                .with(this::plansWithSubscription)
+                .via(owned("consumer-unsubscribe", ConsumerType::unsubscribe))
+                .handle(Void.class, this::unsubscribe);
+        routes.post(
+                        INSTANCE + "/assignments",
+                        onGroup(READ),
+                        "Manually assigns partitions to a consumer, without group management")
+                .operationId("assign")
+                .via(positioned("consumer-assign"))
+                .accepts(ConsumerPartitions.class)
+                .handle(Void.class, this::assign);
+        routes.get(INSTANCE + "/assignments", onGroup(READ), "Lists the partitions assigned to a consumer")
+                .via(positioned("consumer-assignments"))
+                .produces(MediaTypes.KAFKA_V2)
+                .handleSync(ConsumerPartitions.class, this::assignments);
+    }
+
+    private void addOffsetRoutes(RouteTable.Builder routes) {
+        routes.post(
                         INSTANCE + "/offsets",
                         onGroup(READ),
-                        positioned("consumer-committed", positions::committed),
-                        "topic",
-                        "partition")
-                .post(INSTANCE + "/positions", onGroup(READ), positioned("consumer-seek", positions::seek))
-                .body(offsets)
+                        "Commits offsets. Without a body, commits all records that the consumer has read")
+                .operationId("commit")
+                .via(positioned("consumer-commit"))
+                .accepts(ConsumerOffsets.class)
+                .produces(MediaTypes.KAFKA_V2)
+                .returns(JsonShape.listOf(CommitResult.class))
+                .returns(Void.class)
+                .handleRaw(positions::commit);
+        routes.get(INSTANCE + "/offsets", onGroup(READ), "Returns the committed offsets of a consumer's group")
+                .query(
+                        Param.text("topic", "Topic of the specified partition"),
+                        Param.number("partition", "Restricts the request to this partition"))
+                .via(positioned("consumer-committed"))
+                .produces(MediaTypes.KAFKA_V2)
+                .handle(ConsumerOffsets.class, positions::committed);
+        routes.post(INSTANCE + "/positions", onGroup(READ), "Seeks to the specified offsets")
                 .operationId("seek")
-                .post(
+                .via(positioned("consumer-seek"))
+                .accepts(ConsumerOffsets.class)
+                .handle(Void.class, positions::seek);
+        routes.post(
                         INSTANCE + "/positions/beginning",
                         onGroup(READ),
-                        positioned("consumer-seek-first", r -> positions.seekTo(r, true)))
-                .body(places)
+                        "Seeks to the beginning of the specified partitions")
                 .operationId("seekToBeginning")
-                .post(
-                        INSTANCE + "/positions/end",
-                        onGroup(READ),
-                        positioned("consumer-seek-last", r -> positions.seekTo(r, false)))
-                .body(places)
-                .operationId("seekToEnd");
+                .via(positioned("consumer-seek-first"))
+                .accepts(ConsumerPartitions.class)
+                .handle(Void.class, request -> positions.seekTo(request, true));
+        routes.post(INSTANCE + "/positions/end", onGroup(READ), "Seeks to the end of the specified partitions")
+                .operationId("seekToEnd")
+                .via(positioned("consumer-seek-last"))
+                .accepts(ConsumerPartitions.class)
+                .handle(Void.class, request -> positions.seekTo(request, false));
+    }
+
+    /** A dry run never reaches the deleting handler, because that of an older broker would ignore the parameter. */
+    private RouteDeclaration plansWithSubscription(RouteDeclaration route) {
+        return route.dryRun()
+                .description("A dry run returns the subscription that would end.")
+                .produces(MediaTypes.KAFKA_V2)
+                .returns(Subscription.class)
+                .via(delete ->
+                        request -> (request.dryRun() ? Objects.requireNonNull(handlers.get(SUBSCRIPTION)) : delete)
+                                .handle(request));
     }
 
     /** Returns an in-process client of this API. Must be called after the routes are added. */
@@ -158,25 +213,22 @@ public final class ConsumerResource {
             UnaryOperator<String> unsupported) {
         Function<String, Future<ApiReply>> reject = consumer -> Future.failedFuture(
                 new RequestRejectedException(ProblemCode.ILLEGAL_STATE, unsupported.apply(consumer)));
-        return owned(
+        return byOwner(
                 name,
-                request -> reject.apply(hub.find(request).name),
-                (type, request, nowMs) -> type.equals(supported)
-                        ? handler.apply(request, nowMs)
-                        : reject.apply(request.pathParameter("name")));
+                hub.onHub(
+                        request -> reject.apply(hub.find(request).name),
+                        (type, request, nowMs) -> type.equals(supported)
+                                ? handler.apply(request, nowMs)
+                                : reject.apply(request.pathParameter("name"))));
     }
 
-    private ApiHandler owned(String name, ApiHandler handler, ConsumerType.Handler ofOtherTypes) {
-        return byOwner(name, hub.onHub(handler, ofOtherTypes));
+    private UnaryOperator<ApiHandler> owned(String name, ConsumerType.Handler ofOtherTypes) {
+        return handler -> byOwner(name, hub.onHub(handler, ofOtherTypes));
     }
 
     /** Wraps an operation that only consumers which commit offsets support. */
-    private ApiHandler positioned(String name, ApiHandler handler) {
-        return owned(name, handler, ConsumerType::rejectOffsetRequest);
-    }
-
-    private ApiHandler owned(String name, ApiHandler handler) {
-        return byOwner(name, hub.onHub(handler));
+    private UnaryOperator<ApiHandler> positioned(String name) {
+        return owned(name, ConsumerType::rejectOffsetRequest);
     }
 
     private ApiHandler byOwner(String name, ApiHandler handler) {
@@ -191,17 +243,13 @@ public final class ConsumerResource {
         return owned;
     }
 
-    private Future<ApiReply> create(ApiRequest request) {
+    private CreatedConsumer create(ApiRequest request) {
         hub.requireHeap(request, "create a consumer");
         String base = BaseUri.of(request);
         String group = request.pathParameter("group");
-        String name = hub.createOfAnyType(group, request.json().whole());
+        String name = hub.createOfAnyType(group, RequestBodies.parse(request.body()));
         String encoded = URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
-        return reply(new JsonObject().put("instance_id", name).put("base_uri", base + "/instances/" + encoded));
-    }
-
-    private Future<ApiReply> delete(ApiRequest request) {
-        return hub.remove(hub.find(request)).map(done -> ApiReply.noContent());
+        return new CreatedConsumer(name, base + "/instances/" + encoded);
     }
 
     private Future<ApiReply> subscribeOtherType(ConsumerType type, ApiRequest request, long nowMs) {
@@ -210,14 +258,13 @@ public final class ConsumerResource {
     }
 
     /** As with Kafka's consumer, subscribing to an empty list unsubscribes. */
-    private Future<ApiReply> subscribe(ApiRequest request) {
+    private Future<Void> subscribe(ApiRequest request) {
         hub.requireHeap(request, "subscribe a consumer");
         Consumer consumer = hub.find(request);
-        JsonFields body = request.json();
-        boolean listed = body.isNonNull("topics");
-        List<String> topics = body.texts("topics");
-        Optional<String> pattern = body.text("topic_pattern");
-        body.rejectUnknownFields();
+        Subscribe body = request.bodyAs(Subscribe.class);
+        boolean listed = body.topics() != null;
+        List<String> topics = Objects.requireNonNullElse(body.topics(), List.of());
+        Optional<String> pattern = Optional.ofNullable(body.topicPattern());
         topics.forEach(topic -> request.permissions().require(RoutePermission.onTopic(Operation.READ, topic)));
         if (listed && pattern.isPresent()) {
             throw new RequestRejectedException(
@@ -234,31 +281,25 @@ public final class ConsumerResource {
         }
         Future<Void> subscribed = consumer.subscribe(topics, pattern);
         hub.publishSnapshot(consumer);
-        return subscribed.map(done -> ApiReply.noContent());
+        return subscribed;
     }
 
-    private Future<ApiReply> unsubscribe(ApiRequest request) {
+    private Future<Void> unsubscribe(ApiRequest request) {
         Consumer consumer = hub.find(request);
-        return consumer.unsubscribe().map(done -> {
-            hub.publishSnapshot(consumer);
-            return ApiReply.noContent();
-        });
+        return consumer.unsubscribe().onSuccess(done -> hub.publishSnapshot(consumer));
     }
 
-    private Future<ApiReply> subscription(ApiRequest request) {
+    private Subscription subscription(ApiRequest request) {
         Consumer consumer = hub.find(request);
-        Map<String, JsonArray> byTopic = new TreeMap<>();
+        Map<String, List<Integer>> byTopic = new TreeMap<>();
         for (TopicPartition place : visibleAssignment(consumer, request)) {
-            byTopic.computeIfAbsent(place.topic(), topic -> new JsonArray()).add(place.partition());
+            byTopic.computeIfAbsent(place.topic(), topic -> new ArrayList<>()).add(place.partition());
         }
-        JsonArray partitions = new JsonArray();
-        byTopic.forEach((topic, numbers) -> partitions.add(new JsonObject().put(topic, numbers)));
+
         Set<String> topics = new TreeSet<>(consumer.membership.topics());
         topics.removeIf(topic -> !request.permissions().canSeeTopic(topic));
         topics.addAll(byTopic.keySet()); // Includes topics from a pattern and from manually assigned partitions.
-        return reply(new JsonObject()
-                .put("topics", new JsonArray(List.copyOf(topics)))
-                .put("partitions", partitions));
+        return Subscription.of(topics, byTopic);
     }
 
     /** Filtered, because another principal may have set the subscription. */
@@ -268,24 +309,17 @@ public final class ConsumerResource {
                 .toList();
     }
 
-    private Future<ApiReply> assign(ApiRequest request) {
+    private Future<Void> assign(ApiRequest request) {
         hub.requireHeap(request, "assign partitions to a consumer");
         Consumer consumer = hub.find(request);
-        JsonFields body = request.json();
-        Set<TopicPartition> partitions = Set.copyOf(PartitionFields.names(body, request.permissions()));
-        body.rejectUnknownFields();
-        return consumer.assign(partitions).map(done -> {
-            hub.publishSnapshot(consumer);
-            return ApiReply.noContent();
-        });
+        Set<TopicPartition> partitions = Set.copyOf(PartitionFields.names(request));
+        return consumer.assign(partitions).onSuccess(done -> hub.publishSnapshot(consumer));
     }
 
-    private Future<ApiReply> assignments(ApiRequest request) {
-        JsonArray partitions = new JsonArray();
-        visibleAssignment(hub.find(request), request)
-                .forEach(place -> partitions.add(
-                        new JsonObject().put("topic", place.topic()).put("partition", place.partition())));
-        return reply(new JsonObject().put("partitions", partitions));
+    private ConsumerPartitions assignments(ApiRequest request) {
+        return new ConsumerPartitions(visibleAssignment(hub.find(request), request).stream()
+                .map(each -> new NamedPartition(each.topic(), each.partition()))
+                .toList());
     }
 
     private Future<ApiReply> records(ApiRequest request) {
@@ -316,7 +350,7 @@ public final class ConsumerResource {
     }
 
     /** Returns a JSON response as Confluent's REST proxy does. */
-    static Future<ApiReply> reply(JsonObject body) {
-        return Future.succeededFuture(ApiReply.of(200, MediaTypes.KAFKA_V2, body.toBuffer()));
+    public static ApiReply reply(Object body) {
+        return ApiReply.of(200, MediaTypes.KAFKA_V2, ApiJson.write(body));
     }
 }

@@ -1,18 +1,15 @@
 package io.millrace.http.consumers;
 
-import static io.millrace.http.BodySchema.flag;
-import static io.millrace.http.BodySchema.number;
-import static io.millrace.http.BodySchema.object;
-import static io.millrace.http.BodySchema.oneOf;
-import static io.millrace.http.BodySchema.quotableFlag;
 import static io.millrace.http.BodySchema.text;
+import static java.util.Objects.requireNonNullElse;
 
-import io.millrace.http.BodySchema;
-import io.millrace.http.JsonFields;
 import io.millrace.http.ProblemCode;
+import io.millrace.http.RequestBodies;
 import io.millrace.http.RequestRejectedException;
+import io.millrace.http.consumers.ConsumerMessages.NewConsumer;
 import io.millrace.http.records.EmbeddedFormat;
 import io.millrace.partition.service.FetchIsolation;
+import io.vertx.core.json.JsonObject;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -37,45 +34,30 @@ record ConsumerSettings(
         NONE
     }
 
-    /** The first auto-commit flag is the Strimzi bridge's. Its synonym and {@code id} are Confluent's. */
-    static final BodySchema BODY = object().with("name", text())
-            .with("id", text())
-            .with("type", oneOf("consumer", "share"))
-            .with("max.poll.records", number())
-            .with("format", oneOf("binary", "json", "text"))
-            .with("auto.offset.reset", oneOf("earliest", "latest", "none"))
-            .with("enable.auto.commit", flag())
-            .with("auto.commit.enable", quotableFlag())
-            .with("fetch.min.bytes", number())
-            .with("consumer.request.timeout.ms", number())
-            .with("isolation.level", oneOf("read_uncommitted", "read_committed"));
-
     private static final int MAX_NAME_CHARS = 200;
     /** The default of Confluent's REST proxy. Clients that poll in a loop rely on a prompt response. */
     private static final int DEFAULT_TIMEOUT_MS = 1_000;
 
     /** Parses the body of a create request. Numbers and booleans may be quoted, as REST proxy clients send them. */
-    static ConsumerSettings read(JsonFields body) {
-        Optional<String> name = body.text("name");
+    static ConsumerSettings read(JsonObject json) {
+        NewConsumer body = RequestBodies.bind(json.toBuffer(), NewConsumer.class, false);
+        Optional<String> name = Optional.ofNullable(body.name());
         name.filter(text -> text.isEmpty() || text.length() > MAX_NAME_CHARS).ifPresent(text -> {
             throw invalidConfig("name must be 1 to " + MAX_NAME_CHARS + " characters long.");
         });
-        body.text("type"); // Validated by the hub, which knows the types.
-        body.text("id"); // Distinguished the proxy instances of a cluster. The name is enough here, because any broker
-        // serves any consumer.
         ConsumerSettings settings = new ConsumerSettings(
                 name,
-                format(body.text("format").orElse("binary")),
-                reset(body.text("auto.offset.reset").orElse("latest")),
-                body.flag("enable.auto.commit")
-                        .or(() -> body.flag("auto.commit.enable"))
-                        .orElse(true),
-                body.number("fetch.min.bytes", 1, 1 << 24).orElse(1L).intValue(),
-                body.number("consumer.request.timeout.ms", 1, 600_000)
-                        .orElse((long) DEFAULT_TIMEOUT_MS)
-                        .intValue(),
-                isolation(body.text("isolation.level").orElse("read_uncommitted")));
-        body.rejectUnknownFields();
+                format(requireNonNullElse(body.format(), "binary")),
+                reset(requireNonNullElse(body.offsetReset(), "latest")),
+                requireNonNullElse(body.enableAutoCommit(), true) && requireNonNullElse(body.autoCommitEnable(), true),
+                requireNonNullElse(body.minBytes(), 1),
+                requireNonNullElse(body.timeoutMs(), DEFAULT_TIMEOUT_MS),
+                isolation(requireNonNullElse(body.isolation(), "read_uncommitted")));
+        if (body.maxPollRecords() != null) {
+            throw new RequestRejectedException(
+                    ProblemCode.UNKNOWN_FIELD,
+                    "Only share consumers have the field 'max.poll.records'. Poll with max_bytes instead.");
+        }
         return settings;
     }
 

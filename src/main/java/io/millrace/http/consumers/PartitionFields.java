@@ -1,15 +1,15 @@
 package io.millrace.http.consumers;
 
 import io.millrace.common.TopicPartition;
+import io.millrace.http.ApiRequest;
 import io.millrace.http.CallerPermissions;
-import io.millrace.http.JsonFields;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RoutePermission;
+import io.millrace.http.consumers.ConsumerMessages.ConsumerPartitions;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.security.access.Operation;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -23,35 +23,19 @@ final class PartitionFields {
         this.cluster = cluster;
     }
 
-    /** Resolves the {@code partitions} field. */
-    List<TopicIdPartition> resolveAll(JsonFields body, CallerPermissions callerPermissions) {
-        List<TopicIdPartition> places = new ArrayList<>();
-        for (JsonFields partition : body.objects("partitions")) {
-            places.add(resolve(partition, callerPermissions));
-            partition.rejectUnknownFields();
-        }
-        return places;
+    /** Returns the partitions in the body, whether or not they exist. */
+    static List<TopicPartition> names(ApiRequest request) {
+        return request.bodyAs(ConsumerPartitions.class).partitions().stream()
+                .map(each -> readable(each.topic(), each.partition(), request))
+                .toList();
     }
 
-    /** Returns the {@code partitions} field by name, whether or not the partitions exist. */
-    static List<TopicPartition> names(JsonFields body, CallerPermissions callerPermissions) {
-        List<TopicPartition> names = new ArrayList<>();
-        for (JsonFields partition : body.objects("partitions")) {
-            names.add(name(partition, callerPermissions));
-            partition.rejectUnknownFields();
-        }
-        return names;
+    static TopicPartition readable(String topic, int partition, ApiRequest request) {
+        request.permissions().require(RoutePermission.onTopic(Operation.READ, topic));
+        return new TopicPartition(topic, partition);
     }
 
-    static TopicPartition name(JsonFields fields, CallerPermissions callerPermissions) {
-        String topic = fields.requiredText("topic");
-        callerPermissions.require(RoutePermission.onTopic(Operation.READ, topic));
-        return new TopicPartition(topic, (int) fields.requiredNumber("partition", 0, Integer.MAX_VALUE));
-    }
-
-    /** Resolves the {@code topic} and {@code partition} fields. */
-    TopicIdPartition resolve(JsonFields fields, CallerPermissions callerPermissions) {
-        TopicPartition name = name(fields, callerPermissions);
+    TopicIdPartition resolve(TopicPartition name, CallerPermissions callerPermissions) {
         return resolve(name.topic(), name.partition(), callerPermissions);
     }
 

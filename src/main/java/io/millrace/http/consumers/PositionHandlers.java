@@ -7,14 +7,17 @@ import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ErrorFormat;
-import io.millrace.http.JsonFields;
-import io.millrace.http.MediaTypes;
+import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
+import io.millrace.http.RequestBodies;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.consumers.ConsumerMessages.CommitResult;
+import io.millrace.http.consumers.ConsumerMessages.ConsumerOffset;
+import io.millrace.http.consumers.ConsumerMessages.ConsumerOffsets;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -34,20 +37,21 @@ final class PositionHandlers {
 
     Future<ApiReply> commit(ApiRequest request) {
         Consumer consumer = hub.find(request);
-        JsonFields body = request.json();
-        boolean everything = !body.has("offsets");
+        boolean everything = !RequestBodies.parse(request.body()).containsKey("offsets");
         // Confluent clients send the offset of the last processed record, and all others the next offset.
         int behind = request.errorFormat() == ErrorFormat.CONFLUENT ? 1 : 0;
         List<OffsetCommit.PartitionOffset> what = new ArrayList<>();
-        for (JsonFields offset : body.objects("offsets")) {
-            TopicIdPartition place = partitionFields.resolve(offset, request.permissions());
+        for (ConsumerOffset offset : request.bodyAs(ConsumerOffsets.class).offsets()) {
+            TopicPartition name = PartitionFields.readable(offset.topic(), offset.partition(), request);
+            if (offset.offset() > Long.MAX_VALUE - behind) {
+                throw new RequestRejectedException(
+                        ProblemCode.UNPROCESSABLE, "The field 'offset' must be less than " + Long.MAX_VALUE + ".");
+            }
             what.add(Positions.toCommit(
-                    place,
-                    offset.requiredNumber("offset", 0, Long.MAX_VALUE - behind) + behind,
-                    offset.text("metadata").orElse("")));
-            offset.rejectUnknownFields();
+                    partitionFields.resolve(name, request.permissions()),
+                    offset.offset() + behind,
+                    Objects.requireNonNullElse(offset.metadata(), "")));
         }
-        body.rejectUnknownFields();
         List<OffsetCommit.PartitionOffset> positions = everything ? consumer.positions.offsetsToCommit() : what;
         Future<Void> stored = everything ? consumer.positions.commitAll() : consumer.positions.commit(positions);
         return stored.map(done -> committed(positions, request.errorFormat()));
@@ -58,19 +62,16 @@ final class PositionHandlers {
         if (errorFormat != ErrorFormat.CONFLUENT) {
             return ApiReply.noContent();
         }
-        JsonArray offsets = new JsonArray();
-        positions.forEach(position -> offsets.add(new JsonObject()
-                .put("topic", position.partition().topic())
-                .put("partition", position.partition().partition())
-                .put("consumed", position.offset())
-                .put("committed", position.offset())));
-        return ApiReply.of(200, MediaTypes.KAFKA_V2, offsets.toBuffer());
+        return ConsumerResource.reply(positions.stream()
+                .map(each -> new CommitResult(
+                        each.partition().topic(), each.partition().partition(), each.offset(), each.offset()))
+                .toList());
     }
 
     /**
      * The partitions are in the query or, for Confluent clients, in the body. The default is all assigned partitions.
      */
-    Future<ApiReply> committed(ApiRequest request) {
+    Future<ConsumerOffsets> committed(ApiRequest request) {
         Consumer consumer = hub.find(request);
         List<TopicIdPartition> asked = new ArrayList<>();
         if (request.query().containsKey("topic")) {
@@ -78,50 +79,35 @@ final class PositionHandlers {
             asked.add(partitionFields.resolve(
                     request.queryParameter("topic").orElse(""), partition, request.permissions()));
         } else {
-            JsonFields body = request.json();
-            asked.addAll(partitionFields.resolveAll(body, request.permissions()));
-            body.rejectUnknownFields();
+            PartitionFields.names(request)
+                    .forEach(name -> asked.add(partitionFields.resolve(name, request.permissions())));
         }
         List<TopicPartition> wanted = (asked.isEmpty() ? consumer.assigned() : asked)
                 .stream()
                         .map(place -> new TopicPartition(place.topic(), place.partition()))
                         .toList();
         OffsetFetch command = new OffsetFetch(consumer.groupId, Optional.empty(), -1, false, Optional.of(wanted));
-        return groups.submit(consumer.groupId, command).compose(outcome -> {
-            JsonArray offsets = new JsonArray();
-            Problems.valueOf(outcome).offsets().stream()
-                    .filter(position -> position.offset() >= 0)
-                    .forEach(position -> offsets.add(new JsonObject()
-                            .put("topic", position.partition().topic())
-                            .put("partition", position.partition().partition())
-                            .put("offset", position.offset())
-                            .put("metadata", position.metadata())));
-            return ConsumerResource.reply(new JsonObject().put("offsets", offsets));
-        });
+        return groups.submit(consumer.groupId, command)
+                .map(outcome -> new ConsumerOffsets(Problems.valueOf(outcome).offsets().stream()
+                        .filter(each -> each.offset() >= 0)
+                        .map(each -> new ConsumerOffset(
+                                each.partition().topic(), each.partition().partition(), each.offset(), each.metadata()))
+                        .toList()));
     }
 
-    Future<ApiReply> seek(ApiRequest request) {
+    Future<Void> seek(ApiRequest request) {
         Consumer consumer = hub.find(request);
-        JsonFields body = request.json();
-        for (JsonFields offset : body.objects("offsets")) {
-            TopicPartition place = PartitionFields.name(offset, request.permissions());
-            long target = offset.requiredNumber("offset", 0, Long.MAX_VALUE);
-            offset.text("metadata");
-            offset.rejectUnknownFields();
-            consumer.seek(place, target);
+        for (ConsumerOffset offset : request.bodyAs(ConsumerOffsets.class).offsets()) {
+            consumer.seek(PartitionFields.readable(offset.topic(), offset.partition(), request), offset.offset());
         }
-        body.rejectUnknownFields();
-        return Future.succeededFuture(ApiReply.noContent());
+        return Future.succeededFuture();
     }
 
-    Future<ApiReply> seekTo(ApiRequest request, boolean beginning) {
+    Future<Void> seekTo(ApiRequest request, boolean beginning) {
         Consumer consumer = hub.find(request);
-        JsonFields body = request.json();
-        List<TopicPartition> asked = PartitionFields.names(body, request.permissions());
-        body.rejectUnknownFields();
-        return Future.join(asked.stream()
+        return Future.join(PartitionFields.names(request).stream()
                         .map(place -> consumer.seekTo(place, beginning))
                         .toList())
-                .map(done -> ApiReply.noContent());
+                .mapEmpty();
     }
 }

@@ -1,5 +1,9 @@
 package io.millrace.http.proxy;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.millrace.common.Outcome;
 import io.millrace.common.config.topic.ScheduleSettings;
 import io.millrace.http.ApiReply;
@@ -8,49 +12,68 @@ import io.millrace.http.MediaTypes;
 import io.millrace.http.Problem;
 import io.millrace.http.Problems;
 import io.millrace.http.decoding.EncodedRecords;
+import io.millrace.http.json.ApiJson;
+import io.millrace.http.json.Doc;
 import io.millrace.http.records.IncomingRecord;
 import io.millrace.http.records.RecordProducer.RecordLocation;
 import io.millrace.metadata.TopicRegistration;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Renders the per-record results of a produce request, in order. Stateless.
+ * The per-record results of a produce request, in order. Immutable.
  *
  * <p>A failed record has an {@code error_code} and a {@code message}, as in the Strimzi bridge. Confluent's REST proxy
  * calls the latter {@code error}, and writes inapplicable fields as null.
  */
-final class ProduceReply {
-    private ProduceReply() {}
+public record ProduceReply(
+        List<Result> offsets,
+
+        @Doc("The schedule topic that holds the records until they are due") @JsonInclude(NON_NULL) @Nullable
+        String scheduleTopic,
+
+        @JsonUnwrapped @Nullable SchemaIds schemas) {
+    public sealed interface Result {}
+
+    public record Appended(int partition, long offset) implements Result {}
+
+    public record Failed(
+            int errorCode,
+            String message,
+            @JsonInclude(NON_NULL) @Nullable String detail) implements Result {}
+
+    public record ConfluentResult(
+            @Nullable Integer partition,
+            @Nullable Long offset,
+            @Nullable Integer errorCode,
+            @Nullable String error) implements Result {}
+
+    public record SchemaIds(
+            @Nullable Integer keySchemaId, @Nullable Integer valueSchemaId) {}
 
     static ApiReply of(
             TopicRegistration topic,
             EncodedRecords encoded,
             List<Outcome<RecordLocation>> outcomes,
             ErrorFormat errorFormat) {
-        List<IncomingRecord> records = encoded.records();
-        JsonArray offsets = new JsonArray();
+        boolean confluent = errorFormat == ErrorFormat.CONFLUENT;
+        List<Result> offsets = new ArrayList<>(outcomes.size());
         for (int index = 0; index < outcomes.size(); index++) {
-            JsonObject answer = toJson(outcomes.get(index), errorFormat);
-            if (errorFormat == ErrorFormat.STRIMZI && answer.containsKey("message")) {
-                records.get(index)
-                        .partition()
-                        .filter(partition -> partition >= topic.partitions().size())
-                        .ifPresent(partition -> answer.put("detail", answer.getString("message"))
-                                .put("message", missingPartitionMessage(topic, partition)));
-            }
-            offsets.add(answer);
+            IncomingRecord record = encoded.records().get(index);
+            offsets.add(outcomes.get(index)
+                    .fold(
+                            at -> confluent
+                                    ? new ConfluentResult(at.partition(), at.offset(), null, null)
+                                    : new Appended(at.partition(), at.offset()),
+                            error -> failed(topic, record, Problems.of(error), errorFormat)));
         }
-        JsonObject body = new JsonObject().put("offsets", offsets);
-        if (ScheduleSettings.isEnabled(topic.overrides())) {
-            body.put("schedule_topic", topic.name()); // The request may have named its target.
-        }
-        if (errorFormat == ErrorFormat.CONFLUENT || encoded.valueSchema().isPresent()) {
-            body.put("key_schema_id", encoded.keySchema().orElse(null))
-                    .put("value_schema_id", encoded.valueSchema().orElse(null));
-        }
-        return ApiReply.of(200, MediaTypes.KAFKA_V2, body.toBuffer());
+        SchemaIds schemas = confluent || encoded.valueSchema().isPresent()
+                ? new SchemaIds(
+                        encoded.keySchema().orElse(null), encoded.valueSchema().orElse(null))
+                : null;
+        String scheduleTopic = ScheduleSettings.isEnabled(topic.overrides()) ? topic.name() : null;
+        return ApiReply.of(200, MediaTypes.KAFKA_V2, ApiJson.write(new ProduceReply(offsets, scheduleTopic, schemas)));
     }
 
     /**
@@ -62,17 +85,15 @@ final class ProduceReply {
                 + topic.partitions().size() + " is not present in metadata after 10000 ms.";
     }
 
-    private static JsonObject toJson(Outcome<RecordLocation> outcome, ErrorFormat errorFormat) {
-        boolean everyField = errorFormat == ErrorFormat.CONFLUENT;
-        if (outcome instanceof Outcome.Done<RecordLocation> done) {
-            JsonObject placed = new JsonObject()
-                    .put("partition", done.value().partition())
-                    .put("offset", done.value().offset());
-            return everyField ? placed.putNull("error_code").putNull("error") : placed;
+    private static Result failed(TopicRegistration topic, IncomingRecord record, Problem problem, ErrorFormat format) {
+        int code = problem.codeIn(format);
+        if (format == ErrorFormat.CONFLUENT) {
+            return new ConfluentResult(null, null, code, problem.detail());
         }
-        Problem problem = Problems.of(outcome.error());
-        JsonObject nowhere = everyField ? new JsonObject().putNull("partition").putNull("offset") : new JsonObject();
-        return nowhere.put("error_code", problem.codeIn(errorFormat))
-                .put(everyField ? "error" : "message", problem.detail());
+        return record.partition()
+                .filter(partition -> format == ErrorFormat.STRIMZI
+                        && partition >= topic.partitions().size())
+                .map(partition -> new Failed(code, missingPartitionMessage(topic, partition), problem.detail()))
+                .orElseGet(() -> new Failed(code, problem.detail(), null));
     }
 }

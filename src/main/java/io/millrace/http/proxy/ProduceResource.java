@@ -1,10 +1,5 @@
 package io.millrace.http.proxy;
 
-import static io.millrace.http.BodySchema.anyValue;
-import static io.millrace.http.BodySchema.listOf;
-import static io.millrace.http.BodySchema.number;
-import static io.millrace.http.BodySchema.object;
-import static io.millrace.http.BodySchema.text;
 import static io.millrace.http.RequiredPermissions.onTopic;
 import static io.millrace.security.access.Operation.WRITE;
 
@@ -12,11 +7,12 @@ import io.millrace.common.Outcome;
 import io.millrace.common.config.topic.ScheduleSettings;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
-import io.millrace.http.BodySchema;
 import io.millrace.http.ErrorFormat;
+import io.millrace.http.MediaTypes;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
+import io.millrace.http.RouteDeclaration;
 import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
 import io.millrace.http.StrimziValidation;
@@ -28,7 +24,9 @@ import io.millrace.http.records.IncomingRecord;
 import io.millrace.http.records.RecordParser;
 import io.millrace.http.records.RecordProducer;
 import io.millrace.http.records.RecordProducer.RecordLocation;
+import io.millrace.http.records.RecordShapes;
 import io.millrace.http.records.ScheduleFields;
+import io.millrace.http.spec.Param;
 import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
@@ -36,9 +34,9 @@ import io.millrace.metadata.ScheduleTopics;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.service.TopicAutoCreation;
 import io.vertx.core.Future;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,29 +57,22 @@ public final class ProduceResource {
     }
 
     public void addTo(RouteTable.Builder routes) {
-        BodySchema header = object().withRequired("key", text()).with("value", text());
-        BodySchema record = object().with("key", anyValue())
-                .with("value", anyValue())
-                .with("headers", listOf(header))
-                .with("timestamp", number())
-                .with("partition", number());
-        for (String field : ScheduleFields.NAMES) {
-            record = record.with(field, anyValue());
-        }
-        BodySchema body = object().withRequired("records", listOf(record))
-                .with("key_schema_id", number())
-                .with("key_schema", text())
-                .with("value_schema_id", number())
-                .with("value_schema", text())
-                .withMediaTypes(Arrays.stream(EmbeddedFormat.values())
-                        .map(EmbeddedFormat::mediaType)
-                        .toArray(String[]::new));
-        routes.post("/topics/{topic}", onTopic(WRITE), request -> produce(request, Optional.empty()), "async")
-                .body(body)
+        UnaryOperator<RouteDeclaration> produces = route -> RecordShapes.acceptsRecords(route)
+                .query(Param.flag("async", "Whether to respond before the records are written"))
+                .produces(MediaTypes.KAFKA_V2)
+                .returns(ProduceReply.class)
+                .returns(Void.class);
+        routes.post(
+                        "/topics/{topic}",
+                        onTopic(WRITE),
+                        "Produces records. For an NDJSON body, the response streams one result per line")
                 .operationId("send")
-                .post("/topics/{topic}/partitions/{partition}", onTopic(WRITE), this::produceToPartition, "async")
-                .body(body)
-                .operationId("sendToPartition");
+                .with(produces)
+                .handleRaw(request -> produce(request, Optional.empty()));
+        routes.post("/topics/{topic}/partitions/{partition}", onTopic(WRITE), "Produces records to one partition")
+                .operationId("sendToPartition")
+                .with(produces)
+                .handleRaw(this::produceToPartition);
     }
 
     private Future<ApiReply> produceToPartition(ApiRequest request) {

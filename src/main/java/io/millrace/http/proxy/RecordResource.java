@@ -18,6 +18,8 @@ import io.millrace.http.decoding.SchemaNotLoadedException;
 import io.millrace.http.records.EmbeddedFormat;
 import io.millrace.http.records.FetchedRecordExtractor;
 import io.millrace.http.records.RecordArray;
+import io.millrace.http.records.RecordShapes;
+import io.millrace.http.spec.Param;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.partition.service.FetchCommand;
@@ -54,14 +56,19 @@ public final class RecordResource {
 
     public void addTo(RouteTable.Builder routes) {
         routes.get(
-                "/topics/{topic}/partitions/{partition}/records",
-                onTopic(READ),
-                this::read,
-                "offset",
-                "timestamp",
-                "max_bytes",
-                "timeout",
-                "isolation_level");
+                        "/topics/{topic}/partitions/{partition}/records",
+                        onTopic(READ),
+                        "Reads records from a partition without a consumer instance")
+                .query(
+                        Param.number("offset", "First offset to read"),
+                        Param.number("timestamp", "Timestamp to start from, in milliseconds since the Unix epoch"),
+                        Param.oneOf(
+                                "isolation_level",
+                                "Isolation level. read_committed excludes the records of open and aborted transactions",
+                                "read_uncommitted",
+                                "read_committed"))
+                .with(RecordShapes::returnsRecords)
+                .handleRaw(this::read);
     }
 
     private Future<ApiReply> read(ApiRequest request) {
@@ -113,11 +120,10 @@ public final class RecordResource {
         RecordArray records = new RecordArray(format, maxBytes);
         try {
             unpacking.forEach(record -> records.add(reading.read(record)));
-        } catch (
-                SchemaNotLoadedException
-                        needed) { // Return the records read so far. The next request starts at this record.
+        } catch (SchemaNotLoadedException | RequestRejectedException unreadable) {
+            // Return the records read so far. The next request starts at this record.
             if (records.count() == 0) {
-                throw needed;
+                throw unreadable;
             }
         }
         return ApiReply.of(200, format.mediaType(), records.end());

@@ -3,6 +3,7 @@ package io.millrace.http.records;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.log.record.RecordHeader;
@@ -24,7 +25,12 @@ public final class RecordWriter {
     /** The delivery count of a record whose deliveries are not tracked. */
     static final int NOT_COUNTED = 0;
 
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final String BYTE_ORDER_MARK = "\uFEFF";
+
+    /** The field names in records are arbitrary, so they are not cached. */
+    private static final JsonFactory JSON = JsonFactory.builder()
+            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+            .build();
 
     private final EmbeddedFormat format;
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -92,11 +98,7 @@ public final class RecordWriter {
         switch (format) {
             case BINARY -> json.writeString(Base64.getEncoder().encodeToString(array(payload)));
             case TEXT -> json.writeString(text(record, payload));
-            case JSON, AVRO, PROTOBUF, JSONSCHEMA -> {
-                byte[] value = array(payload);
-                requireJson(record, value);
-                json.writeRawValue(new String(value, StandardCharsets.UTF_8));
-            }
+            case JSON, AVRO, PROTOBUF, JSONSCHEMA -> json.writeRawValue(validJson(record, text(record, payload)));
         }
     }
 
@@ -117,7 +119,9 @@ public final class RecordWriter {
         }
     }
 
-    private static void requireJson(OutgoingRecord record, byte[] value) {
+    /** Validates the characters that are written. Given bytes, the parser would also accept UTF-16 and UTF-32. */
+    private static String validJson(OutgoingRecord record, String text) {
+        String value = text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
         try (JsonParser parser = JSON.createParser(value)) {
             if (parser.nextToken() == null) {
                 throw mismatch(record, "is empty");
@@ -126,6 +130,9 @@ public final class RecordWriter {
             if (parser.nextToken() != null) {
                 throw mismatch(record, "contains more than one JSON value");
             }
+            return value;
+        } catch (StreamConstraintsException tooLarge) {
+            throw mismatch(record, "is nested too deeply, or has a number or a field name that is too long");
         } catch (IOException notJson) {
             throw mismatch(record, "is not valid JSON");
         }

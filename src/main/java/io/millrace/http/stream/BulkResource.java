@@ -11,11 +11,13 @@ import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.StreamRoute;
+import io.millrace.http.proxy.ProduceReply;
 import io.millrace.http.records.EmbeddedFormat;
 import io.millrace.http.records.RecordProducer;
+import io.millrace.http.records.RecordShapes;
+import io.millrace.http.spec.Param;
 import io.millrace.metadata.service.TopicAutoCreation;
 import io.vertx.core.Future;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import java.util.function.Consumer;
@@ -37,7 +39,20 @@ public final class BulkResource {
     }
 
     public void addTo(RouteTable.Builder routes) {
-        routes.streamOf(MediaTypes.NDJSON, HttpMethod.POST, "/topics/{topic}", onTopic(WRITE), this::produce, "format");
+        routes
+                .post("/topics/{topic}", onTopic(WRITE), "Produces a stream of records")
+                .query(Param.oneOf(
+                        "format",
+                        "Embedded format of keys and values. The binary format uses base64",
+                        "json",
+                        "text",
+                        "binary"))
+                .consumes(MediaTypes.NDJSON)
+                .accepts(RecordShapes.ProducerRecord.class)
+                .produces(MediaTypes.NDJSON)
+                .returns(ProduceReply.Appended.class)
+                .returns(ProduceReply.Failed.class)
+                .stream(this::produce);
     }
 
     private void produce(RoutingContext context) {

@@ -5,7 +5,6 @@ import io.millrace.http.ServerSentEvent;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
-import io.vertx.core.json.JsonObject;
 
 /**
  * Sends records as Server-Sent Events, whose IDs are the positions after each record. Owned by the connection's event
@@ -35,7 +34,7 @@ final class EventSink implements StreamSink {
     @Override
     public void fail(String reason) {
         if (!response.ended() && !response.closed()) {
-            response.end(ServerSentEvent.named("error", new JsonObject().put("message", reason))
+            response.end(ServerSentEvent.named("error", new ServerSentEvent.Failure(reason))
                     .toBuffer());
         }
     }

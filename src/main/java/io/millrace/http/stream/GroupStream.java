@@ -4,6 +4,7 @@ import io.millrace.http.ApiReply;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
+import io.millrace.http.consumers.ConsumerMessages;
 import io.millrace.http.consumers.InternalConsumerClient;
 import io.millrace.http.records.EmbeddedFormat;
 import io.millrace.http.records.RecordTexts;
@@ -144,7 +145,8 @@ final class GroupStream {
         }
         leave().compose(free -> awaitReply(consumers.create(groupId, settings)))
                 .compose(created -> {
-                    name = created.body().toJsonObject().getString("instance_id");
+                    name = created.bodyAs(ConsumerMessages.CreatedConsumer.class)
+                            .instanceId();
                     return awaitReply(consumers.subscribe(groupId, name, topic));
                 })
                 .compose(subscribed -> awaitReply(consumers.commit(
@@ -221,7 +223,7 @@ final class GroupStream {
         if (ended) {
             return Future.succeededFuture();
         }
-        List<Buffer> records = RecordTexts.of(found);
+        List<RecordTexts.Text> records = RecordTexts.of(found);
         if (records.isEmpty()) {
             sink.keepAlive();
             return Future.succeededFuture();
@@ -232,9 +234,8 @@ final class GroupStream {
                     ProblemCode.RETRIABLE, "Slow streams are using a fifth of http.max.buffered.bytes."));
         }
         Future<Void> sent = Future.succeededFuture();
-        for (Buffer record : records) {
-            JsonObject place = record.toJsonObject();
-            sent = sink.send(place.getInteger("partition") + ":" + (place.getLong("offset") + 1), record);
+        for (RecordTexts.Text record : records) {
+            sent = sink.send(record.partition() + ":" + (record.offset() + 1), record.json());
         }
         return sent.compose(last -> awaitReply(consumers.commit(groupId, name))); // Undelivered records are read again.
     }

@@ -4,13 +4,14 @@ import io.millrace.common.Outcome;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
+import io.millrace.http.json.ApiJson;
+import io.millrace.http.proxy.ProduceReply;
 import io.millrace.http.records.IncomingRecord;
 import io.millrace.http.records.RecordProducer;
 import io.millrace.http.records.RecordProducer.RecordLocation;
 import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -90,10 +91,7 @@ final class LineGroup {
     }
 
     private static void append(StringBuilder text, Problem problem) {
-        text.append(new JsonObject()
-                        .put("error_code", problem.code().code())
-                        .put("message", problem.detail())
-                        .encode())
+        text.append(ApiJson.text(new ProduceReply.Failed(problem.code().code(), problem.detail(), null)))
                 .append('\n');
     }
 }

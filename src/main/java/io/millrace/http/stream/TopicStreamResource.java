@@ -5,10 +5,12 @@ import static io.millrace.security.access.Operation.READ;
 
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.HttpMemory;
+import io.millrace.http.MediaTypes;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
+import io.millrace.http.ServerSentEvent;
 import io.millrace.http.StreamRoute;
 import io.millrace.http.WebSocketCloser;
 import io.millrace.http.cluster.RoutedOffsets;
@@ -17,11 +19,12 @@ import io.millrace.http.consumers.InternalConsumerClient;
 import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.http.decoding.RecordFormatConverter;
 import io.millrace.http.records.EmbeddedFormat;
+import io.millrace.http.records.RecordShapes;
+import io.millrace.http.spec.Param;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.Map;
@@ -71,16 +74,26 @@ public final class TopicStreamResource {
     }
 
     public void addTo(RouteTable.Builder routes) {
-        routes.stream(
-                HttpMethod.GET,
-                "/topics/{topic}/stream",
-                onTopic(READ).and(TopicStreamResource::ofGroup),
-                this::open,
-                "from",
-                "timestamp",
-                "partition",
-                "format",
-                "group");
+        routes
+                .get(
+                        "/topics/{topic}/stream",
+                        onTopic(READ).and(TopicStreamResource::ofGroup),
+                        "Streams a topic as Server-Sent Events or over a WebSocket. Last-Event-ID resumes the stream")
+                .query(
+                        Param.text("from", "Where to start, such as earliest or latest"),
+                        Param.number("timestamp", "Timestamp to start from, in milliseconds since the Unix epoch"),
+                        Param.number("partition", "Restricts the request to this partition"),
+                        Param.oneOf(
+                                "format",
+                                "Embedded format of keys and values. The binary format uses base64",
+                                "json",
+                                "text",
+                                "binary"),
+                        Param.text("group", "Consumer group to join"))
+                .produces(MediaTypes.EVENT_STREAM)
+                .returns(RecordShapes.ConsumerRecord.class)
+                .returns(ServerSentEvent.Failure.class)
+                .stream(this::open);
     }
 
     private static List<RoutePermission> ofGroup(Map<String, String> path, Map<String, String> query) {

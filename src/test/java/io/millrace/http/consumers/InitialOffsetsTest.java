@@ -10,14 +10,13 @@ import io.millrace.coordinator.group.command.GroupCommand;
 import io.millrace.coordinator.group.command.ListGroups;
 import io.millrace.coordinator.group.command.OffsetFetch;
 import io.millrace.coordinator.group.service.GroupService;
-import io.millrace.http.JsonFields;
 import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.metadata.ClusterState;
 import io.millrace.testkit.FakeDataServices;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,7 +54,7 @@ class InitialOffsetsTest {
     }
 
     private InitialOffsets latest() {
-        ConsumerSettings settings = ConsumerSettings.read(JsonFields.read(Buffer.buffer("{}")));
+        ConsumerSettings settings = ConsumerSettings.read(new JsonObject());
         RoutedOffsets offsets =
                 new RoutedOffsets(data, () -> ClusterState.empty(1).image(), new EventBusPeerCalls(vertx, 1), 1);
         return new InitialOffsets("g", settings, new NewGroup(), offsets);

@@ -5,6 +5,7 @@ import io.millrace.feature.queues.coordinator.Acknowledgement;
 import io.millrace.feature.queues.coordinator.Acknowledgement.AcknowledgeType;
 import io.millrace.feature.queues.coordinator.AcquiredRun;
 import io.millrace.feature.queues.http.share.RoutedShares.AcquiredPartition;
+import io.millrace.http.Problem;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.InMemoryFetchResult;
 import io.millrace.http.decoding.RecordFormatConverter;
@@ -22,17 +23,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The records acquired by a share consumer, as JSON, and the automatic acknowledgements for those not delivered to the
  * client. Confined to one poll.
  */
 final class AcquiredRecordArray {
+    private static final int MAX_NAMED_RECORDS = 100;
+
     private final RecordArray records;
     private final RecordFormatConverter converter;
     private final Map<PartitionId, List<Acknowledgement>> autoAcknowledgements = new HashMap<>();
     private final Map<PartitionId, List<Acknowledgement>> undeliveredAcks = new HashMap<>();
     private Optional<RequestRejectedException> unreadable = Optional.empty();
+    private final List<String> unreadableRecords = new ArrayList<>();
 
     AcquiredRecordArray(EmbeddedFormat format, RecordFormatConverter converter) {
         this.records = new RecordArray(format, Integer.MAX_VALUE);
@@ -86,6 +91,7 @@ final class AcquiredRecordArray {
             noteHandedOver(undeliveredAcks.computeIfAbsent(place, known -> new ArrayList<>()), record.offset());
         } catch (RequestRejectedException mismatch) {
             unreadable = unreadable.or(() -> Optional.of(mismatch));
+            unreadableRecords.add(record.topic() + "-" + record.partition() + " at offset " + record.offset());
             acknowledge(place, record.offset(), AcknowledgeType.RELEASE);
         } catch (SchemaNotLoadedException later) {
             acknowledge(place, record.offset(), AcknowledgeType.RELEASE); // A later poll fetches the remaining schemas.
@@ -123,7 +129,18 @@ final class AcquiredRecordArray {
 
     /** Returns why a record could not be delivered, if that happened. */
     Optional<RequestRejectedException> unreadable() {
-        return unreadable;
+        if (unreadableRecords.size() <= 1) {
+            return unreadable;
+        }
+        String others =
+                unreadableRecords.stream().skip(1).limit(MAX_NAMED_RECORDS).collect(Collectors.joining(", "));
+        return unreadable
+                .map(RequestRejectedException::problem)
+                .map(first -> new RequestRejectedException(new Problem(
+                        first.code(),
+                        first.detail() + " " + unreadableRecords.size()
+                                + " unreadable records were released, including " + others + ".",
+                        first.strimziMessages())));
     }
 
     Buffer end() {

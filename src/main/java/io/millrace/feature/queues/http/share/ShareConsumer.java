@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -54,6 +55,13 @@ final class ShareConsumer {
     private final Set<PartitionId> begun = new HashSet<>();
 
     private boolean closed;
+
+    /**
+     * The error for the next poll, if the last one returned some records and released unreadable ones. Those could
+     * otherwise reach their delivery limit unnoticed.
+     */
+    private Optional<RequestRejectedException> deferredError = Optional.empty();
+
     /** The permissions of the last caller to poll, with which records are decoded. */
     private CallerPermissions lastReader = CallerPermissions.INTERNAL;
 
@@ -146,6 +154,11 @@ final class ShareConsumer {
 
     /** Partitions that the client may not read are left to other members. */
     private Future<AcquiredRecordArray> pollOn(CallerPermissions reader, int maxBytes, PollDeadline clock) {
+        if (deferredError.isPresent()) {
+            RequestRejectedException error = deferredError.get();
+            deferredError = Optional.empty();
+            return Future.failedFuture(error);
+        }
         List<PartitionId> places = membership.assignment().stream()
                 .filter(place -> reader.mayRead(membership.topic(place)))
                 .toList();
@@ -172,6 +185,7 @@ final class ShareConsumer {
                     return Future.failedFuture(found.unreadable().get());
                 }
                 if (over) {
+                    deferredError = found.unreadable();
                     return Future.succeededFuture(found);
                 }
                 boolean waited =
