@@ -11,6 +11,21 @@ import java.util.Optional;
 final class Allowances {
     static final List<Allowance> ALL = List.of(
             Allowance.of(
+                    "may name a policy twice",
+                    STEP,
+                    "broker-config[^;]*key=log.cleanup.policy",
+                    "set\\[delete,delete].errorCode: INVALID_REQUEST / NONE"),
+            Allowance.of(
+                    "finds nothing if no record has a timestamp",
+                    FIELD,
+                    "(produce|transact)[^;]* time=none.*; list-offsets[^;]*timestamp=-3",
+                    ".*\\.(offset|leaderEpoch): \\w+ / -1"),
+            Allowance.of(
+                    "If a request is invalid in several ways",
+                    FIELD,
+                    "record-config set=cleanup.policy:compact.*; malformed[^;]* keys=null",
+                    "Produce.*(batchIndex: \\d+ / absent|logStartOffset: \\d+ / -1)"),
+            Allowance.of(
                     "a member that subscribes to no topic",
                     SEQUENCE,
                     "consumer-join[^;]* topics=(?![a-z])",
@@ -131,7 +146,7 @@ final class Allowances {
                     "init-transactions[^;]* epoch=[^;]* resume=yes",
                     ".*transactionState: (Empty|CompleteAbort) / Ongoing"),
             Allowance.of(
-                    "ListOffsets for the maximum timestamp ignores deleted records",
+                    "Deleting all records also deletes the active segment",
                     STEP,
                     "delete-records.*; (list-offsets[^;]*timestamp=-3)",
                     ".*\\.offset: \\d+ / -?\\d+"),
