@@ -4,6 +4,7 @@ import AlertsPage from './alerts.js';
 import AuditPage from './audit.js';
 import BrokerPage from './broker.js';
 import BrokersPage from './brokers.js';
+import ClientsPage from './clients.js';
 import DeadLetterPage from './dead-letter.js';
 import DeadLettersPage from './dead-letters.js';
 import GroupPage from './group.js';
@@ -21,6 +22,7 @@ import SubjectsPage from './subjects.js';
 import TablePage from './table.js';
 import TablesPage from './tables.js';
 import TopicPage from './topic.js';
+import TopicActivityPage from './topic-activity.js';
 import TopicsPage from './topics.js';
 import TransactionsPage from './transactions.js';
 import { match } from '../lib/router.js';
@@ -42,6 +44,7 @@ export const NAVIGATION_GROUPS = [
     { name: 'tables', label: 'Tables', href: '/console/tables', key: 'q', icon: 'tables' },
   ] },
   { heading: 'Applications', entries: [
+    { name: 'clients', label: 'Clients', href: '/console/clients', key: 'i', icon: 'clients', ofCluster: true },
     { name: 'groups', label: 'Groups', href: '/console/groups', key: 'g', icon: 'groups' },
     { name: 'dead-letters', label: 'Dead-letter queues', href: '/console/dead-letters', key: 'd', icon: 'dlq', ofCluster: true },
     { name: 'transactions', label: 'Transactions', href: '/console/transactions', key: 'x', icon: 'transactions' },
@@ -65,6 +68,8 @@ const PAGES = [
   { pattern: '/console', section: 'overview', page: OverviewPage },
   { pattern: '/console/topics', section: 'topics', page: TopicsPage },
   { pattern: '/console/topics/:topic', section: 'topics', page: TopicPage, crumb: ({ topic }) => topic },
+  { pattern: '/console/topic-activity', section: 'topics', page: TopicActivityPage, crumb: () => 'Activity' },
+  { pattern: '/console/clients', section: 'clients', page: ClientsPage },
   { pattern: '/console/messages', section: 'messages', page: MessagesTopicsPage },
   { pattern: '/console/messages/:topic', section: 'messages', page: MessagesPage, crumb: ({ topic }) => topic },
   { pattern: '/console/partitions', section: 'partitions', page: PartitionsPage },

@@ -14,6 +14,7 @@ import { accessHref, messagesButton, topicHref } from './links.js';
 import { SendDialog } from './message-send.js';
 import { AddPartitionsDialog, DeleteTopicDialog, DescribeTopicDialog, EmptyTopicDialog } from './topic-changes.js';
 import { CreateTopicDialog, likeTopic } from './topic-create.js';
+import { TopicClients } from './topic-activity.js';
 import { TopicAnalysis } from './topic-analysis.js';
 import { TopicGroups } from './topic-groups.js';
 import { TopicPartitions } from './topic-partitions.js';
@@ -23,7 +24,7 @@ const NO_BOUND = '-1';
 /** One topic: its metrics, partitions, groups, configuration and actions. */
 export default function TopicPage({ params: { topic: name } }) {
   const [{ tab: asked }] = useQuery();
-  const tab = partOf(asked, ['partitions', 'groups', 'settings', 'analysis']);
+  const tab = partOf(asked, ['partitions', 'groups', 'clients', 'settings', 'analysis']);
   const [dialog, setDialog] = useState('');
   const noCreation = useNoCreation();
   const close = () => setDialog('');
@@ -51,9 +52,10 @@ export default function TopicPage({ params: { topic: name } }) {
       ? html`<${ViewFigures} topic=${topic.value} configs=${configs.value?.configs} />`
       : html`<${Figures} topic=${topic.value} figures=${figures.value?.topics[0]} configs=${configs.value?.configs} />`}
     <${Tabs} current=${tab} href=${(each) => path`/console/topics/${name}` + (each === 'partitions' ? '' : `?tab=${each}`)}
-      tabs=${[['partitions', 'Partitions', count(partitions.length)], ['groups', 'Groups'], ['settings', 'Configuration', overrides(configs.value)], ['analysis', 'Analysis']]} />
+      tabs=${[['partitions', 'Partitions', count(partitions.length)], ['groups', 'Groups'], ['clients', 'Clients'], ['settings', 'Configuration', overrides(configs.value)], ['analysis', 'Analysis']]} />
     ${tab === 'partitions' && html`<${TopicPartitions} topic=${name} registered=${partitions} tiered=${value(configs.value?.configs, 'remote.storage.enable') === 'true'} />`}
     ${tab === 'analysis' && html`<${TopicAnalysis} topic=${name} records=${figures.value?.topics[0]?.records} />`}
+    ${tab === 'clients' && html`<${TopicClients} topic=${topic.value} />`}
     ${tab === 'groups' && html`<${TopicGroups} topic=${name} />`}
     ${tab === 'settings' && html`<${Loaded} from=${configs} what="Loading the configuration">${({ configs: all }) =>
       html`<${Settings} configs=${all} of="topic ${name}" own="DYNAMIC_TOPIC" needs=${{ topic: 'ALTER_CONFIGS', of: name }} onDone=${changed}

@@ -5,7 +5,7 @@ import { usePages } from '../lib/load.js';
 import { useKey } from '../lib/keys.js';
 import { useCluster, useReadOnly } from '../lib/live.js';
 import { useNoCreation, useSeesCluster } from '../lib/rights.js';
-import { navigate, useQuery } from '../lib/router.js';
+import { Link, navigate, useQuery } from '../lib/router.js';
 import { bytes, bytesPerSecond, compact, count, orUnknown, plural } from '../lib/format.js';
 import { Page } from '../components/Page.js';
 import { Icon } from '../components/Icon.js';
@@ -74,6 +74,7 @@ export default function TopicsPage() {
   const about = pages.total === undefined ? ' ' : plural(pages.total, 'topic') + (search ? ` matching “${search}”` : '');
   return html`<${Page} fills>
     <${PageHead} title="Topics" about=${about}>
+      <${Link} class="button" href="/console/topic-activity">Find unused topics<//>
       <${ChangeButton} class="primary" reason=${noCreation} onClick=${() => setDialog('create')}><${Icon} name="plus" />Create topic<//>
     <//>
     <div class="bar">

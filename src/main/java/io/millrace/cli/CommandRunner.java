@@ -1,6 +1,7 @@
 package io.millrace.cli;
 
 import io.millrace.cli.acl.AclCommand;
+import io.millrace.cli.activity.ClientsCommand;
 import io.millrace.cli.bench.BenchCommand;
 import io.millrace.cli.client.ClientConfigErrors;
 import io.millrace.cli.client.ClientOptions;
@@ -76,6 +77,7 @@ public final class CommandRunner {
                 "topic",
                 () -> TopicCommand.withSubcommands(
                         console, clock, context.extensions().get().all(TopicSubcommand.class)));
+        commands.add("clients", () -> new ClientsCommand(console, clock));
         commands.add("acl", () -> AclCommand.withSubcommands(console));
         commands.add("role", () -> RoleCommand.withSubcommands(console));
         commands.add("quota", () -> QuotaCommand.withSubcommands(console));

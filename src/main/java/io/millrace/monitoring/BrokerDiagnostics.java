@@ -1,6 +1,7 @@
 package io.millrace.monitoring;
 
 import io.millrace.cluster.isrmap.IsrMap;
+import io.millrace.monitoring.clients.ClientRegistry;
 import java.util.function.Supplier;
 
 /** The diagnostic views of this broker, other than its exported metrics. Immutable; its parts are thread-safe. */
@@ -12,4 +13,5 @@ public record BrokerDiagnostics(
         KeyRanking keys,
         PartitionInstances instances,
         Supplier<QuorumStatus> quorum,
-        IsrMap isrMap) {}
+        IsrMap isrMap,
+        ClientRegistry clients) {}

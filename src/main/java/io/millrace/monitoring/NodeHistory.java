@@ -5,6 +5,7 @@ import io.millrace.common.metrics.FlushMeter;
 import io.millrace.common.metrics.LatencyWindow;
 import io.millrace.common.metrics.RequestMeters;
 import io.millrace.log.directory.LogManager;
+import io.millrace.monitoring.clients.TopicActivity;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Vertx;
@@ -30,7 +31,8 @@ public final class NodeHistory {
     private final LatencyWindow produce;
     private final LatencyWindow fetch;
     private final LatencyWindow flush;
-    private final PartitionRates rates = new PartitionRates();
+    private final PartitionRates rates;
+    private final TopicActivity activity;
     private final SampleRing hour = new SampleRing(STEPS, STEP_MS);
     private final SampleRing day = new SampleRing(STEPS, STEP_MS * STEPS_PER_DAY_SAMPLE);
     /** Set while a sample is being taken. The sampler owns the fields below and the windows. */
@@ -44,7 +46,10 @@ public final class NodeHistory {
             LogManager logs,
             BlockingPool workers,
             RequestMeters requests,
-            FlushMeter flushes) {
+            FlushMeter flushes,
+            TopicActivity activity) {
+        this.activity = activity;
+        this.rates = new PartitionRates(activity::onSample);
         this.clock = clock;
         this.partitions = partitions;
         this.logs = logs;
@@ -62,7 +67,13 @@ public final class NodeHistory {
     public Runnable start(Vertx vertx) {
         sampleOnWorker();
         long timer = vertx.setPeriodic(STEP_MS, tick -> sampleOnWorker());
-        return () -> vertx.cancelTimer(timer);
+        return () -> {
+            vertx.cancelTimer(timer);
+            if (sampling.compareAndSet(false, true)) { // A hung disk must not delay the shutdown.
+                rates.sample(partitions, clock.nowNanos());
+                activity.save();
+            }
+        };
     }
 
     private void sampleOnWorker() {
@@ -90,6 +101,7 @@ public final class NodeHistory {
         if (sampled++ % STEPS_PER_DAY_SAMPLE == 0) {
             day.add(sample);
         }
+        activity.saveIfDue();
         return sample;
     }
 
@@ -99,6 +111,10 @@ public final class NodeHistory {
 
     public SampleRing day() {
         return day;
+    }
+
+    public TopicActivity activity() {
+        return activity;
     }
 
     public PartitionRates rates() {

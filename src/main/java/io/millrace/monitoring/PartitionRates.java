@@ -1,5 +1,6 @@
 package io.millrace.monitoring;
 
+import io.millrace.common.TopicId;
 import io.millrace.common.metrics.Traffic.Counts;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
@@ -8,6 +9,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 
 /**
  * The throughput of this broker's partitions and topics between the last two samples. Thread-safe for one sampler and
@@ -15,6 +17,8 @@ import java.util.Map;
  */
 public final class PartitionRates {
     private static final int MAX_PARTITIONS = 100;
+
+    private final BiConsumer<TopicId, Counts> listener;
 
     private volatile List<Rate> hottest = List.of();
     private volatile Map<String, Rate> topics = Map.of();
@@ -52,6 +56,11 @@ public final class PartitionRates {
         }
     }
 
+    /** Passes the traffic of each new or changed partition since the previous sample to a listener. */
+    PartitionRates(BiConsumer<TopicId, Counts> listener) {
+        this.listener = listener;
+    }
+
     /** Takes a sample and returns the totals of all partitions. Reads only the partitions that have changed. */
     Totals sample(HostedPartitions partitions, long nowNanos) {
         double seconds = Math.max(1, nowNanos - lastSampleNanos) / 1e9;
@@ -67,6 +76,7 @@ public final class PartitionRates {
             Totals now =
                     new Totals(partition.traffic().counts(), partition.log().sizeBytes());
             byPartition.put(partition, now);
+            listener.accept(partition.topicId(), now.traffic().minus(old.traffic()));
             all = all.replace(old, now);
             if (hasSample && now.traffic().bytes() > old.traffic().bytes()) {
                 Rate rate = rate(partition, old.traffic(), now.traffic(), seconds);

@@ -35,6 +35,8 @@ import io.millrace.http.alert.AlertSource;
 import io.millrace.http.alert.HotPartitionAlerts;
 import io.millrace.http.alert.LocalAlert;
 import io.millrace.http.alert.LocalAlertDetector;
+import io.millrace.http.clients.ClientResource;
+import io.millrace.http.clients.TopicActivityResource;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.ScatterGather;
@@ -134,6 +136,9 @@ final class AdminRouteWiring {
                         clock,
                         config.nodeId())
                 .addTo(routes);
+        TopicViews topics = new TopicViews(services.cluster());
+        new ClientResource(vertx, diagnostics.clients(), topics, allBrokers).addTo(routes);
+        new TopicActivityResource(vertx, diagnostics, topics, allBrokers, clock).addTo(routes);
         addSecurityRoutes(vertx, routes);
         return state(brokers, diagnostics.totals());
     }

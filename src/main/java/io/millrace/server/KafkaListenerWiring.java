@@ -11,6 +11,9 @@ import io.millrace.kafka.net.KafkaServerVerticle;
 import io.millrace.kafka.net.memory.ConnectionCapacity;
 import io.millrace.kafka.net.memory.FrameSpool;
 import io.millrace.kafka.net.memory.NetworkMemory;
+import io.millrace.kafka.net.tracking.ConnectionTracker;
+import io.millrace.metadata.ClusterView;
+import io.millrace.monitoring.clients.ClientRegistry;
 import io.millrace.security.quota.QuotaMeters;
 import io.millrace.server.port.PortSecurity;
 import io.millrace.server.port.UnauthenticatedPorts;
@@ -52,6 +55,16 @@ final class KafkaListenerWiring {
                 quotas,
                 memory(broker),
                 connections,
+                clients(broker, metadata.controller()),
+                broker.clock());
+    }
+
+    private static ClientRegistry clients(BrokerContext broker, ClusterView cluster) {
+        long maxBytes = ClientRegistry.maxBytes(
+                broker.config().connections().maxTrackingBytes(), broker.heap().maxHeapBytes());
+        return new ClientRegistry(
+                maxBytes / broker.config().networkInstances(),
+                topic -> ConnectionTracker.topicName(topic, cluster.image()),
                 broker.clock());
     }
 

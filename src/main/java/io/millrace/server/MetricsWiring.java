@@ -30,6 +30,7 @@ import io.millrace.monitoring.ReplicaMetrics;
 import io.millrace.monitoring.RequestMetrics;
 import io.millrace.monitoring.TrafficMetrics;
 import io.millrace.monitoring.UnavailablePartitions;
+import io.millrace.monitoring.clients.TopicActivity;
 import io.millrace.monitoring.prometheus.EventLoopLag;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.PartitionVerticles;
@@ -152,7 +153,11 @@ final class MetricsWiring {
                 broker.resources().logs(),
                 coldReads,
                 endpoint.requests(),
-                partitions.flushes());
+                partitions.flushes(),
+                new TopicActivity(
+                        broker.config().logDirs().get(0),
+                        topic -> cluster.image().topic(topic).isPresent(),
+                        broker.clock()));
         Runnable end = history.start(broker.vertx());
         broker.steps().done("the metrics history", end::run);
         return new BrokerDiagnostics(
@@ -163,6 +168,7 @@ final class MetricsWiring {
                 new KeyRanking(directory, coldReads),
                 new PartitionInstances(partitions),
                 this::quorum,
-                isrMap);
+                isrMap,
+                endpoint.clients());
     }
 }

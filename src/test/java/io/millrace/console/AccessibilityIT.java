@@ -51,6 +51,8 @@ class AccessibilityIT {
                 "/console/messages/" + TOPIC + "?fields=value.n&at=0:0",
                 "/console/groups",
                 "/console/dead-letters",
+                "/console/clients",
+                "/console/topic-activity",
                 "/console/transactions",
                 "/console/subjects",
                 "/console/brokers",

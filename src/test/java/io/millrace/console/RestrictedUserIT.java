@@ -52,6 +52,8 @@ class RestrictedUserIT {
             "/console/partitions/orders/0",
             "/console/groups",
             "/console/groups/billing",
+            "/console/clients",
+            "/console/topic-activity",
             "/console/transactions",
             "/console/subjects",
             "/console/tables",

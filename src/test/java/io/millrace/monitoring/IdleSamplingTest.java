@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The periodic samples of metrics and alerts read only the partitions that have changed, and still add up. */
 class IdleSamplingTest {
     private final GatedDisk disk = new GatedDisk();
-    private final PartitionRates rates = new PartitionRates();
+    private final PartitionRates rates = new PartitionRates((topic, traffic) -> {});
     private final HostedNode node;
     private long nowNanos;
 

@@ -110,6 +110,13 @@ class QuotasInOneProcessTest {
         assertThat(throttled.getString("client_id")).isEqualTo("eager");
         assertThat(throttled.getString("quota")).isEqualTo("controller_mutation_rate");
         assertThat(throttled.getLong("wait_ms")).isBetween(60_000L, 90_000L);
+        assertThat(broker.http()
+                        .get("/admin/clients?search=eager")
+                        .json()
+                        .getJsonArray("clients")
+                        .getJsonObject(0)
+                        .getLong("throttled_ms"))
+                .isGreaterThan(60_000L);
     }
 
     private HttpProbe.Answer patch(String query, String body) {

@@ -1,5 +1,6 @@
 package io.millrace.cli.topic;
 
+import io.millrace.cli.activity.TopicActivityCommand;
 import io.millrace.cli.resize.TopicReplicateCommand;
 import io.millrace.cli.terminal.Console;
 import io.millrace.common.Clock;
@@ -24,6 +25,7 @@ public final class TopicCommand implements Runnable {
                 .addSubcommand("create", new TopicCreateCommand(console))
                 .addSubcommand("list", new TopicListCommand(console))
                 .addSubcommand("describe", new TopicDescribeCommand(console))
+                .addSubcommand("activity", new TopicActivityCommand(console, clock))
                 .addSubcommand("alter", new TopicAlterCommand(console))
                 .addSubcommand("replicate", new TopicReplicateCommand(console, clock))
                 .addSubcommand("delete", new TopicDeleteCommand(console));

@@ -18,6 +18,7 @@ package io.millrace.common.config;
  * @param maxCountOverrides the hosts with another maximum, as {@code host:count} pairs
  * @param maxIdleMs the idle timeout; negative to disable it
  * @param authenticationTimeoutMs the time within which a client must complete the TLS handshake and authentication
+ * @param maxTrackingBytes the heap for the list of clients; -1 derives it from the heap size
  */
 public record ConnectionConfig(
         int maxRequestBytes,
@@ -32,7 +33,8 @@ public record ConnectionConfig(
         int maxCountPerIp,
         String maxCountOverrides,
         long maxIdleMs,
-        int authenticationTimeoutMs) {
+        int authenticationTimeoutMs,
+        long maxTrackingBytes) {
     static ConnectionConfig of(ConfigValues values) {
         return new ConnectionConfig(
                 values.integer("socket.request.max.bytes"),
@@ -47,6 +49,7 @@ public record ConnectionConfig(
                 values.integer("max.connections.per.ip"),
                 values.text("max.connections.per.ip.overrides").orElse(""),
                 values.number("connections.max.idle.ms"),
-                values.integer("login.timeout.ms"));
+                values.integer("login.timeout.ms"),
+                values.number("client.tracking.max.bytes"));
     }
 }

@@ -1,11 +1,13 @@
 package io.millrace.kafka.api;
 
+import io.millrace.monitoring.clients.ClientActivity;
 import io.millrace.security.access.Access;
 import io.millrace.security.access.Caller;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
 import io.millrace.security.audit.Activity;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The caller and connection of a request: everything a handler needs besides the request itself. Confined to the
@@ -109,6 +111,11 @@ public interface RequestContext {
     /** Returns the activity that the handler has set for a resource. */
     default Optional<Activity> auditActivity(String resource) {
         return Optional.empty();
+    }
+
+    /** The counters of the client, or null if it is not tracked. */
+    default @Nullable ClientActivity activity() {
+        return null;
     }
 
     /** Sends no response to this request (produce with acks=0). */

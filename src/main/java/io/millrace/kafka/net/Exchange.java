@@ -5,8 +5,10 @@ import io.millrace.kafka.api.ClientSoftware;
 import io.millrace.kafka.api.RequestContext;
 import io.millrace.kafka.api.SaslExchange;
 import io.millrace.kafka.net.memory.MemoryPool;
+import io.millrace.kafka.net.tracking.ConnectionTracker;
 import io.millrace.kafka.protocol.DecodedRequest;
 import io.millrace.kafka.protocol.ResponseEncoder;
+import io.millrace.monitoring.clients.ClientActivity;
 import io.millrace.security.access.Access;
 import io.millrace.security.access.AclAuthorizer;
 import io.millrace.security.access.Caller;
@@ -51,6 +53,7 @@ final class Exchange implements RequestContext {
     /** Null while there are no quotas. */
     private @Nullable ConnectionQuotas quotas;
 
+    private @Nullable ClientActivity activity;
     private long throttleTimeMs;
     private Access access = Access.ALLOW_ALL;
     private boolean finished;
@@ -160,6 +163,23 @@ final class Exchange implements RequestContext {
     @Override
     public void throttle(long throttleTimeMs) {
         this.throttleTimeMs = Math.max(this.throttleTimeMs, throttleTimeMs);
+    }
+
+    void track(ConnectionTracker tracker) {
+        activity = tracker.onRequest(this, request.key());
+    }
+
+    @Override
+    public @Nullable ClientActivity activity() {
+        return activity;
+    }
+
+    /** Adds the final response to the client's counters. */
+    void recordActivity(long throttledMs) {
+        if (activity != null && response != null) {
+            activity.onThrottled(throttledMs);
+            ConnectionTracker.onResponse(activity, request.body().data(), response);
+        }
     }
 
     boolean isFinished() {

@@ -3,6 +3,7 @@ package io.millrace.kafka.net;
 import io.millrace.kafka.api.RequestDeniedException;
 import io.millrace.kafka.net.memory.NetworkMemory;
 import io.millrace.kafka.net.slice.SliceWriter;
+import io.millrace.kafka.net.tracking.ConnectionTracker;
 import io.millrace.kafka.protocol.DecodedRequest;
 import io.millrace.kafka.protocol.EncodedResponse;
 import io.millrace.kafka.protocol.RequestDecoder;
@@ -65,6 +66,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
     private final ResponseAdmission admission;
     private final ResponseWriter writer;
     private final HeldRequests held;
+    private final ConnectionTracker tracker;
     private final ResponseQueue responses = new ResponseQueue();
     private final ConnectionCloseHooks connectionCloseHooks = new ConnectionCloseHooks();
     private final TransactionalClientTracker transactions = new TransactionalClientTracker();
@@ -97,6 +99,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
         this.endpoint = endpoint;
         this.dispatch = endpoint.dispatch();
         this.quotas = endpoint.newQuotas();
+        this.tracker = endpoint.newTracker(socket.eventLoop());
         this.budget = new ConnectionBudget(
                 endpoint.limits(), memory.requests().decoded().limitBytes());
         this.intake = new RequestIntake(
@@ -239,6 +242,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
         budget.admit(costBytes, request.key() == ApiKeys.PRODUCE);
         intake.transferReservation(exchange);
         exchange.countAppends(endpoint.memory().requests().appends());
+        exchange.track(tracker);
         responses.enqueue(exchange);
         if (authInvalidated && !(connectionAuthenticator.mayLocateLeaders() && restrictToLookup(request))) {
             rejectUnauthenticated(exchange, transactional);
@@ -367,10 +371,10 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
     private boolean write(Exchange exchange) {
         boolean wrote = false;
         boolean repeat = false;
-        muteFor(
-                quotas.hasQuotas()
-                        ? quotas.charge(exchange)
-                        : ConnectionQuotas.setThrottleTime(exchange, exchange.throttleTimeMs()));
+        long throttleMs = quotas.hasQuotas()
+                ? quotas.charge(exchange)
+                : ConnectionQuotas.setThrottleTime(exchange, exchange.throttleTimeMs());
+        muteFor(throttleMs);
         responses.poll();
         try {
             Optional<EncodedResponse> encoded = dispatch.encode(exchange, admission.isLowOnMemory());
@@ -389,6 +393,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
             responses.requeueFirst(exchange);
             held.requeueFirst(exchange);
         } else {
+            exchange.recordActivity(throttleMs);
             admission.onRequestCompleted(exchange);
             release(exchange);
             exchange.closeReason().ifPresent(this::closeAfterResponses);
@@ -477,6 +482,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
         intake.close();
         admission.close();
         held.abandon();
+        tracker.close();
         connectionCloseHooks.run();
         for (Exchange left = responses.poll(); left != null; left = responses.poll()) {
             if (left.isFinished()) {

@@ -8,12 +8,15 @@ import io.millrace.kafka.api.ApiTable;
 import io.millrace.kafka.api.RequestObserver;
 import io.millrace.kafka.net.memory.ConnectionCapacity;
 import io.millrace.kafka.net.memory.NetworkMemory;
+import io.millrace.kafka.net.tracking.ConnectionTracker;
 import io.millrace.kafka.protocol.ResponseEncoder;
+import io.millrace.monitoring.clients.ClientRegistry;
 import io.millrace.security.quota.QuotaMeters;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
@@ -33,6 +36,7 @@ public final class KafkaEndpoint {
     private final ConnectionAdmission connectionAdmission;
     private final RequestMeters requests;
     private final QuotaMeters quotas;
+    private final ClientRegistry clients;
     private final Clock clock;
 
     /**
@@ -53,6 +57,7 @@ public final class KafkaEndpoint {
             ByteBufAllocator allocator,
             RequestMeters requests,
             QuotaMeters quotas,
+            ClientRegistry clients,
             Clock clock) {
         this.listeners = List.copyOf(listeners);
         this.securityByListener = Map.copyOf(securityByListener);
@@ -62,6 +67,7 @@ public final class KafkaEndpoint {
         this.dispatch = new RequestDispatch(apis, new ResponseEncoder(allocator), requests, clock);
         this.requests = requests;
         this.quotas = quotas;
+        this.clients = clients;
         this.clock = clock;
         this.memory = memory;
         this.slowClients = new SlowClientMonitor(memory);
@@ -85,6 +91,7 @@ public final class KafkaEndpoint {
             QuotaMeters quotas,
             NetworkMemory memory,
             ConnectionCapacity capacity,
+            ClientRegistry clients,
             Clock clock) {
         ConnectionLimits limits = ConnectionLimits.of(config);
         RequestMeters requests = new RequestMeters(apis.entries().stream()
@@ -101,6 +108,7 @@ public final class KafkaEndpoint {
                 PooledByteBufAllocator.DEFAULT,
                 requests,
                 quotas,
+                clients,
                 clock);
     }
 
@@ -161,6 +169,14 @@ public final class KafkaEndpoint {
 
     QuotaMeters quotas() {
         return quotas;
+    }
+
+    public ClientRegistry clients() {
+        return clients;
+    }
+
+    ConnectionTracker newTracker(Executor eventLoop) {
+        return new ConnectionTracker(clients.tableOf(eventLoop), clock);
     }
 
     ConnectionQuotas newQuotas() {

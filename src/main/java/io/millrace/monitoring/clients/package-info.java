@@ -1,4 +1,4 @@
-/** Client metrics (KIP-714): subscriptions and the most recently pushed values. */
+/** The clients of this broker: who is connected, which topics are used, and client metrics (KIP-714). */
 @NullMarked
 package io.millrace.monitoring.clients;
 

@@ -14,6 +14,7 @@ import io.millrace.kafka.api.connection.ConnectionApis;
 import io.millrace.kafka.protocol.SliceRecords;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.DynamicConfigs;
+import io.millrace.monitoring.clients.ClientRegistry;
 import io.millrace.security.quota.ClientQuotas;
 import io.millrace.security.quota.QuotaEntity;
 import io.millrace.security.quota.QuotaEntityType;
@@ -108,6 +109,7 @@ class KafkaServerTest {
                 allocator,
                 new RequestMeters(List.of()),
                 new QuotaMeters(() -> quotas, 1_000, SystemClock.INSTANCE),
+                ClientRegistry.disabled(SystemClock.INSTANCE),
                 SystemClock.INSTANCE);
         KafkaServerVerticle server = new KafkaServerVerticle(endpoint);
         vertx.deployVerticle(server).await();

@@ -8,6 +8,7 @@ import io.millrace.common.SystemClock;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ApiTable;
+import io.millrace.monitoring.clients.ClientRegistry;
 import io.millrace.security.quota.ClientQuotas;
 import io.millrace.security.quota.QuotaMeters;
 import io.millrace.testkit.Await;
@@ -49,6 +50,7 @@ class KafkaServerVerticleTest {
                 new QuotaMeters(() -> ClientQuotas.NONE, 1_000, SystemClock.INSTANCE),
                 TestNetwork.memory(),
                 TestNetwork.capacity(),
+                ClientRegistry.disabled(SystemClock.INSTANCE),
                 SystemClock.INSTANCE);
     }
 

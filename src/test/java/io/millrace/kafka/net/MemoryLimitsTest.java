@@ -12,6 +12,7 @@ import io.millrace.kafka.net.memory.FrameSpool;
 import io.millrace.kafka.net.memory.NetworkMemory;
 import io.millrace.kafka.net.memory.RequestMemory;
 import io.millrace.kafka.net.memory.ResponseMemory;
+import io.millrace.monitoring.clients.ClientRegistry;
 import io.millrace.security.quota.ClientQuotas;
 import io.millrace.security.quota.QuotaMeters;
 import io.millrace.testkit.Await;
@@ -94,6 +95,7 @@ class MemoryLimitsTest {
                 allocator,
                 new RequestMeters(List.of()),
                 new QuotaMeters(() -> ClientQuotas.NONE, 1_000, SystemClock.INSTANCE),
+                ClientRegistry.disabled(SystemClock.INSTANCE),
                 SystemClock.INSTANCE);
         KafkaServerVerticle server = new KafkaServerVerticle(endpoint);
         vertx.deployVerticle(server).await();

@@ -11,6 +11,7 @@ import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ApiTable;
 import io.millrace.kafka.api.connection.ConnectionApis;
 import io.millrace.metadata.ClusterState;
+import io.millrace.monitoring.clients.ClientRegistry;
 import io.millrace.security.login.JaasFile;
 import io.millrace.security.login.ScramCredential;
 import io.millrace.security.login.ScramMechanism;
@@ -90,6 +91,7 @@ class SaslListenerTest {
                 PooledByteBufAllocator.DEFAULT,
                 new RequestMeters(List.of()),
                 new QuotaMeters(() -> ClientQuotas.NONE, 1_000, clock),
+                ClientRegistry.disabled(clock),
                 clock));
         vertx.deployVerticle(server).await();
         port = server.boundPorts().get(0);

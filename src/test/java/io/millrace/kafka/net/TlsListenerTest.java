@@ -14,6 +14,7 @@ import io.millrace.common.metrics.RequestMeters;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ApiTable;
 import io.millrace.kafka.protocol.SliceRecords;
+import io.millrace.monitoring.clients.ClientRegistry;
 import io.millrace.security.keys.CertificateAuthority;
 import io.millrace.security.keys.Identity;
 import io.millrace.security.keys.KeySource;
@@ -79,6 +80,7 @@ class TlsListenerTest {
                 PooledByteBufAllocator.DEFAULT,
                 new RequestMeters(List.of()),
                 new QuotaMeters(() -> ClientQuotas.NONE, 1_000, SystemClock.INSTANCE),
+                ClientRegistry.disabled(SystemClock.INSTANCE),
                 SystemClock.INSTANCE));
         vertx.deployVerticle(server).await();
         return server.boundPorts().get(0);

@@ -91,6 +91,13 @@ final class SocketKeys {
                                 "The limits that replace max.connections.per.ip for some IP addresses or host names, such as 10.0.0.5:200,gateway:1000. Names are resolved at startup and when the value changes.")
                         .dynamic(),
                 broker(
+                        "client.tracking.max.bytes",
+                        LONG,
+                        "-1",
+                        atLeast(-1),
+                        "The heap for the list of clients and their traffic. If -1, it is 1/64 of the heap and at most 16 MB."
+                                + " If 0, clients are not tracked."),
+                broker(
                         "connections.max.idle.ms",
                         LONG,
                         "600000",

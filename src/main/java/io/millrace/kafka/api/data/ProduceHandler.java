@@ -11,6 +11,7 @@ import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
 import io.millrace.kafka.api.TopicIds;
 import io.millrace.metadata.ClusterView;
+import io.millrace.monitoring.clients.ClientActivity;
 import io.millrace.partition.service.AppendCommand;
 import io.millrace.partition.service.AppendReply;
 import io.millrace.partition.service.ProduceService;
@@ -94,7 +95,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
                 .compose(outcomes -> {
                     IsolatedBroker.redirectIfRejected(context, outcomes);
                     context.throttle(service.throttleTimeMs(commands));
-                    return respond(context, request, response(context.apiVersion(), request, refusals, outcomes));
+                    return respond(context, request, response(context, request, refusals, outcomes));
                 });
     }
 
@@ -133,7 +134,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
     }
 
     private ProduceResponseData response(
-            short version,
+            RequestContext context,
             ProduceRequestData request,
             List<Optional<OperationError>> refusals,
             List<Outcome<AppendReply>> outcomes) {
@@ -143,13 +144,23 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
         for (TopicProduceData topic : request.topicData()) {
             List<PartitionProduceResponse> partitions =
                     new ArrayList<>(topic.partitionData().size());
+            long writtenBytes = 0;
             for (PartitionProduceData partition : topic.partitionData()) {
                 Optional<OperationError> refused = refusal.next();
-                partitions.add(
-                        refused.isPresent()
-                                ? rejected(partition.index(), refused.get())
-                                : withLogStart(
-                                        request, topic, partitionResponse(version, partition.index(), outcome.next())));
+                PartitionProduceResponse result = refused.isPresent()
+                        ? rejected(partition.index(), refused.get())
+                        : withLogStart(
+                                request,
+                                topic,
+                                partitionResponse(context.apiVersion(), partition.index(), outcome.next()));
+                partitions.add(result);
+                writtenBytes += result.errorCode() == Errors.NONE.code()
+                        ? partition.records().sizeInBytes()
+                        : 0;
+            }
+            ClientActivity client = context.activity();
+            if (client != null) {
+                client.onProduce(context.apiVersion() < TOPIC_IDS_SINCE ? topic.name() : topic.topicId(), writtenBytes);
             }
             response.responses()
                     .add(new TopicProduceResponse()
