@@ -76,7 +76,7 @@ groups:
         annotations:
           summary: Log compaction is failing on {{ $labels.instance }}. See the broker log for the partitions and the cause.
       - alert: GroupIsBehind
-        expr: sum by (consumergroup) (kafka_consumergroup_lag_sum) > 10000
+        expr: sum by (consumergroup) (kafka_consumergroup_lag_sum{topic!="<other>"}) > 10000
         for: 5m
         labels: {severity: warning}
         annotations:

@@ -9,8 +9,10 @@ import io.millrace.coordinator.group.monitor.GroupSummary;
 import io.millrace.coordinator.group.service.GroupDiagnostics;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -69,10 +71,10 @@ public final class GroupMetrics implements MetricsSource {
 
     @Override
     public void addTo(Exposition out) {
+        List<GroupSummary> all = List.copyOf(diagnostics.summaries().values());
         // Groups with members come first, so that abandoned groups with their growing lag do not push them out.
         List<GroupSummary> groups = TopN.of(
-                        diagnostics.summaries().values().stream()
-                                .map(group -> new Ranked(group, group.members() > 0, group.lag(topic -> true))),
+                        all.stream().map(group -> new Ranked(group, group.members() > 0, group.lag(topic -> true))),
                         maxGroups,
                         Comparator.comparing(Ranked::hasMembers)
                                 .thenComparingLong(Ranked::lag)
@@ -86,6 +88,14 @@ public final class GroupMetrics implements MetricsSource {
         topics.stream()
                 .filter(TopicSeries::lagKnown)
                 .forEach(one -> out.sample(one.lag(), "consumergroup", one.groupId(), "topic", one.topic()));
+        long omittedLag = knownLags(all, unknown).mapToLong(TopicSeries::lag).sum()
+                - topics.stream()
+                        .filter(TopicSeries::lagKnown)
+                        .mapToLong(TopicSeries::lag)
+                        .sum();
+        if (omittedLag > 0) {
+            out.sample(omittedLag, "consumergroup", Remainder.OTHER, "topic", Remainder.OTHER);
+        }
         out.gauge("kafka_consumergroup_current_offset_sum", "Sum of a group's committed offsets on a topic");
         topics.forEach(one -> out.sample(one.committed(), "consumergroup", one.groupId(), "topic", one.topic()));
         out.gauge("kafka_consumergroup_lag_seconds_max", "Age of the oldest record that a group has not consumed");
@@ -94,8 +104,35 @@ public final class GroupMetrics implements MetricsSource {
                 .forEach(group -> out.sample(group.lagMs(topic -> true) / 1e3, "consumergroup", group.groupId()));
         out.gauge("kafka_consumergroup_members", "Number of members in a group");
         groups.forEach(group -> out.sample(group.members(), "consumergroup", group.groupId()));
-        addPartitionMetrics(out, groups, unknown);
+        addPartitionMetrics(out, all, groups, topics, unknown);
         addAlertMetrics(out);
+    }
+
+    private static Stream<TopicSeries> knownLags(List<GroupSummary> groups, UnavailablePartitions unknown) {
+        return groups.stream().flatMap(group -> byTopic(group, unknown)).filter(TopicSeries::lagKnown);
+    }
+
+    /** Adds the lag of the partitions without a series: one series for each exported topic of a group, and one for the rest. */
+    private static void addLagRemainders(
+            Exposition out, Stream<TopicSeries> all, Set<TopicSeries> topics, List<PartitionSeries> partitions) {
+        Map<List<String>, Long> exported = partitions.stream()
+                .collect(Collectors.groupingBy(
+                        one -> List.of(
+                                one.groupId(), one.partition().partition().topic()),
+                        Collectors.summingLong(PartitionSeries::lag)));
+        long rest = 0;
+        for (Iterator<TopicSeries> each = all.iterator(); each.hasNext(); ) {
+            TopicSeries topic = each.next();
+            long lag = topic.lag() - exported.getOrDefault(List.of(topic.groupId(), topic.topic()), 0L);
+            if (lag > 0 && topics.contains(topic)) {
+                out.sample(lag, "consumergroup", topic.groupId(), "topic", topic.topic(), "partition", Remainder.OTHER);
+            } else if (lag > 0) {
+                rest += lag;
+            }
+        }
+        if (rest > 0) {
+            out.sample(rest, "consumergroup", Remainder.OTHER, "topic", Remainder.OTHER, "partition", Remainder.OTHER);
+        }
     }
 
     /** The series with the most lag: first those of groups with members, then the others as far as the limit allows. */
@@ -133,7 +170,12 @@ public final class GroupMetrics implements MetricsSource {
         }
     }
 
-    private void addPartitionMetrics(Exposition out, List<GroupSummary> groups, UnavailablePartitions unknown) {
+    private void addPartitionMetrics(
+            Exposition out,
+            List<GroupSummary> all,
+            List<GroupSummary> groups,
+            List<TopicSeries> topics,
+            UnavailablePartitions unknown) {
         List<PartitionSeries> most = topByLag(
                 groups,
                 group -> group.partitions().stream()
@@ -146,6 +188,7 @@ public final class GroupMetrics implements MetricsSource {
                 .toList();
         out.gauge("kafka_consumergroup_lag", "Consumer group lag in records, for the partitions with the most lag");
         known.forEach(one -> out.sample(one.lag(), one.labels()));
+        addLagRemainders(out, knownLags(all, unknown), Set.copyOf(topics), known);
         out.gauge(
                 "kafka_consumergroup_lag_seconds",
                 "Age of the oldest unconsumed record, for the partitions with the most lag");

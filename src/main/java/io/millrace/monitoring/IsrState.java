@@ -15,9 +15,6 @@ record IsrState(int inSync, boolean underReplicated, boolean underMinIsr, boolea
         int replicas = partition.replicas().size();
         boolean blocked = inSync < minIsr || inSync < partition.isr().size();
         return new IsrState(
-                inSync,
-                inSync < replicas - partition.adding().size(),
-                blocked,
-                !blocked && inSync == minIsr && replicas > minIsr);
+                inSync, inSync < replicas - partition.adding().size(), blocked, !blocked && inSync == minIsr);
     }
 }

@@ -2,6 +2,7 @@ package io.millrace.monitoring;
 
 import io.millrace.common.metrics.Exposition;
 import io.millrace.common.metrics.MetricsSource;
+import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.PartitionRegistration;
@@ -72,7 +73,15 @@ public final class PartitionMetrics implements MetricsSource {
             image.topicsByName().values().stream()
                     .limit(maxSeries)
                     .forEach(topic -> out.sample(topic.partitions().size(), "topic", topic.name()));
+            long rest = image.topicsByName().values().stream()
+                    .skip(maxSeries)
+                    .mapToLong(topic -> topic.partitions().size())
+                    .sum();
+            if (rest > 0) {
+                out.sample(rest, "topic", Remainder.OTHER);
+            }
         }
+        addBrokerInfo(out, image);
         List<LeaderPartition> led = partitions.all().stream()
                 .flatMap(hosted -> image
                         .topic(hosted.topicId())
@@ -83,10 +92,20 @@ public final class PartitionMetrics implements MetricsSource {
                         .thenComparingLong(
                                 one -> one.hosted().traffic().counts().bytes())
                         .reversed())
-                .limit(maxSeries)
                 .toList();
         addExporterMetrics(out, led);
         addKafkaMetrics(out, led);
+    }
+
+    private void addBrokerInfo(Exposition out, ClusterImage image) {
+        out.gauge("kafka_broker_info", "1, with this broker's ID and the advertised address of its first listener");
+        BrokerRegistration self = image.brokers().get(nodeId);
+        if (self != null && !self.controllerOnly()) {
+            self.endpoints().stream()
+                    .findFirst()
+                    .ifPresent(endpoint -> out.sample(
+                            1, "id", Integer.toString(nodeId), "address", endpoint.host() + ":" + endpoint.port()));
+        }
     }
 
     private LeaderPartition led(TopicRegistration topic, HostedPartition hosted, QuorumStatus status) {
@@ -96,7 +115,7 @@ public final class PartitionMetrics implements MetricsSource {
         return new LeaderPartition(topic.name(), partition, IsrState.of(partition, minIsr, status), hosted);
     }
 
-    private static void addExporterMetrics(Exposition out, List<LeaderPartition> led) {
+    private void addExporterMetrics(Exposition out, List<LeaderPartition> led) {
         String prefix = "kafka_topic_partition_";
         family(
                 out,
@@ -110,13 +129,13 @@ public final class PartitionMetrics implements MetricsSource {
                 "Earliest available offset",
                 led,
                 one -> one.hosted().firstOffset());
-        family(
+        additiveFamily(
                 out,
                 prefix + "replicas",
                 "Number of replicas",
                 led,
                 one -> one.partition().replicas().size());
-        family(
+        additiveFamily(
                 out,
                 prefix + "in_sync_replica",
                 "Number of in-sync replicas",
@@ -137,7 +156,7 @@ public final class PartitionMetrics implements MetricsSource {
                                 == one.partition().targetReplicas().get(0)
                         ? 1
                         : 0);
-        family(
+        additiveFamily(
                 out,
                 prefix + "under_replicated_partition",
                 "1 if the partition is under-replicated",
@@ -145,21 +164,33 @@ public final class PartitionMetrics implements MetricsSource {
                 one -> one.isr().underReplicated() ? 1 : 0);
     }
 
-    private static void addKafkaMetrics(Exposition out, List<LeaderPartition> led) {
+    private void addKafkaMetrics(Exposition out, List<LeaderPartition> led) {
         String prefix = "kafka_cluster_partition_";
-        family(
+        additiveFamily(
+                out,
+                prefix + "replicascount",
+                "Number of replicas",
+                led,
+                one -> one.partition().replicas().size());
+        additiveFamily(
+                out,
+                prefix + "insyncreplicascount",
+                "Number of in-sync replicas",
+                led,
+                one -> one.isr().inSync());
+        additiveFamily(
                 out,
                 prefix + "underreplicated",
                 "1 if the partition is under-replicated",
                 led,
                 one -> one.isr().underReplicated() ? 1 : 0);
-        family(
+        additiveFamily(
                 out,
                 prefix + "underminisr",
                 "1 if the ISR is smaller than min.insync.replicas",
                 led,
                 one -> one.isr().underMinIsr() ? 1 : 0);
-        family(
+        additiveFamily(
                 out,
                 prefix + "atminisr",
                 "1 if the ISR size equals min.insync.replicas",
@@ -167,18 +198,33 @@ public final class PartitionMetrics implements MetricsSource {
                 one -> one.isr().atMinIsr() ? 1 : 0);
     }
 
-    private static void family(
+    /** Adds a family whose sum is meaningful, and therefore includes the partitions beyond the limit. */
+    private void additiveFamily(
+            Exposition out,
+            String name,
+            String help,
+            List<LeaderPartition> led,
+            ToLongFunction<LeaderPartition> value) {
+        family(out, name, help, led, value);
+        Remainder remainder = new Remainder();
+        led.stream().skip(maxSeries).forEach(one -> remainder.add(one.topic(), value.applyAsLong(one)));
+        remainder.addTo(out, maxSeries);
+    }
+
+    private void family(
             Exposition out,
             String name,
             String help,
             List<LeaderPartition> led,
             ToLongFunction<LeaderPartition> figure) {
         out.gauge(name, help + ", for partitions led by this broker");
-        led.forEach(one -> out.sample(
-                figure.applyAsLong(one),
-                "topic",
-                one.topic(),
-                "partition",
-                Integer.toString(one.partition().partition())));
+        led.stream()
+                .limit(maxSeries)
+                .forEach(one -> out.sample(
+                        figure.applyAsLong(one),
+                        "topic",
+                        one.topic(),
+                        "partition",
+                        Integer.toString(one.partition().partition())));
     }
 }

@@ -3,6 +3,7 @@ package io.millrace.monitoring;
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.millrace.common.metrics.Exposition;
 import io.millrace.common.metrics.MetricsSource;
+import java.io.IOException;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
@@ -10,13 +11,21 @@ import java.lang.management.MemoryMXBean;
 import java.lang.management.MemoryUsage;
 import java.lang.management.RuntimeMXBean;
 import java.lang.management.ThreadMXBean;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** JVM process metrics: memory, GC, threads and CPU time. Thread-safe because it only queries the JVM. */
 public final class ProcessMetrics implements MetricsSource {
+    private static final Logger log = LoggerFactory.getLogger(ProcessMetrics.class);
+    private static final Path LINUX_IO = Path.of("/proc/self/io");
+
     @Override
     public void addTo(Exposition out) {
         memory(out);
         files(out);
+        diskIo(out);
         out.counter("jvm_gc_collection_seconds_count", "Number of garbage collections");
         for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
             out.sample(collector.getCollectionCount(), "gc", collector.getName());
@@ -43,6 +52,23 @@ public final class ProcessMetrics implements MetricsSource {
             out.gauge("process_open_fds", "Number of open file descriptors").sample(unix.getOpenFileDescriptorCount());
             out.gauge("process_max_fds", "Maximum number of open file descriptors")
                     .sample(unix.getMaxFileDescriptorCount());
+        }
+    }
+
+    private static void diskIo(Exposition out) {
+        if (!Files.isReadable(LINUX_IO)) {
+            return;
+        }
+        try {
+            for (String line : Files.readAllLines(LINUX_IO)) {
+                String[] field = line.split(": ", 2);
+                if (field[0].equals("read_bytes") || field[0].equals("write_bytes")) {
+                    out.counter("kafka_server_kafkaserver_linux_disk_" + field[0], "Disk I/O of the process, in bytes")
+                            .sample(Long.parseLong(field[1].strip()));
+                }
+            }
+        } catch (IOException unreadable) {
+            log.debug("Failed to read {}, so the disk I/O metrics are omitted", LINUX_IO, unreadable);
         }
     }
 

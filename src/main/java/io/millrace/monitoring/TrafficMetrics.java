@@ -44,7 +44,6 @@ public final class TrafficMetrics implements MetricsSource {
                         .sorted(Comparator.comparingLong(
                                         (Hosted one) -> one.counts().bytes())
                                 .reversed())
-                        .limit(maxPartitions)
                         .toList());
     }
 
@@ -64,9 +63,10 @@ public final class TrafficMetrics implements MetricsSource {
         family(out, "messagesin_total", "Records produced by clients", all, shown, Counts::recordsIn);
         family(out, "bytesin_total", "Bytes produced by clients", all, shown, Counts::bytesIn);
         family(out, "bytesout_total", "Bytes fetched by clients", all, shown, Counts::bytesOut);
-        family(out, "totalproducerequests_total", "Partition appends", all, shown, Counts::appends);
+        family(out, "totalproducerequests_total", "Partition appends", all, shown, Counts::attemptedAppends);
         family(out, "failedproducerequests_total", "Failed partition appends", all, shown, Counts::failedAppends);
         family(out, "totalfetchrequests_total", "Partition fetches", all, shown, Counts::fetches);
+        family(out, "failedfetchrequests_total", "Failed partition fetches", all, shown, Counts::failedFetches);
     }
 
     private static void family(
@@ -81,13 +81,21 @@ public final class TrafficMetrics implements MetricsSource {
         topics.forEach(entry -> out.sample(figure.applyAsLong(entry.getValue()), "topic", entry.getKey()));
     }
 
-    private static void byPartition(Exposition out, List<Hosted> hottest) {
+    private void byPartition(Exposition out, List<Hosted> ranked) {
+        List<Hosted> hottest = ranked.subList(0, Math.min(maxPartitions, ranked.size()));
         family(
                 out,
                 "kafka_log_log_size",
-                "Log size in bytes, for the busiest partitions",
+                "Log size in bytes; all but the busiest partitions are added up",
                 hottest,
                 partition -> partition.log().sizeBytes());
+        Remainder sizes = new Remainder();
+        ranked.stream()
+                .skip(maxPartitions)
+                .map(Hosted::partition)
+                .forEach(partition -> sizes.add(
+                        partition.topicPartition().topic(), partition.log().sizeBytes()));
+        sizes.addTo(out, maxPartitions * 20);
         family(
                 out,
                 "kafka_log_log_logstartoffset",

@@ -171,7 +171,7 @@ final class LeaderAppends {
                 verificationQueue.onAppended(append);
                 traffic.appended(appended.end().offset() - appended.baseOffset(), append.sizeBytes());
             } else if (outcome instanceof AppendOutcome.Rejected refused) {
-                traffic.appendFailed();
+                traffic.appendRejected(refused.error().reason());
                 rejectedBatchTracker.onRejected(append.records(), append.start(), refused.error());
                 return handleSequenceGap(refused, earlier);
             } else if (repeatsSourceBatch(outcome)) {

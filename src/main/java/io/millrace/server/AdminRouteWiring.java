@@ -322,7 +322,7 @@ final class AdminRouteWiring {
                     traffic.bytesIn(),
                     traffic.bytesOut(),
                     traffic.appends(),
-                    traffic.failedAppends(),
+                    traffic.failedAppends() + traffic.oversizedAppends(),
                     traffic.fetches(),
                     totals.logBytes(),
                     totals.p99Ms("Produce"),

@@ -1,6 +1,5 @@
 package io.millrace.server;
 
-import io.millrace.common.metrics.MetricsSource;
 import io.millrace.feature.BrokerContext;
 import io.millrace.feature.BrokerResources.ClusterResources;
 import io.millrace.partition.HostedPartition;
@@ -66,8 +65,9 @@ final class ClusterWiring {
         return partitions;
     }
 
-    MetricsSource replicationMetrics() {
-        return replication.metrics();
+    void addMetricsTo(MetricsWiring metrics) {
+        metrics.add(replication.metrics());
+        metrics.setFollowerFetches(replication.followerFetches());
     }
 
     /** Starts fetching from leaders and serving followers. */

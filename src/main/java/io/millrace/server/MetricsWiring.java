@@ -2,6 +2,7 @@ package io.millrace.server;
 
 import io.millrace.cluster.isrmap.IsrMap;
 import io.millrace.common.metrics.Exposition;
+import io.millrace.common.metrics.Latency;
 import io.millrace.common.metrics.LatencyHistogram;
 import io.millrace.common.metrics.MetricsSource;
 import io.millrace.feature.BrokerContext;
@@ -50,6 +51,7 @@ final class MetricsWiring {
     private final ReplicaMetrics replicas;
     private final LatencyHistogram.Factory histograms;
     private final List<MetricsSource> optionalSources = new ArrayList<>();
+    private Latency followerFetches = new Latency();
 
     MetricsWiring(
             BrokerContext broker,
@@ -81,6 +83,10 @@ final class MetricsWiring {
     /** Adds the metrics of a component that starts later, or that not every broker has. */
     void add(MetricsSource source) {
         optionalSources.add(source);
+    }
+
+    void setFollowerFetches(Latency latency) {
+        followerFetches = latency;
     }
 
     /** Counts ISR changes, starting with the first image. */
@@ -119,7 +125,8 @@ final class MetricsWiring {
                 new PartitionMetrics(
                         cluster, this::quorum, directory, minInsyncReplicas::applyAsInt, broker.nodeId(), series * 20),
                 new FlushMetrics(partitions.flushes()),
-                new RequestMetrics(endpoint.requests(), endpoint::connectionCount, endpoint::requestBytes),
+                new RequestMetrics(
+                        endpoint.requests(), followerFetches, endpoint::connectionCount, endpoint::requestBytes),
                 KafkaListenerWiring.memoryMetrics(endpoint),
                 out -> offlineDirectories(out, logs),
                 services.clients(),

@@ -234,7 +234,7 @@ public final class MillraceBroker implements RunningNode {
         PartitionWiring partitions = member.map(ClusterWiring::partitions)
                 .orElseGet(() -> PartitionWiring.standalone(broker, metadata, open));
         MetricsWiring metrics = new MetricsWiring(broker, metadata, partitions, telemetry);
-        member.map(ClusterWiring::replicationMetrics).ifPresent(metrics::add);
+        member.ifPresent(wiring -> wiring.addMetricsTo(metrics));
         PeerCalls peers = Peers.of(resources, broker.nodeId());
         ControllerVerticle controller = metadata.controller();
         LeaderEpochConfirmation epochs =

@@ -4,6 +4,7 @@ import io.millrace.common.Clock;
 import io.millrace.common.OperationError;
 import io.millrace.common.concurrent.TimedWait;
 import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.metrics.Latency;
 import io.millrace.common.metrics.MetricsSource;
 import io.millrace.feature.BrokerContext;
 import io.millrace.feature.BrokerResources.ClusterResources;
@@ -106,6 +107,10 @@ final class ReplicationWiring {
 
     PartitionVerticles partitions() {
         return partitions;
+    }
+
+    Latency followerFetches() {
+        return server.latency();
     }
 
     MetricsSource metrics() {

@@ -1,10 +1,12 @@
 package io.millrace.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.feature.Feature;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.ClientSession;
+import io.millrace.testkit.Clients;
 import io.millrace.testkit.HttpNode;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.InstalledFeatures;
@@ -18,10 +20,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
@@ -128,6 +132,34 @@ class MetricsEndpointTest {
         assertThat(lines)
                 .contains("millrace_kafka_request_duration_seconds_count{request=\"Produce\"} " + PRODUCE_REQUESTS)
                 .noneMatch(line -> line.contains("request=\"DeleteAcls\""));
+    }
+
+    @Test
+    void countsErrorCodesAndFetchesUnderKafkasLabels() {
+        try (Admin admin = Clients.admin(node.bootstrap())) {
+            assertThatThrownBy(() -> admin.deleteTopics(List.of("absent", "missing"))
+                            .all()
+                            .get())
+                    .hasCauseInstanceOf(UnknownTopicOrPartitionException.class);
+        }
+
+        List<String> lines = scrape();
+
+        String prefix = "kafka_network_requestmetrics_";
+        assertThat(value(lines, prefix + "errors_total{error=\"UNKNOWN_TOPIC_OR_PARTITION\",request=\"DeleteTopics\"}"))
+                .isEqualTo(2);
+        assertThat(value(lines, prefix + "errors_total{error=\"NONE\",request=\"Produce\"}"))
+                .isEqualTo(PRODUCE_REQUESTS);
+        assertThat(value(lines, prefix + "requests_total{request=\"FetchConsumer\"}"))
+                .isPositive();
+        assertThat(value(lines, prefix + "requests_total{request=\"FetchFollower\"}"))
+                .isZero();
+    }
+
+    @Test
+    void reportsASingleReplicaAsAtMinIsr() {
+        assertThat(value(scrape(), "kafka_cluster_partition_atminisr{partition=\"0\",topic=\"orders\"}"))
+                .isOne();
     }
 
     @Test

@@ -21,6 +21,16 @@ public final class Latency {
         }
     }
 
+    /** Returns a snapshot with the values of both instances. */
+    public Latency plus(Latency other) {
+        Latency sum = new Latency();
+        for (int index = 0; index < BUCKETS; index++) {
+            sum.buckets[index].add(buckets[index].sum() + other.buckets[index].sum());
+        }
+        sum.sumNanos.add(sumNanos.sum() + other.sumNanos.sum());
+        return sum;
+    }
+
     /** Also records all later values in the given histogram. */
     public void exportTo(LatencyHistogram histogram) {
         exported = histogram;

@@ -2,11 +2,14 @@ package io.millrace.common.metrics;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Client request metrics by API key: the count, the time until the response was ready, and the number of internal
+ * Client request metrics by API key: the count, the time until the response was ready, and the
  * errors. Thread-safe because its slots are filled before publication and hold adders.
  */
 public final class RequestMeters {
@@ -27,6 +30,7 @@ public final class RequestMeters {
         private final String name;
         private final Latency latency = new Latency();
         private final LongAdder internalErrors = new LongAdder();
+        private final Map<String, LongAdder> errors = new ConcurrentHashMap<>();
 
         private Meter(String name) {
             this.name = name;
@@ -40,6 +44,13 @@ public final class RequestMeters {
             return latency;
         }
 
+        /** Returns how often each error code was returned, by name. */
+        public Map<String, Long> errors() {
+            Map<String, Long> counts = new TreeMap<>();
+            errors.forEach((error, count) -> counts.put(error, count.sum()));
+            return counts;
+        }
+
         public long internalErrors() {
             return internalErrors.sum();
         }
@@ -47,16 +58,26 @@ public final class RequestMeters {
 
     /** Records a request that completed or failed with an internal error. */
     public void recordRequest(int apiKey, long tookNanos, boolean bug) {
-        if (apiKey < 0 || apiKey >= byKey.length) {
-            return;
-        }
-        Meter meter = byKey[apiKey];
+        Meter meter = find(apiKey);
         if (meter != null) {
             meter.latency.record(tookNanos);
             if (bug) {
                 meter.internalErrors.increment();
             }
         }
+    }
+
+    /** Records occurrences of an error code in a response. */
+    public void recordErrors(int apiKey, String error, int count) {
+        Meter meter = find(apiKey);
+        if (meter != null) {
+            LongAdder known = meter.errors.get(error); // Unlike computeIfAbsent, this never locks.
+            (known != null ? known : meter.errors.computeIfAbsent(error, name -> new LongAdder())).add(count);
+        }
+    }
+
+    private @Nullable Meter find(int apiKey) {
+        return apiKey < 0 || apiKey >= byKey.length ? null : byKey[apiKey];
     }
 
     /** Returns the latency histogram of an API. It stays empty for an API that is not counted. */

@@ -66,7 +66,7 @@ final class QueuesWiring implements BrokerFeature {
     @Override
     public void start(BrokerServices services) {
         DeadLetterServices deadLetters = DeadLetterServices.open(services, broker.clock());
-        ShareService shares = coordination.serve(services, deadLetters);
+        ShareService shares = coordination.serve(services, context.partitions(), deadLetters);
         ShareOffsets offsets =
                 new ShareOffsets(services.groups(), services.cluster(), coordination.states(), services.logViews());
         context.extensions().provide(ShareStartOffsets.class, offsets);

@@ -25,6 +25,7 @@ import io.millrace.feature.queues.partition.ShareStateTrimmer;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.runtime.ImageListener;
+import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.service.OffsetService;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -96,7 +97,7 @@ final class ShareCoordination {
     }
 
     /** Starts serving share consumers. */
-    ShareService serve(BrokerServices core, DeadLetterServices deadLetters) {
+    ShareService serve(BrokerServices core, HostedPartitions hosted, DeadLetterServices deadLetters) {
         PeerCalls peers = core.peers();
         OffsetService offsets = core.data().offsets();
         RoutedShareStates routed = new RoutedShareStates(vertx, clock, peers, core.internalTopics());
@@ -110,6 +111,7 @@ final class ShareCoordination {
                 broker.nodeId(),
                 cluster,
                 core.access(),
+                hosted,
                 core.data().fetch(),
                 offsets,
                 routed,

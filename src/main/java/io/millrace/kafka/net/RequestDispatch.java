@@ -9,6 +9,7 @@ import io.millrace.kafka.protocol.DecodedRequest.Request;
 import io.millrace.kafka.protocol.EncodedResponse;
 import io.millrace.kafka.protocol.RequestDecoder;
 import io.millrace.kafka.protocol.ResponseEncoder;
+import io.millrace.kafka.protocol.ResponseErrors;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.Future;
 import java.util.Optional;
@@ -63,7 +64,10 @@ final class RequestDispatch {
                     } else {
                         fail(exchange, outcome.cause());
                     }
-                    meters.recordRequest(exchange.request().key().id, clock.nowNanos() - beganNanos, outcome.failed());
+                    meters.recordRequest(
+                            exchange.request().key().id,
+                            clock.nowNanos() - beganNanos,
+                            outcome.failed() && !(outcome.cause() instanceof RequestDeniedException));
                     finished.accept(exchange);
                 }));
     }
@@ -76,8 +80,21 @@ final class RequestDispatch {
     private void finish(Exchange exchange, ApiMessage answer) {
         exchange.finish(answer);
         Request request = exchange.request();
+        countErrors(exchange, answer);
         if (!request.unknownVersion()) {
             apis.observer().onResponse(exchange, request.key(), request.body().data(), answer);
+        }
+    }
+
+    private void countErrors(Exchange exchange, ApiMessage response) {
+        Request request = exchange.request();
+        try {
+            ResponseErrors.count(
+                    response,
+                    request.version(),
+                    (error, count) -> meters.recordErrors(request.key().id, error.name(), count));
+        } catch (RuntimeException unexpected) { // The response must be sent regardless.
+            log.warn("{}: failed to count the errors of {}", exchange.clientAddress(), exchange.describe(), unexpected);
         }
     }
 

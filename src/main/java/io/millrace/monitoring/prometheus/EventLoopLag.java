@@ -10,7 +10,7 @@ import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 
 /**
- * Measures event loop lag: a verticle on each event loop sets a timer and records how late it fires. Thread-safe
+ * Measures event loop lag and idle time: a verticle on each event loop sets a timer and records how late it fires. Thread-safe
  * because it consists of adders.
  */
 public final class EventLoopLag implements MetricsSource {
@@ -18,9 +18,11 @@ public final class EventLoopLag implements MetricsSource {
 
     private final Clock clock;
     private final Latency lag = new Latency();
+    private final ThreadIdleRatio idle;
 
     public EventLoopLag(Clock clock) {
         this.clock = clock;
+        this.idle = new ThreadIdleRatio(clock);
     }
 
     /** Starts measuring this many event loops, until they shut down. */
@@ -34,6 +36,7 @@ public final class EventLoopLag implements MetricsSource {
 
         @Override
         public Future<?> start() {
+            idle.addCurrentThread();
             arm();
             return Future.succeededFuture();
         }
@@ -53,5 +56,15 @@ public final class EventLoopLag implements MetricsSource {
                 .sample(lag.quantileMs(0.5) / 1e3, "quantile", "0.50")
                 .sample(lag.quantileMs(0.99) / 1e3, "quantile", "0.99")
                 .sample(lag.quantileMs(1) / 1e3, "quantile", "1");
+        idle.read().ifPresent(ratio -> {
+            out.gauge(
+                            "kafka_network_socketserver_networkprocessoravgidle_percent",
+                            "Idle ratio of the event loops, from 0 to 1")
+                    .sample(ratio);
+            out.gauge(
+                            "kafka_server_kafkarequesthandlerpool_requesthandleravgidle_percent",
+                            "Idle ratio of the event loops, which also run the request handlers")
+                    .sample(ratio);
+        });
     }
 }

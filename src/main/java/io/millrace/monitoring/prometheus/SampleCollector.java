@@ -7,6 +7,7 @@ import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.InfoSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
@@ -21,6 +22,7 @@ import java.util.List;
  */
 final class SampleCollector implements MultiCollector {
     private static final String COUNTER_SUFFIX = "_total";
+    private static final String INFO_SUFFIX = "_info";
 
     private List<Family> families = List.of();
 
@@ -31,6 +33,10 @@ final class SampleCollector implements MultiCollector {
 
     static boolean isUntyped(Family family) {
         return family.counter() && !family.name().endsWith(COUNTER_SUFFIX);
+    }
+
+    static boolean isInfo(Family family) {
+        return family.name().endsWith(INFO_SUFFIX);
     }
 
     @Override
@@ -44,7 +50,17 @@ final class SampleCollector implements MultiCollector {
         if (isUntyped(family)) {
             return untyped(family);
         }
+        if (isInfo(family)) {
+            return info(family);
+        }
         return family.counter() ? counter(family) : gauge(family);
+    }
+
+    private static MetricSnapshot info(Family family) {
+        String name = family.name().substring(0, family.name().length() - INFO_SUFFIX.length());
+        InfoSnapshot.Builder info = InfoSnapshot.builder().name(name).help(family.help());
+        family.samples().forEach(sample -> info.dataPoint(new InfoSnapshot.InfoDataPointSnapshot(labels(sample))));
+        return info.build();
     }
 
     private static MetricSnapshot gauge(Family family) {

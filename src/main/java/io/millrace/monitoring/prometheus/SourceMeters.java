@@ -16,17 +16,18 @@ import java.util.Set;
  * The Micrometer gauges and counters of a broker and its features. Like Micrometer's {@code MultiGauge}, they follow
  * the samples of each update: a new series is registered, and a missing one is removed. Confined to one scrape at a time.
  *
- * <p>Two kinds of series do not become meters, and are left to {@link SampleCollector}:
+ * <p>Three kinds of series do not become meters, and are left to {@link SampleCollector}:
  *
  * <ul>
- * <li>Series of a topic, partition, group or client. There can be hundreds of thousands, and a meter would keep heap
+ * <li>Series of a topic, partition, group, client or error code. There can be hundreds of thousands, and a meter would keep heap
  *     between scrapes for each.
  * <li>Counters that Kafka's dashboards know without the {@code _total} suffix, which Micrometer would add.
+ *   <li>Gauges with the {@code _info} suffix, which Micrometer would remove.
  * </ul>
  */
 final class SourceMeters {
     /** A series of a partition also has a topic label. */
-    private static final Set<String> ENTITY_LABELS = Set.of("topic", "consumergroup", "group", "client_id");
+    private static final Set<String> ENTITY_LABELS = Set.of("topic", "consumergroup", "group", "client_id", "error");
 
     private final MeterRegistry registry;
     private final Map<Series, SampledMeter> meters = new HashMap<>();
@@ -65,7 +66,7 @@ final class SourceMeters {
         for (Family family : families) {
             List<Sample> withoutMeter = new ArrayList<>();
             for (Sample sample : family.samples()) {
-                if (SampleCollector.isUntyped(family) || isOfEntity(sample)) {
+                if (SampleCollector.isUntyped(family) || SampleCollector.isInfo(family) || isOfEntity(sample)) {
                     withoutMeter.add(sample);
                 } else {
                     set(family, sample);

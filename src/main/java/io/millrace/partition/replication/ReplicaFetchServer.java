@@ -1,6 +1,7 @@
 package io.millrace.partition.replication;
 
 import io.millrace.common.Clock;
+import io.millrace.common.metrics.Latency;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.PartitionVerticles;
 import io.millrace.partition.replication.ReplicaMessages.MalformedMessageException;
@@ -32,6 +33,7 @@ public final class ReplicaFetchServer {
     private final ReplicationThrottle throttle;
     private final Context context;
     private final Map<Integer, FollowerSession> sessions = new HashMap<>();
+    private final Latency latency = new Latency();
 
     /** Creates a server, which handles no requests until {@link #start}. */
     public ReplicaFetchServer(
@@ -51,6 +53,11 @@ public final class ReplicaFetchServer {
         this.coldReads = coldReads;
         this.throttle = throttle;
         this.context = context;
+    }
+
+    /** Returns the time from the arrival of each fetch until its response was ready. */
+    public Latency latency() {
+        return latency;
     }
 
     public Future<Void> start() {
@@ -86,11 +93,12 @@ public final class ReplicaFetchServer {
     }
 
     private Future<OutgoingMessage> handle(ByteBuffer message) {
+        long startNanos = clock.nowNanos();
         try {
             ReplicaFetchRequest request = ReplicaMessages.decodeRequest(message);
             Future<OutgoingMessage> reply = session(request);
             verticles.wakeOwners();
-            return reply;
+            return reply.onComplete(done -> latency.record(clock.nowNanos() - startNanos));
         } catch (MalformedMessageException unreadable) {
             log.warn("Rejected a replica fetch request: {}", unreadable.getMessage());
             return Future.failedFuture(unreadable);

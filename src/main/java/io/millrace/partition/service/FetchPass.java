@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +34,12 @@ final class FetchPass {
 
     private static final int NO_EPOCH = -1;
     private static final int MAX_READ_ATTEMPTS = 5;
+    /** As in Kafka, an invalid offset or a leader change is not a failed fetch. */
+    private static final Set<OperationError.Reason> READ_FAILURES = Set.of(
+            OperationError.Reason.UNKNOWN_SERVER_ERROR,
+            OperationError.Reason.STORAGE_ERROR,
+            OperationError.Reason.CORRUPT_MESSAGE,
+            OperationError.Reason.RECORDS_UNREADABLE);
 
     private final FetchCommand command;
     private final PartitionLookup lookup;
@@ -240,7 +247,6 @@ final class FetchPass {
         }
         RecordSlice records = slice.orElseThrow();
         addResult(snapshot, records, aborted(hosted, records, read, bound), Optional.empty());
-        countFetched(hosted, records);
     }
 
     /**
@@ -267,7 +273,6 @@ final class FetchPass {
             mustRespondNow |= records.slice().sizeBytes() > 0;
             boolean committed = command.isolation() == FetchIsolation.LAST_STABLE_OFFSET;
             addResult(snapshot, records.slice(), committed ? records.aborted() : List.of(), Optional.empty());
-            countFetched(hosted, records.slice());
         } else if (answer instanceof ReadSource.Unreadable unreadable) {
             needsErrorBackoff = true;
             outcomes.add(Outcome.refused(OperationError.Reason.RECORDS_UNREADABLE, unreadable.message()));
@@ -276,9 +281,26 @@ final class FetchPass {
         }
     }
 
-    private void countFetched(HostedPartition hosted, RecordSlice records) {
-        if (command.purpose() != FetchPurpose.VIEW) {
-            hosted.onFetched(records.sizeBytes());
+    /** Adds this pass to the traffic of its partitions. Call only for the pass that becomes the response. */
+    void countTraffic() {
+        boolean sentWhole = command.purpose() != FetchPurpose.VIEW && command.purpose() != FetchPurpose.SHARE_GROUP;
+        for (int index = 0; index < partitions.length; index++) {
+            HostedPartition hosted = partitions[index];
+            if (hosted == null) {
+                continue;
+            }
+            if (outcomes.get(index) instanceof Outcome.Refused<FetchedPartition> refused) {
+                if (READ_FAILURES.contains(refused.error().reason())) {
+                    hosted.traffic().fetchFailed();
+                }
+            } else if (sentWhole) {
+                int sizeBytes = outcomes.get(index).orElseThrow().records().sizeBytes();
+                if (sizeBytes > 0) {
+                    hosted.onFetched(sizeBytes);
+                } else {
+                    hosted.traffic().fetched(0); // The partition stays idle.
+                }
+            }
         }
     }
 

@@ -6,7 +6,7 @@ public enum FetchPurpose {
     CLIENT,
     /** A client that passes control batches to its application as records. A view sends it none. */
     CLIENT_WITHOUT_CONTROL_BATCHES,
-    /** A share group, which tracks each offset. A view sends it only batches without offset gaps. */
+    /** A share group, which tracks each offset and itself counts the bytes that it sends. A view sends it only batches without offset gaps. */
     SHARE_GROUP,
     /** A view, which sends only some of the records, and itself counts them as the partition's outgoing bytes. */
     VIEW

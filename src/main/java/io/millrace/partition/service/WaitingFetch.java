@@ -84,6 +84,7 @@ final class WaitingFetch {
                 || pass.mustRespondNow()
                 || pass.bytes() >= command.minBytes()
                 || pass.count() == 0) {
+            pass.countTraffic();
             promise.complete(pass.outcomes());
             return;
         }

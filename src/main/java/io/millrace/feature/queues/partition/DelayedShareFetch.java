@@ -5,6 +5,7 @@ import io.millrace.common.PartitionId;
 import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
 import io.millrace.partition.service.FetchIsolation;
+import io.millrace.partition.service.FetchPurpose;
 import io.millrace.partition.service.FetchedPartition;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -171,6 +172,7 @@ final class DelayedShareFetch {
         if (any || timeIsUp) {
             host.services().vertx().cancelTimer(timer);
             host.unpark(this);
+            found.forEach(this::countTraffic);
             promise.complete(results());
             if (any) {
                 host.wake(); // Other fetches may have skipped partitions during this read.
@@ -194,6 +196,16 @@ final class DelayedShareFetch {
                 .filter(refusal -> !told.contains(refusal.partitionId()))
                 .forEach(answer::add);
         return answer;
+    }
+
+    /** A view has no hosted partition, and counts its own traffic. */
+    private void countTraffic(ShareFetchResult result) {
+        if (!result.acquired().isEmpty()) {
+            host.services()
+                    .hosted()
+                    .find(result.partitionId().topicId(), result.partitionId().partition())
+                    .ifPresent(hosted -> hosted.onFetched(result.records().sizeBytes()));
+        }
     }
 
     private void release(ShareFetchResult records) {
@@ -226,7 +238,14 @@ final class DelayedShareFetch {
                 host.config().readCommitted() ? FetchIsolation.LAST_STABLE_OFFSET : FetchIsolation.HIGH_WATERMARK;
         host.services()
                 .fetches()
-                .fetch(new FetchCommand(isolation, minBytes, maxBytes, params.maxWaitMs(), reads))
+                .fetch(new FetchCommand(
+                        isolation,
+                        minBytes,
+                        maxBytes,
+                        params.maxWaitMs(),
+                        reads,
+                        Optional.empty(),
+                        FetchPurpose.SHARE_GROUP))
                 .onComplete(done -> {
                     watching = false;
                     enough = true;

@@ -5,6 +5,7 @@ import io.millrace.coordinator.CoordinatorHeap;
 import io.millrace.coordinator.group.service.RaisedAlerts;
 import io.millrace.feature.queues.dlq.DeadLetterWriter;
 import io.millrace.metadata.ClusterView;
+import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.service.FetchService;
 import io.millrace.partition.service.OffsetService;
 import io.millrace.security.access.AclAuthorizer;
@@ -21,6 +22,7 @@ public record ShareServices(
         int nodeId,
         ClusterView cluster,
         AclAuthorizer access,
+        HostedPartitions hosted,
         FetchService fetches,
         OffsetService offsets,
         ShareStateStore states,

@@ -1,0 +1,5 @@
+/** The program of {@code bin/dashboards-test}. */
+@NullMarked
+package io.millrace.interop.dashboards;
+
+import org.jspecify.annotations.NullMarked;
