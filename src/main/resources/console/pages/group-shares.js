@@ -6,6 +6,7 @@ import { Table } from '../components/Table.js';
 import { Figure } from '../components/parts.js';
 import { Empty, Loaded } from '../components/states.js';
 import { PARTITION_HEALTH } from './group-trouble.js';
+import { BlockingKeys } from './group-blocking-keys.js';
 import { partitionLink } from './links.js';
 
 const sum = (partitions, field) => partitions.reduce((all, partition) => all + (partition[field] ?? 0), 0);
@@ -33,7 +34,8 @@ export function GroupShares({ name, group }) {
   return html`<${Loaded} from=${load} what="Loading share partitions">${({ partitions, unanswered }) => (partitions.length === 0
     ? html`<${Empty} title="No share partitions">Partitions appear here when a member subscribes to their topic.<//>`
     : html`<${Now} partitions=${partitions} partial=${unanswered.length > 0 || partitions.some(({ lag, start_offset: start }) => lag === null && start !== null)} />
-      <${Table} label="Partitions of the group" columns=${COLUMNS} rows=${partitions.map((of) => ({ ...of, status: statuses.get(`${of.topic}-${of.partition}`) }))} rowKey=${({ topic, partition }) => `${topic}-${partition}`} />`)}<//>`;
+      <${Table} label="Partitions of the group" columns=${COLUMNS} rows=${partitions.map((of) => ({ ...of, status: statuses.get(`${of.topic}-${of.partition}`) }))} rowKey=${({ topic, partition }) => `${topic}-${partition}`} />
+      <${BlockingKeys} partitions=${partitions} />`)}<//>`;
 }
 
 function Now({ partitions, partial }) {

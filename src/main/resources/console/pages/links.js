@@ -25,3 +25,10 @@ export const brokerLink = (broker) => html`<${Link} href=${brokerHref(broker)}>B
 
 /** The host of a group member, without Kafka's leading slash. */
 export const hostOf = ({ host }) => host.replace(/^\//, '');
+
+/** A key. A text key links to a search for it, or for its prefix if the broker truncated it. */
+export function keyLink({ key, key_base64: raw, key_cut: cut }, messages) {
+  if (key === null) return html`<code>base64 ${raw}${cut && '…'}</code>`;
+  const search = cut ? { key } : { filter: `key_text == ${JSON.stringify(key)}` };
+  return html`<${Link} href=${messages(search)} title="View messages with this key"><code>${key}${cut && '…'}</code><//>`;
+}

@@ -2,14 +2,13 @@ import { useState } from '../vendor/preact-hooks.js';
 import { html } from '../lib/html.js';
 import { get, path } from '../lib/api.js';
 import { useLoad } from '../lib/load.js';
-import { Link } from '../lib/router.js';
 import { bytes, count, exactTime, plural } from '../lib/format.js';
 import { Page } from '../components/Page.js';
 import { Table } from '../components/Table.js';
 import { Badge, ChangeButton, Choice, Figure, Meter, Nodes, PageHead, Panel } from '../components/parts.js';
 import { Empty, Failed, Loaded, Loading, Problem } from '../components/states.js';
 import { REPORTED, ReportAge } from '../components/ReportAge.js';
-import { brokerLink, messagesButton, messagesHref, partitionHref, topicLink } from './links.js';
+import { brokerLink, keyLink, messagesButton, messagesHref, partitionHref, topicLink } from './links.js';
 import { CancelMoveDialog, ElectDialog, RecreateDialog, UncleanElectDialog } from './partition-changes.js';
 import { ReassignDialog } from './reassign.js';
 import { PartitionState } from './topic-partitions.js';
@@ -137,7 +136,7 @@ function HottestKeys({ topic, partition }) {
 function Keys({ topic, partition, found }) {
   if (!found.keys.length) return html`<${Empty} title="No records with a key">Scanned ${plural(found.records, 'record')}.<//>`;
   const columns = [
-    { key: 'key', title: 'Key', cell: (each) => html`<${Key} of=${each} messages=${(search) => messagesHref(topic, { partitions: partition, ...search })} />` },
+    { key: 'key', title: 'Key', cell: (each) => keyLink(each, (search) => messagesHref(topic, { partitions: partition, ...search })) },
     { key: 'records', title: 'Records', number: true, width: '96px', cell: ({ records }) => count(records) },
     { key: 'share', title: 'Share', width: '120px', cell: ({ records, key_base64: raw }) => html`<${Meter} share=${records / found.records} label="Share of ${raw}" />` },
   ];
@@ -145,11 +144,4 @@ function Keys({ topic, partition, found }) {
     <div class="inside quiet">Scanned ${plural(found.records, 'record')} from offset ${count(found.from_offset)}${
       found.records_without_key > 0 && `, ${count(found.records_without_key)} without a key`}.
       Counts are estimates and may be slightly too high.</div>`;
-}
-
-/** A key. A text key links to a search for it, or for its prefix if the broker truncated it. */
-function Key({ of: { key, key_base64: raw, key_cut: cut }, messages }) {
-  if (key === null) return html`<code>base64 ${raw}${cut && '…'}</code>`;
-  const search = cut ? { key } : { filter: `key_text == ${JSON.stringify(key)}` };
-  return html`<${Link} href=${messages(search)} title="View messages with this key"><code>${key}${cut && '…'}</code><//>`;
 }

@@ -120,7 +120,8 @@ final class QueuesWiring implements BrokerFeature {
                         http.services().coordinators(),
                         http.forwarded(),
                         http.brokers(),
-                        http.readOnlyError())
+                        http.readOnlyError(),
+                        http.services().staleAclError())
                 .addTo(routes);
         new DeadLetterRoutes(new DeadLetterRoutes.Dependencies(
                         broker.vertx(),

@@ -7,10 +7,13 @@ import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RoutePermission;
 import io.millrace.http.decoding.DecodedRecord;
+import io.millrace.log.record.RecordKey;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.security.access.Operation;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -43,6 +46,15 @@ public final class RecordMask {
                 cluster.image().topic(topic.name()).map(RecordMask::setting).orElse(""));
     }
 
+    /** Like {@link #of}, but empty for a caller that may not view the topic's records. */
+    public static Optional<RecordMask> find(
+            CallerPermissions permissions, ClusterView cluster, TopicRegistration topic) {
+        RoutePermission needed = setting(topic).isEmpty()
+                ? RoutePermission.onTopic(Operation.READ, topic.name())
+                : RoutePermission.toView(topic.name());
+        return permissions.has(needed) ? Optional.of(of(permissions, cluster, topic)) : Optional.empty();
+    }
+
     private static String setting(TopicRegistration topic) {
         return topic.overrides().getOrDefault("masked.fields", "");
     }
@@ -55,6 +67,13 @@ public final class RecordMask {
     /** Returns the record as the caller may see it. */
     public CandidateRecord apply(DecodedRecord record) {
         return hidesFields() ? new MaskedRecord(record, currentFields()) : record;
+    }
+
+    /** Returns an undecoded key as the caller may see it. It is masked entirely if any of its fields is. */
+    public RecordKey applyToKey(RecordKey key) {
+        return hidesFields() && currentFields().masksKey()
+                ? RecordKey.of(StandardCharsets.UTF_8.encode(HiddenFields.MASK))
+                : key;
     }
 
     /** The config can change during a search. If it is removed, a caller without read permission sees nothing. */

@@ -326,6 +326,19 @@ class HttpDeadLettersTest {
         assertThat(http.post("/admin/groups/nack/dead-letters", body).body()).contains("is a share group");
     }
 
+    @Test
+    void aDryRunDoesNotCancelARedrive() throws Exception {
+        reject("paced", 30);
+        String redrive = "/admin/dead-letters/dlq.paced/redrive";
+        post(redrive, "{\"all\":true,\"rate\":1}");
+
+        JsonObject plan = http.delete(redrive + "?dry_run=true").json();
+
+        assertThat(plan.getMap()).containsEntry("dry_run", true).containsEntry("rate", 1);
+        assertThat(http.get(redrive).json().getString("state")).isEqualTo("running");
+        assertThat(http.delete(redrive).json().getString("state")).isEqualTo("cancelled");
+    }
+
     private static String command(String... args) {
         CapturedConsole captured = new CapturedConsole("");
         CommandRunner runner = captured.runner();
@@ -343,6 +356,11 @@ class HttpDeadLettersTest {
         assertThat(command("dead-letter", "list")).containsPattern("dlq.cli +3 +cli");
         assertThat(command("dead-letter", "show", "dlq.cli"))
                 .contains("0:2  group cli, cli-0 at offset 2", "reason 0", "k2 = v2");
+        assertThat(new JsonObject(command("dead-letter", "show", "dlq.cli", "--json")).getJsonArray("records"))
+                .hasSize(3);
+        assertThat(new JsonObject(command("dead-letter", "discard", "dlq.cli", "--all", "--json")).getMap())
+                .containsEntry("dry_run", true)
+                .containsEntry("records", 3);
         assertThat(command("dead-letter", "redrive", "dlq.cli", "0:0")).contains("group cli, in place", "--execute");
         assertThat(letters("cli", "")).hasSize(3);
         assertThat(command("dead-letter", "redrive", "dlq.cli", "0:0", "--execute"))

@@ -2,23 +2,28 @@ package io.millrace.feature.queues;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.feature.queues.ordering.OrderedWorkers;
+import io.millrace.testkit.Await;
 import io.millrace.testkit.BrowserSession;
+import io.millrace.testkit.Clients;
 import io.millrace.testkit.ConsoleExtension;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.HttpProbe.Answer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Dead letters in the console: what was given up and why, the way back and the way out. */
+/** DLQ records and blocking keys in the console. */
 @ExtendWith(ConsoleExtension.class)
 @Tag("browser")
 class QueuePagesIT {
@@ -54,6 +59,33 @@ class QueuePagesIT {
                 "/admin/groups/clerks/dead-letters",
                 "{\"topic\":\"forms\",\"partition\":0,\"offsets\":[1,2,4],\"error\":\"no <i>stamp</i>\"}");
         assertThat(given.status()).as(given.body()).isEqualTo(200);
+    }
+
+    @Test
+    void namesTheKeysThatFillTheLookAhead() throws Exception {
+        http.createTopic("transfers", 1);
+        OrderedWorkers.configure(node.bootstrap(), "tellers", Map.of());
+        try (var producer = Clients.producer(node.bootstrap(), Map.of());
+                var consumer = Clients.shareConsumer(
+                        node.bootstrap(), Map.of("group.id", "tellers", "client.id", "teller-1"))) {
+            for (int record = 0; record < 12_000; record++) {
+                var unused = producer.send(new ProducerRecord<>(
+                        "transfers", record % 10 > 1 ? "<b>acme</b>" : "account-" + record % 3, "v"));
+            }
+            producer.flush();
+            consumer.subscribe(List.of("transfers"));
+            Await.until(
+                    "records arrive",
+                    () -> !consumer.poll(Duration.ofSeconds(1)).isEmpty());
+
+            browser.open("/console/groups/tellers?tab=shares");
+
+            browser.await("td code", "<b>acme</b>");
+            browser.await("td a", "transfers-0, offset 2");
+            browser.await(".panel", "Look-ahead full in 1 partition");
+            browser.screenshot("blocking-keys");
+            assertThat(browser.obstacles()).isEmpty();
+        }
     }
 
     @Test

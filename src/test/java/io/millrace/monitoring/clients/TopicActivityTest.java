@@ -15,8 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 class TopicActivityTest {
     private static final TopicId ORDERS = new TopicId(1, 2);
     private static final TopicId DELETED = new TopicId(3, 4);
-    private static final Traffic.Counts WRITE = new Traffic.Counts(1, 70, 1, 0, 0, 0);
-    private static final Traffic.Counts READ = new Traffic.Counts(0, 0, 0, 0, 70, 1);
+    private static final Traffic.Counts WRITE = new Traffic.Counts(1, 70, 1, 0, 0, 0, 0, 0);
+    private static final Traffic.Counts READ = new Traffic.Counts(0, 0, 0, 0, 0, 70, 1, 0);
     private static final long DAY_MS = 86_400_000;
 
     private final ManualClock clock = new ManualClock(1_000);

@@ -3,7 +3,8 @@ package io.millrace.feature.queues.cli;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
-import io.vertx.core.json.JsonObject;
+import io.millrace.cli.terminal.JsonOption;
+import io.millrace.feature.queues.http.model.RedriveStatus;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,6 +18,9 @@ final class DeadLetterCancelCommand implements Callable<Integer> {
     private final Console console;
 
     @Mixin
+    private JsonOption json = new JsonOption();
+
+    @Mixin
     private HttpOption http = new HttpOption();
 
     @Parameters(paramLabel = "topic", description = "Name of the DLQ topic.")
@@ -28,13 +32,15 @@ final class DeadLetterCancelCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        JsonObject task = http.node().delete(HttpOption.path(topic, "/redrive"));
-        String state = task.getString("state");
-        console.printlnAndFlush(
-                state.equals("none")
-                        ? "No redrive has been started for " + topic + "."
-                        : "The redrive of " + topic + " is " + state + ", with "
-                                + DisplayFormat.count(task.getLong("redriven"), "record") + " redriven.");
+        json.print(console, http.node().delete(HttpOption.path(topic, "/redrive"), RedriveStatus.class), this::print);
         return ExitCode.OK;
+    }
+
+    private void print(RedriveStatus status) {
+        console.printlnAndFlush(
+                status.task() == null
+                        ? "No redrive has been started for " + topic + "."
+                        : "The redrive of " + topic + " is " + status.state() + ", with "
+                                + DisplayFormat.count(status.task().redriven(), "record") + " redriven.");
     }
 }

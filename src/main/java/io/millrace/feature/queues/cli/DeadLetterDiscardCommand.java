@@ -3,7 +3,9 @@ package io.millrace.feature.queues.cli;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
-import io.vertx.core.json.JsonObject;
+import io.millrace.cli.terminal.JsonOption;
+import io.millrace.feature.queues.http.model.DiscardResult;
+import io.millrace.feature.queues.http.model.DlqSelection;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -18,6 +20,9 @@ import picocli.CommandLine.Option;
         })
 final class DeadLetterDiscardCommand implements Callable<Integer> {
     private final Console console;
+
+    @Mixin
+    private JsonOption json = new JsonOption();
 
     @Mixin
     private HttpOption http = new HttpOption();
@@ -35,25 +40,26 @@ final class DeadLetterDiscardCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         String path = HttpOption.path(selection.topic(), "/discard" + (execute ? "" : "?dry_run=true"));
-        JsonObject wish = selection.toJson();
-        JsonObject done = http.node().post(path, wish);
-        long count = done.getLong("letters");
-        while (execute && !done.getBoolean("complete", true)) { // The broker limits the work per request.
-            if (wish.containsKey("max")) {
-                wish.put("max", wish.getLong("max") - done.getLong("letters"));
-            }
-            done = http.node().post(path, wish);
-            count += done.getLong("letters");
-        }
-        if (count == 0) {
+        long count = 0;
+        DiscardResult latest;
+        do { // The broker limits the work per request.
+            DlqSelection remaining = selection.toRequest(false, count);
+            latest = http.node().post(path, remaining, DiscardResult.class);
+            count += latest.records();
+        } while (execute && !latest.complete());
+        json.print(console, new DiscardResult(!execute, count, latest.complete()), this::print);
+        return ExitCode.OK;
+    }
+
+    private void print(DiscardResult result) {
+        if (result.records() == 0) {
             console.printlnAndFlush(selection.noneOpen());
-            return ExitCode.OK;
+            return;
         }
-        String letters = (done.getBoolean("complete", true) ? "" : "More than ") + DisplayFormat.count(count, "record");
+        String records = (result.complete() ? "" : "More than ") + DisplayFormat.count(result.records(), "record");
         console.printlnAndFlush(
                 execute
-                        ? "Discarded " + letters + "."
-                        : letters + " would be discarded. Add --execute to discard them.");
-        return ExitCode.OK;
+                        ? "Discarded " + records + "."
+                        : records + " would be discarded. Add --execute to discard them.");
     }
 }

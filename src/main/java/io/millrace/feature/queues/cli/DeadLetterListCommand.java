@@ -2,10 +2,12 @@ package io.millrace.feature.queues.cli;
 
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.JsonOption;
 import io.millrace.cli.terminal.Table;
-import io.vertx.core.json.JsonObject;
+import io.millrace.feature.queues.http.model.DlqTopic;
+import io.millrace.feature.queues.http.model.DlqTopicList;
+import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -13,6 +15,9 @@ import picocli.CommandLine.Mixin;
 @Command(name = "list", description = "List DLQ topics and their unresolved record counts.")
 final class DeadLetterListCommand implements Callable<Integer> {
     private final Console console;
+
+    @Mixin
+    private JsonOption json = new JsonOption();
 
     @Mixin
     private HttpOption http = new HttpOption();
@@ -23,16 +28,25 @@ final class DeadLetterListCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        Table table = new Table("topic", "unresolved", "groups");
-        http.node().get("/admin/dead-letters").getJsonArray("topics").stream()
-                .map(JsonObject.class::cast)
-                .forEach(topic -> table.row(
-                        topic.getString("topic"),
-                        topic.getValue("open") == null ? "?" : topic.getLong("open"),
-                        topic.getJsonArray("groups").stream()
-                                .map(String::valueOf)
-                                .collect(Collectors.joining(","))));
-        table.print(console);
+        DlqTopicList list = http.node().get("/admin/dead-letters", DlqTopicList.class);
+        json.print(console, list, this::print);
+        List<String> unavailable = list.topics().stream()
+                .filter(topic -> topic.open() == null)
+                .map(DlqTopic::topic)
+                .toList();
+        if (!unavailable.isEmpty()) {
+            console.printErr("Could not count the records of " + String.join(", ", unavailable)
+                    + ", because a partition is unavailable. Check the brokers and retry.");
+            return ExitCode.FAILED;
+        }
         return ExitCode.OK;
+    }
+
+    private void print(DlqTopicList list) {
+        Table table = new Table("topic", "unresolved", "groups");
+        list.topics()
+                .forEach(topic -> table.row(
+                        topic.topic(), topic.open() == null ? "?" : topic.open(), String.join(",", topic.groups())));
+        table.print(console);
     }
 }

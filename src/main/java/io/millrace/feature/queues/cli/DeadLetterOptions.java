@@ -1,8 +1,8 @@
 package io.millrace.feature.queues.cli;
 
 import io.millrace.cli.terminal.CommandFailure;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import io.millrace.feature.queues.http.model.DlqOffset;
+import io.millrace.feature.queues.http.model.DlqSelection;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -18,7 +18,7 @@ final class DeadLetterOptions {
             arity = "0..*",
             paramLabel = "partition:offset",
             description = "DLQ records to select, as printed by 'dead-letter show'.")
-    private List<String> letters = List.of();
+    private List<String> records = List.of();
 
     @Option(names = "--all", description = "Select all unresolved records.")
     private boolean all;
@@ -43,34 +43,33 @@ final class DeadLetterOptions {
                 + "' to list unresolved records.";
     }
 
-    JsonObject toJson() {
-        if ((letters.isEmpty() ? 0 : 1) + (all ? 1 : 0) + (filter.isPresent() ? 1 : 0) != 1) {
-            throw CommandFailure.usage("Specify exactly one of: partition:offset arguments, --filter or --all.");
-        }
-        JsonObject json = new JsonObject();
-        if (!letters.isEmpty()) {
-            json.put("letters", recordLocations(letters));
-        }
-        if (all) {
-            json.put("all", true);
-        }
-        filter.ifPresent(text -> json.put("filter", text));
-        max.ifPresent(count -> json.put("max", count));
-        return json;
+    boolean isExplicit() {
+        return !records.isEmpty();
     }
 
-    private static JsonArray recordLocations(List<String> letters) {
-        JsonArray places = new JsonArray();
-        for (String letter : letters) {
-            if (!letter.matches("\\d{1,9}:\\d{1,18}")) {
-                throw CommandFailure.usage(
-                        "Invalid DLQ record '" + letter + "'. Expected partition:offset, such as 0:17.");
-            }
-            String[] parts = letter.split(":", 2);
-            places.add(new JsonObject()
-                    .put("partition", Integer.parseInt(parts[0]))
-                    .put("offset", Long.parseLong(parts[1])));
+    /**
+     * Builds the request with the field names that brokers of every version accept.
+     *
+     * @param processed the number of records that earlier requests have used of {@code --max}
+     */
+    DlqSelection toRequest(boolean again, long processed) {
+        if ((isExplicit() ? 1 : 0) + (all ? 1 : 0) + (filter.isPresent() ? 1 : 0) != 1) {
+            throw CommandFailure.usage("Specify exactly one of: partition:offset arguments, --filter or --all.");
         }
-        return places;
+        return new DlqSelection(
+                null,
+                isExplicit() ? records.stream().map(DeadLetterOptions::parse).toList() : null,
+                filter.orElse(null),
+                all,
+                again || isExplicit(),
+                max.map(limit -> limit - processed).orElse(null));
+    }
+
+    private static DlqOffset parse(String record) {
+        if (!record.matches("\\d{1,9}:\\d{1,18}")) {
+            throw CommandFailure.usage("Invalid DLQ record '" + record + "'. Expected partition:offset, such as 0:17.");
+        }
+        String[] parts = record.split(":", 2);
+        return new DlqOffset(Integer.parseInt(parts[0]), Long.parseLong(parts[1]));
     }
 }

@@ -3,11 +3,14 @@ package io.millrace.feature.queues.cli;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.JsonOption;
 import io.millrace.cli.terminal.Table;
-import io.vertx.core.json.JsonObject;
+import io.millrace.feature.queues.http.model.RedrivePlan;
+import io.millrace.feature.queues.http.model.RedriveRequest;
+import io.millrace.feature.queues.http.model.RedriveResult;
+import io.millrace.feature.queues.http.model.RedriveStatus;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -22,6 +25,9 @@ import picocli.CommandLine.Option;
         })
 final class DeadLetterRedriveCommand implements Callable<Integer> {
     private final Console console;
+
+    @Mixin
+    private JsonOption json = new JsonOption();
 
     @Mixin
     private HttpOption http = new HttpOption();
@@ -53,54 +59,55 @@ final class DeadLetterRedriveCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        JsonObject wish = selection.toJson();
-        to.ifPresent(where -> {
-            boolean isTopic = where.startsWith("topic:");
-            wish.put("to", isTopic ? "topic" : where);
-            if (isTopic) {
-                wish.put("topic", where.substring("topic:".length()));
-            }
-        });
-        rate.ifPresent(letters -> wish.put("rate", letters));
-        if (again) {
-            wish.put("again", true);
-        }
+        Optional<String> target =
+                to.filter(name -> name.startsWith("topic:")).map(name -> name.substring("topic:".length()));
+        RedriveRequest request = new RedriveRequest(
+                selection.toRequest(again, 0),
+                target.isPresent() ? "topic" : to.orElse(null),
+                target.orElse(null),
+                rate.orElse(null));
         String path = HttpOption.path(selection.topic(), "/redrive");
-        JsonObject plan = http.node().post(path + "?dry_run=true", wish);
-        if (plan.getLong("letters") == 0) {
-            console.printlnAndFlush(selection.noneOpen());
+        RedrivePlan plan = http.node().post(path + "?dry_run=true", request, RedrivePlan.class);
+        if (plan.records() == 0 && plan.countedAll()) {
+            json.print(console, plan, empty -> console.printlnAndFlush(selection.noneOpen()));
             return ExitCode.OK;
         }
-        show(plan);
         if (!execute) {
-            console.printlnAndFlush("Nothing was changed. Add --execute to apply this plan.");
+            json.print(console, plan, this::print);
+            json.messages(console).printlnAndFlush("Nothing was changed. Add --execute to apply this plan.");
             return ExitCode.OK;
         }
-        JsonObject done = http.node().post(path, wish);
-        if (done.containsKey("state")) {
-            console.printlnAndFlush(
-                    "Started the redrive. To cancel it, run 'millrace dead-letter cancel " + selection.topic() + "'.");
-        } else {
-            console.printlnAndFlush("Redrove " + DisplayFormat.count(done.getLong("redriven"), "record") + ".");
-            done.getJsonArray("failures").forEach(failure -> console.printErr(String.valueOf(failure)));
-        }
+        print(plan);
+        return selection.isExplicit() ? redriveNow(path, request) : startTask(path, request);
+    }
+
+    private int redriveNow(String path, RedriveRequest request) throws InterruptedException {
+        RedriveResult result = http.node().post(path, request, RedriveResult.class);
+        json.print(
+                console,
+                result,
+                done -> console.printlnAndFlush("Redrove " + DisplayFormat.count(done.redriven(), "record") + "."));
+        result.failures().forEach(console::printErr);
+        return result.failures().isEmpty() ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    private int startTask(String path, RedriveRequest request) throws InterruptedException {
+        json.print(
+                console,
+                http.node().post(path, request, RedriveStatus.class),
+                started ->
+                        console.printlnAndFlush("Started the redrive. To cancel it, run 'millrace dead-letter cancel "
+                                + selection.topic() + "'."));
         return ExitCode.OK;
     }
 
-    private void show(JsonObject plan) {
+    private void print(RedrivePlan plan) {
         Table table = new Table("records", "destination", "consumed by");
-        plan.getJsonArray("in_place").stream()
-                .map(JsonObject.class::cast)
+        plan.inPlace()
+                .forEach(one -> table.row(one.records(), "group " + one.group() + ", in place", "this group only"));
+        plan.copies()
                 .forEach(one -> table.row(
-                        one.getLong("letters"), "group " + one.getString("group") + ", in place", "this group only"));
-        plan.getJsonArray("copies").stream()
-                .map(JsonObject.class::cast)
-                .forEach(one -> table.row(
-                        one.getLong("letters"),
-                        "topic " + one.getString("topic") + ", as copies",
-                        one.getJsonArray("read_by").stream()
-                                .map(String::valueOf)
-                                .collect(Collectors.joining(","))));
-        table.print(console);
+                        one.records(), "topic " + one.topic() + ", as copies", String.join(",", one.readBy())));
+        table.print(json.messages(console));
     }
 }

@@ -3,7 +3,12 @@ package io.millrace.feature.queues.cli;
 import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
-import io.vertx.core.json.JsonObject;
+import io.millrace.cli.terminal.JsonOption;
+import io.millrace.feature.queues.http.model.DlqOffset;
+import io.millrace.feature.queues.http.model.DlqRecord;
+import io.millrace.feature.queues.http.model.DlqRecordPage;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +23,9 @@ final class DeadLetterShowCommand implements Callable<Integer> {
     private static final int MAX_PAGE = 1_000;
 
     private final Console console;
+
+    @Mixin
+    private JsonOption json = new JsonOption();
 
     @Mixin
     private HttpOption http = new HttpOption();
@@ -44,38 +52,41 @@ final class DeadLetterShowCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        String filtered = filter.map(text -> "&filter=" + BrokerHttpClient.urlEncode(text))
-                .orElse("");
+        List<DlqRecord> records = new ArrayList<>();
         int left = limit;
-        JsonObject next = new JsonObject().put("partition", 0).put("offset", 0);
-        while (left > 0
-                && next != null) { // Each request has a time limit, so it may return fewer records than requested.
-            JsonObject found = http.node()
-                    .get(HttpOption.path(
-                            topic,
-                            "/letters?limit=" + Math.min(left, MAX_PAGE) + "&partition=" + next.getInteger("partition")
-                                    + "&offset=" + next.getLong("offset") + filtered));
-            found.getJsonArray("letters").stream().map(JsonObject.class::cast).forEach(this::print);
-            left -= found.getJsonArray("letters").size();
-            next = found.getJsonObject("next");
+        DlqOffset next = new DlqOffset(0, 0);
+        // Each request has a time limit, so it may return fewer records than requested.
+        while (left > 0 && next != null) {
+            DlqRecordPage.Legacy page = fetch(next, Math.min(left, MAX_PAGE));
+            page.letters().forEach(json.enabled() ? records::add : this::print);
+            left -= page.letters().size();
+            next = page.next();
         }
-        if (next != null) {
+        if (json.enabled()) {
+            console.printJson(new DlqRecordPage(topic, records, next));
+        } else if (next != null) {
             console.printlnAndFlush("There may be more records. Increase --limit to see them.");
         }
         return ExitCode.OK;
     }
 
-    private void print(JsonObject letter) {
-        JsonObject source = letter.getJsonObject("source");
-        String error = letter.getString("error");
-        console.println(letter.getInteger("partition") + ":" + letter.getLong("offset") + "  group "
-                + letter.getString("group") + ", " + source.getString("topic") + "-"
-                + source.getInteger("partition") + " at offset " + source.getLong("offset"));
-        console.println("    " + letter.getString("message") + (error.isEmpty() ? "" : " " + error));
-        console.println("    " + text(letter.getJsonObject("key")) + " = " + text(letter.getJsonObject("value")));
+    /** Uses the route that brokers of every version have. */
+    private DlqRecordPage.Legacy fetch(DlqOffset from, int count) throws InterruptedException {
+        String query = "?limit=" + count + "&partition=" + from.partition() + "&offset=" + from.offset()
+                + filter.map(text -> "&filter=" + BrokerHttpClient.urlEncode(text))
+                        .orElse("");
+        return http.node().get(HttpOption.path(topic, "/letters" + query), DlqRecordPage.Legacy.class);
     }
 
-    private static String text(@Nullable JsonObject payload) {
-        return payload == null ? "null" : payload.getString("text") + (payload.getBoolean("cut") ? "…" : "");
+    private void print(DlqRecord record) {
+        DlqRecord.Source source = record.source();
+        console.println(record.partition() + ":" + record.offset() + "  group " + record.group() + ", " + source.topic()
+                + "-" + source.partition() + " at offset " + source.offset());
+        console.println("    " + record.message() + (record.error().isEmpty() ? "" : " " + record.error()));
+        console.println("    " + text(record.key()) + " = " + text(record.value()));
+    }
+
+    private static String text(DlqRecord.@Nullable Payload payload) {
+        return payload == null ? "null" : payload.text() + (payload.truncated() ? "…" : "");
     }
 }

@@ -6,9 +6,12 @@ import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import io.millrace.cli.terminal.JsonOption;
+import io.millrace.feature.queues.http.model.GroupDlqRequest;
+import io.millrace.feature.queues.http.model.GroupDlqResult;
+import io.millrace.http.json.ApiJson;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -50,6 +53,9 @@ public final class GroupDeadLetterCommand implements Callable<Integer> {
     private boolean stay;
 
     @Mixin
+    private JsonOption json = new JsonOption();
+
+    @Mixin
     private NodeOptions http = new NodeOptions();
 
     @Option(names = "--execute", description = "Apply the plan. Without this option, the command is a dry run.")
@@ -72,32 +78,25 @@ public final class GroupDeadLetterCommand implements Callable<Integer> {
             throw CommandFailure.usage(
                     "Invalid partition '" + place + "'. Expected topic:partition, such as orders:0.");
         }
-        JsonObject wish = new JsonObject()
-                .put("topic", place.substring(0, colon))
-                .put("partition", Integer.parseInt(place.substring(colon + 1)))
-                .put("offsets", new JsonArray(offsets))
-                .put("error", error)
-                .put("advance", !stay);
+        GroupDlqRequest request = new GroupDlqRequest(
+                place.substring(0, colon), Integer.parseInt(place.substring(colon + 1)), offsets, error, null, !stay);
         String path = "/admin/groups/" + BrokerHttpClient.urlEncode(groupId) + "/dead-letters"
                 + (execute ? "" : "?dry_run=true");
-        JsonObject done = http.httpClient().post(path, wish);
-        JsonObject position = done.getJsonObject("position");
-        console.println(DisplayFormat.count(done.getLong("letters"), "record") + " to "
-                + done.getString("dead_letter_topic")
-                + "; committed offset of " + groupId + " for " + place + ": " + shown(position, "before") + " -> "
-                + shown(position, "after"));
-        if (!done.getJsonArray("missing").isEmpty()) {
-            console.printErr("No records found at offsets "
-                    + done.getJsonArray("missing").encode() + ".");
+        GroupDlqResult result = http.httpClient().post(path, request, GroupDlqResult.class);
+        json.print(console, result, this::print);
+        if (!result.missing().isEmpty()) {
+            console.printErr("No records found at offsets " + ApiJson.text(result.missing()) + ".");
         }
         if (!execute) {
-            console.printlnAndFlush("Nothing was changed. Add --execute to apply this plan.");
+            json.messages(console).printlnAndFlush("Nothing was changed. Add --execute to apply this plan.");
         }
-        return ExitCode.OK;
+        return execute && !result.missing().isEmpty() ? ExitCode.FAILED : ExitCode.OK;
     }
 
-    private static String shown(JsonObject position, String name) {
-        Object offset = position.getValue(name);
-        return offset == null ? "-" : String.valueOf(offset);
+    private void print(GroupDlqResult result) {
+        console.println(DisplayFormat.count(result.records(), "record") + " to " + result.deadLetterTopic()
+                + "; committed offset of " + groupId + " for " + place + ": "
+                + Objects.toString(result.committed().before(), "-") + " -> "
+                + Objects.toString(result.committed().after(), "-"));
     }
 }

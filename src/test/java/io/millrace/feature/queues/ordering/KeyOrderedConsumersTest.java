@@ -12,9 +12,18 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -158,6 +167,71 @@ class KeyOrderedConsumersTest {
         OrderedWorkers.configure(node.bootstrap(), "switched", Map.of("share.ordering", "none"));
 
         assertThat(poll("switched")).containsExactly(1, 3);
+    }
+
+    private JsonObject blockingKey(String group) {
+        return new JsonObject(http.get("/admin/groups/" + group + "/shares").body())
+                .getJsonArray("partitions")
+                .getJsonObject(0)
+                .getJsonObject("look_ahead")
+                .getJsonArray("blocking_keys")
+                .getJsonObject(0);
+    }
+
+    private void allowOnly(String topic, AclOperation operation) throws Exception {
+        try (Admin admin = Clients.admin(node.bootstrap())) {
+            admin.createAcls(List.of(new AclBinding(
+                            new ResourcePattern(ResourceType.TOPIC, topic, PatternType.LITERAL),
+                            new AccessControlEntry("User:ANONYMOUS", "*", operation, AclPermissionType.ALLOW))))
+                    .all()
+                    .get();
+        }
+    }
+
+    @Test
+    void namesABlockingKeyOnlyToCallersThatMayReadIt() throws Exception {
+        produce("cards", "other", "4111", "4111", "4111");
+        http.send(
+                "PATCH",
+                "/admin/topics/cards/configs",
+                "application/json",
+                "{\"configs\":{\"masked.fields\":\"key\"}}");
+        subscribe("cards", Map.of());
+        assertThat(poll("cards")).containsExactly(0, 1);
+        assertThat(blockingKey("cards").getMap())
+                .containsAllEntriesOf(Map.of("key", "4111", "offset", 1, "waiting", 2, "state", "acquired"));
+
+        allowOnly("cards", AclOperation.DESCRIBE);
+        allowOnly("masked:cards", AclOperation.DESCRIBE);
+        assertThat(blockingKey("cards").getMap()).containsEntry("waiting", 2).doesNotContainKeys("key", "key_base64");
+
+        allowOnly("masked:cards", AclOperation.READ);
+        assertThat(blockingKey("cards").getMap()).containsEntry("key", "***").containsEntry("key_base64", "Kioq");
+    }
+
+    @Test
+    void sendsOnlyTheAcquiredRecordOfABatch() throws Exception {
+        produce("hot", Collections.nCopies(500, "a").toArray(String[]::new));
+        subscribe("hot", Map.of());
+
+        assertThat(poll("hot")).containsExactly(0);
+
+        assertThat(http.get("/metrics").body()).contains("bytesout_total{topic=\"hot\"} 70.0");
+    }
+
+    @Test
+    void aDryRunReleasesNothing() throws Exception {
+        produce("held", "a", "b");
+        subscribe("held", Map.of());
+        assertThat(poll("held")).containsExactly(0, 1);
+
+        HttpProbe.Answer plan =
+                http.post("/admin/groups/held/shares/release?dry_run=true", "{\"topic\":\"held\",\"partition\":0}");
+
+        assertThat(new JsonObject(plan.body()).getMap())
+                .containsEntry("released", 2)
+                .containsEntry("dry_run", true);
+        assertThat(pollOnce("held")).isEmpty();
     }
 
     @Test

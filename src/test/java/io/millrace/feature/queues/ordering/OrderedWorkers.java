@@ -22,7 +22,7 @@ import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.common.config.ConfigResource;
 
 /** Threads with one {@link KafkaShareConsumer} each. The group and its topic have the same name. Owned by one test. */
-final class OrderedWorkers implements AutoCloseable {
+public final class OrderedWorkers implements AutoCloseable {
     private final String group;
     private final Admin admin;
     private final List<CompletableFuture<Void>> workers = new ArrayList<>();
@@ -38,7 +38,7 @@ final class OrderedWorkers implements AutoCloseable {
     }
 
     /** Orders a group by key, starts it at the earliest offset, and applies the overrides. */
-    static void configure(String bootstrap, String group, Map<String, String> overrides)
+    public static void configure(String bootstrap, String group, Map<String, String> overrides)
             throws InterruptedException, ExecutionException {
         Map<String, String> configs =
                 new HashMap<>(Map.of("share.ordering", "key", "share.auto.offset.reset", "earliest"));

@@ -1,11 +1,5 @@
 package io.millrace.feature.queues.http.dlq;
 
-import static io.millrace.http.BodySchema.flag;
-import static io.millrace.http.BodySchema.listOf;
-import static io.millrace.http.BodySchema.number;
-import static io.millrace.http.BodySchema.object;
-import static io.millrace.http.BodySchema.oneOf;
-import static io.millrace.http.BodySchema.text;
 import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.http.RequiredPermissions.onTopic;
 import static io.millrace.security.access.Operation.ALTER;
@@ -13,25 +7,30 @@ import static io.millrace.security.access.Operation.DESCRIBE;
 
 import io.millrace.coordinator.runtime.CoordinatorLookup;
 import io.millrace.feature.queues.http.dlq.DeadLetterScanRequests.ScanCaller;
+import io.millrace.feature.queues.http.model.DiscardResult;
+import io.millrace.feature.queues.http.model.DlqSelection;
+import io.millrace.feature.queues.http.model.RedrivePlan;
+import io.millrace.feature.queues.http.model.RedriveRequest;
+import io.millrace.feature.queues.http.model.RedriveResult;
+import io.millrace.feature.queues.http.model.RedriveStatus;
 import io.millrace.filter.RecordFilter;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
-import io.millrace.http.BodySchema;
-import io.millrace.http.JsonFields;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
+import io.millrace.http.json.ApiJson;
 import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
@@ -44,18 +43,10 @@ import java.util.function.LongSupplier;
 final class DeadLetterResource {
     private static final int TIMEOUT_MS = 60_000;
     private static final int DEFAULT_RATE = 100;
-    private static final int MAX_RATE = 100_000;
+    private static final int OK = 200;
+    private static final int ACCEPTED = 202;
     /** The maximum number of records that a plan counts. */
     private static final long MAX_COUNTED = 100_000;
-
-    private static final JsonObject RECORDS =
-            listOf(object().withRequired("partition", number()).withRequired("offset", number()));
-    private static final BodySchema CHOICE = object().with(RecordsAlias.STANDARD, RECORDS)
-            .with(RecordsAlias.EARLIER, RECORDS)
-            .with("filter", text())
-            .with("all", flag())
-            .with("again", flag())
-            .with("max", number());
 
     private final Vertx vertx;
     /** Wall-clock time. */
@@ -65,7 +56,7 @@ final class DeadLetterResource {
     private final DeadLetterReader reads;
     private final DeadLetterLedger ledger;
     private final RedriveTasks tasks;
-    private final DeadLetterScanRequests deadLetterScanRequests;
+    private final DeadLetterScanRequests scans;
     private final ForwardedRequests forwarded;
     private final CoordinatorLookup coordinators;
 
@@ -76,7 +67,7 @@ final class DeadLetterResource {
             DeadLetterReader reads,
             DeadLetterLedger ledger,
             RedriveTasks tasks,
-            DeadLetterScanRequests deadLetterScanRequests,
+            DeadLetterScanRequests scans,
             ForwardedRequests forwarded,
             CoordinatorLookup coordinators) {
         this.vertx = vertx;
@@ -85,32 +76,68 @@ final class DeadLetterResource {
         this.reads = reads;
         this.ledger = ledger;
         this.tasks = tasks;
-        this.deadLetterScanRequests = deadLetterScanRequests;
+        this.scans = scans;
         this.forwarded = forwarded;
         this.coordinators = coordinators;
     }
 
     void addTo(RouteTable.Builder routes) {
         String topic = "/admin/dead-letters/{topic}";
-        ApiHandler left = owned("letters-left", deadLetterScanRequests::onDisconnect);
+        ApiHandler onDisconnect = owned("letters-left", scans::onDisconnect);
+        ApiHandler status = owned("letter-redrive-state", request -> statusReply(tasks.latest(topicOf(request))));
+        ApiHandler cancel = owned("letter-redrive-cancel", request -> statusReply(tasks.cancel(topicOf(request))));
         routes.post(
                         topic + "/redrive",
                         onTopic(ALTER).and(onCluster(ALTER)),
-                        RecordsAlias.selecting(owned("letter-redrive", deadLetterScanRequests.waiting(this::redrive))),
-                        "dry_run")
-                .onUndelivered(left)
-                .body(CHOICE.with("to", oneOf("auto", "group", "source", "topic"))
-                        .with("topic", text())
-                        .with("rate", number()))
-                .get(topic + "/redrive", onTopic(DESCRIBE), owned("letter-redrive-state", this::state))
-                .delete(topic + "/redrive", onTopic(ALTER), owned("letter-redrive-cancel", this::cancel))
-                .post(
-                        topic + "/discard",
-                        onTopic(ALTER),
-                        RecordsAlias.selecting(owned("letter-discard", deadLetterScanRequests.waiting(this::discard))),
-                        "dry_run")
-                .onUndelivered(left)
-                .body(CHOICE);
+                        "Redrives DLQ records to their group, their source topic or another topic")
+                .destructive()
+                .onUndelivered(onDisconnect)
+                .via(this::forwardRedrive)
+                .accepts(RedriveRequest.class)
+                .returns(RedrivePlan.class)
+                .returns(RedriveResult.class)
+                .status(ACCEPTED)
+                .returns(RedriveStatus.class)
+                .handleRaw(request -> scans.run(request, caller -> redrive(request, caller)));
+        routes.get(topic + "/redrive", onTopic(DESCRIBE), "Returns the progress of the latest redrive of a DLQ topic")
+                .returns(RedriveStatus.class)
+                .handleRaw(status);
+        routes.delete(topic + "/redrive", onTopic(ALTER), "Cancels the redrive of a DLQ topic")
+                .destructive()
+                .returns(RedriveStatus.class)
+                .handleRaw(request -> request.dryRun()
+                        ? status.handle(request).map(DeadLetterResource::asDryRun)
+                        : cancel.handle(request));
+        routes.post(topic + "/discard", onTopic(ALTER), "Marks DLQ records as resolved without redriving them")
+                .destructive()
+                .onUndelivered(onDisconnect)
+                .via(this::forwardDiscard)
+                .handle(
+                        DlqSelection.class,
+                        DiscardResult.class,
+                        (request, body) -> scans.run(request, caller -> discard(request, body, caller)));
+    }
+
+    private ApiHandler forwardRedrive(ApiHandler handler) {
+        ApiHandler owner = owned("letter-redrive", handler);
+        return request -> owner.handle(RecordsAlias.withEarlierName(
+                        request, request.bodyAs(RedriveRequest.class).selection()))
+                .map(reply -> request.dryRun() ? withAllNames(reply, RedrivePlan.class) : reply);
+    }
+
+    private ApiHandler forwardDiscard(ApiHandler handler) {
+        ApiHandler owner = owned("letter-discard", handler);
+        return request -> owner.handle(RecordsAlias.withEarlierName(request, request.bodyAs(DlqSelection.class)))
+                .map(reply -> withAllNames(reply, DiscardResult.class));
+    }
+
+    /** An owner of an earlier version sends only the legacy field names. */
+    private static ApiReply withAllNames(ApiReply reply, Class<?> type) {
+        return reply.status() == OK ? ApiReply.ok(reply.bodyAs(type)) : reply;
+    }
+
+    private TopicRegistration topicOf(ApiRequest request) {
+        return topics.find(request.pathParameter("topic"));
     }
 
     private ApiHandler owned(String name, ApiHandler handler) {
@@ -123,38 +150,36 @@ final class DeadLetterResource {
                 request -> tasks.onOwner(() -> handler.handle(request)));
     }
 
-    private Future<ApiReply> redrive(ApiRequest request, ScanCaller asker) {
-        TopicRegistration topic = topics.find(request.pathParameter("topic"));
-        JsonFields body = request.json();
-        DeadLetterSelection choice = DeadLetterSelection.read(body);
-        RedriveDestination to = RedriveDestination.read(body);
-        int rate = body.number("rate", 1, MAX_RATE).orElse((long) DEFAULT_RATE).intValue();
-        body.rejectUnknownFields();
+    private Future<ApiReply> redrive(ApiRequest request, ScanCaller caller) {
+        TopicRegistration topic = topicOf(request);
+        RedriveRequest body = request.bodyAs(RedriveRequest.class);
+        DeadLetterSelection selection = DeadLetterSelection.of(body.selection());
+        RedriveDestination to = RedriveDestination.of(body.to(), body.topic());
+        int rate = Objects.requireNonNullElse(body.rate(), DEFAULT_RATE);
         if (to.kind() == RedriveDestination.Kind.TOPIC) {
             topics.requireExisting(to.topic());
         }
-        return vertx.executeBlocking(choice::compiled).compose(filter -> {
-            if (request.queryFlag("dry_run")) {
-                return plan(newScan(topic, choice, filter, asker), to).map(ApiReply::json);
+        return vertx.executeBlocking(selection::compiled).compose(filter -> {
+            if (request.dryRun()) {
+                return plan(newScan(topic, selection, filter, caller), to).map(ApiReply::ok);
             }
-            return choice.isChosen()
-                    ? redriveNow(topic, choice, filter, to).map(ApiReply::json)
-                    : tasks.begin(topic, RedriveTask.begin(choice, to, rate, clock.getAsLong()))
-                            .map(task -> new ApiReply(
-                                    202, ApiReply.JSON, task.toJson().toBuffer()));
+            return selection.isChosen()
+                    ? redriveNow(topic, selection, filter, to).map(ApiReply::ok)
+                    : tasks.begin(topic, RedriveTask.begin(selection, to, rate, clock.getAsLong()))
+                            .map(task -> new ApiReply(ACCEPTED, ApiReply.JSON, ApiJson.write(task.status())));
         });
     }
 
     private DeadLetterScan newScan(
-            TopicRegistration topic, DeadLetterSelection choice, RecordFilter filter, ScanCaller asker) {
-        return new DeadLetterScan(reads, ledger, topic, choice, filter, clock.getAsLong(), asker);
+            TopicRegistration topic, DeadLetterSelection selection, RecordFilter filter, ScanCaller caller) {
+        return new DeadLetterScan(reads, ledger, topic, selection, filter, clock.getAsLong(), caller);
     }
 
-    private Future<JsonObject> redriveNow(
-            TopicRegistration topic, DeadLetterSelection choice, RecordFilter filter, RedriveDestination to) {
+    private Future<RedriveResult> redriveNow(
+            TopicRegistration topic, DeadLetterSelection selection, RecordFilter filter, RedriveDestination to) {
         List<String> failures = new ArrayList<>();
         long[] redriven = {0};
-        return newScan(topic, choice, filter, ScanCaller.withoutDeadline())
+        return newScan(topic, selection, filter, ScanCaller.withoutDeadline())
                 .run(found -> tasks.redriveAndResolve(topic, found, found.deadLetters(), to)
                         .map(tally -> {
                             redriven[0] += tally.redriven().size();
@@ -170,15 +195,12 @@ final class DeadLetterResource {
                                                 + " DLQ records."
                                         : failures.get(0));
                     }
-                    return new JsonObject()
-                            .put("dry_run", false)
-                            .put("redriven", redriven[0])
-                            .put("failures", new JsonArray(failures));
+                    return new RedriveResult(false, redriven[0], failures);
                 });
     }
 
     /** Returns the record count per destination, and the groups that consume there. */
-    private Future<JsonObject> plan(DeadLetterScan newScan, RedriveDestination to) {
+    private Future<RedrivePlan> plan(DeadLetterScan newScan, RedriveDestination to) {
         Map<String, Long> groups = new TreeMap<>();
         Map<String, Long> copies = new TreeMap<>();
         long[] count = {0};
@@ -203,53 +225,46 @@ final class DeadLetterResource {
                     return Future.succeededFuture(count[0] < MAX_COUNTED);
                 })
                 .compose(complete -> topics.readers(new TreeSet<>(copies.keySet()))
-                        .map(readers -> new JsonObject()
-                                .put("dry_run", true)
-                                .put("letters", count[0])
-                                .put("counted_all", complete)
-                                .put("in_place", counts(groups, "group", Map.of()))
-                                .put("copies", counts(copies, "topic", readers))));
+                        .map(readers ->
+                                new RedrivePlan(true, count[0], complete, inPlace(groups), copies(copies, readers))));
     }
 
-    private static JsonArray counts(Map<String, Long> all, String name, Map<String, JsonArray> readers) {
-        JsonArray counts = new JsonArray();
-        all.forEach((key, count) -> {
-            JsonObject one = new JsonObject().put(name, key).put("letters", count);
-            if (readers.containsKey(key)) {
-                one.put("read_by", readers.get(key));
-            }
-            counts.add(one);
-        });
-        return counts;
+    private static List<RedrivePlan.InPlace> inPlace(Map<String, Long> byGroup) {
+        return byGroup.entrySet().stream()
+                .map(group -> new RedrivePlan.InPlace(group.getKey(), group.getValue()))
+                .toList();
     }
 
-    private Future<ApiReply> state(ApiRequest request) {
-        TopicRegistration topic = topics.find(request.pathParameter("topic"));
-        return tasks.latest(topic)
-                .map(task -> ApiReply.json(
-                        task.map(RedriveTask::toJson).orElseGet(() -> new JsonObject().put("state", "none"))));
+    private static List<RedrivePlan.Copies> copies(Map<String, Long> byTopic, Map<String, List<String>> readers) {
+        return byTopic.entrySet().stream()
+                .map(topic -> new RedrivePlan.Copies(
+                        topic.getKey(), topic.getValue(), readers.getOrDefault(topic.getKey(), List.of())))
+                .toList();
     }
 
-    private Future<ApiReply> cancel(ApiRequest request) {
-        TopicRegistration topic = topics.find(request.pathParameter("topic"));
-        return tasks.cancel(topic)
-                .map(task -> ApiReply.json(
-                        task.map(RedriveTask::toJson).orElseGet(() -> new JsonObject().put("state", "none"))));
+    private static Future<ApiReply> statusReply(Future<Optional<RedriveTask>> latest) {
+        return latest.map(task -> ApiReply.ok(task.map(RedriveTask::status).orElse(RedriveStatus.NONE)));
+    }
+
+    private static ApiReply asDryRun(ApiReply reply) {
+        if (reply.status() != OK) {
+            return reply;
+        }
+        RedriveStatus status = reply.bodyAs(RedriveStatus.class);
+        return ApiReply.ok(new RedriveStatus(status.state(), status.task(), true));
     }
 
     /**
      * Discards a bounded number of records. If {@code complete} is false, the client repeats the request, which skips
      * those already resolved.
      */
-    private Future<ApiReply> discard(ApiRequest request, ScanCaller asker) {
-        TopicRegistration topic = topics.find(request.pathParameter("topic"));
-        boolean dryRun = request.queryFlag("dry_run");
-        JsonFields body = request.json();
-        DeadLetterSelection choice = DeadLetterSelection.read(body);
-        body.rejectUnknownFields();
+    private Future<DiscardResult> discard(ApiRequest request, DlqSelection body, ScanCaller caller) {
+        TopicRegistration topic = topicOf(request);
+        boolean dryRun = request.dryRun();
+        DeadLetterSelection selection = DeadLetterSelection.of(body);
         long[] count = {0};
-        return vertx.executeBlocking(choice::compiled)
-                .compose(filter -> newScan(topic, choice, filter, asker).run(found -> {
+        return vertx.executeBlocking(selection::compiled)
+                .compose(filter -> newScan(topic, selection, filter, caller).run(found -> {
                     count[0] += found.deadLetters().size();
                     List<Long> offsets = found.deadLetters().stream()
                             .map(DeadLetterRecord::offset)
@@ -260,9 +275,6 @@ final class DeadLetterResource {
                                             topic, found.partition(), found.withGaps(offsets), found.logStart(), false))
                             .map(true);
                 }))
-                .map(complete -> ApiReply.json(new JsonObject()
-                        .put("dry_run", dryRun)
-                        .put("letters", count[0])
-                        .put("complete", complete || count[0] >= choice.max())));
+                .map(complete -> new DiscardResult(dryRun, count[0], complete || count[0] >= selection.max()));
     }
 }

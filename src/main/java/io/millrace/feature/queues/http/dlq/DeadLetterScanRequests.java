@@ -1,6 +1,5 @@
 package io.millrace.feature.queues.http.dlq;
 
-import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.CallerPermissions;
@@ -8,7 +7,7 @@ import io.millrace.http.HttpMemory;
 import io.vertx.core.Future;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
@@ -63,23 +62,21 @@ final class DeadLetterScanRequests {
         }
     }
 
-    /** Wraps a handler so that it is given the waiting caller. */
-    ApiHandler waiting(BiFunction<ApiRequest, ScanCaller, Future<ApiReply>> handler) {
-        return request -> {
-            ScanCaller asker = new ScanCaller(clock, clock.getAsLong() + TIMEOUT_MS, request.permissions());
-            String exchange = request.header(ApiRequest.REQUEST_ID_HEADER);
-            return memory.withReservation(SCAN_BYTES, () -> {
-                present.put(exchange, asker);
-                return handler.apply(request, asker).onComplete(done -> present.remove(exchange, asker));
-            });
-        };
+    /** Runs a scan for the caller of a request. */
+    <T> Future<T> run(ApiRequest request, Function<ScanCaller, Future<T>> scan) {
+        ScanCaller caller = new ScanCaller(clock, clock.getAsLong() + TIMEOUT_MS, request.permissions());
+        String requestId = request.header(ApiRequest.REQUEST_ID_HEADER);
+        return memory.withReservation(SCAN_BYTES, () -> {
+            present.put(requestId, caller);
+            return scan.apply(caller).onComplete(done -> present.remove(requestId, caller));
+        });
     }
 
     /** Cancels the scan of a request whose client has disconnected. */
     Future<ApiReply> onDisconnect(ApiRequest request) {
-        ScanCaller asker = present.get(request.header(ApiRequest.REQUEST_ID_HEADER));
-        if (asker != null) {
-            asker.gone = true;
+        ScanCaller caller = present.get(request.header(ApiRequest.REQUEST_ID_HEADER));
+        if (caller != null) {
+            caller.gone = true;
         }
         return Future.succeededFuture(ApiReply.noContent());
     }

@@ -1,15 +1,17 @@
 package io.millrace.feature.queues.http.dlq;
 
+import io.millrace.feature.queues.http.model.DlqOffset;
+import io.millrace.feature.queues.http.model.DlqSelection;
 import io.millrace.filter.FilterCompilation;
 import io.millrace.filter.RecordFilter;
 import io.millrace.filter.RecordFilter.Verdict;
 import io.millrace.filter.cel.CelFilters;
-import io.millrace.http.JsonFields;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.decoding.DecodedRecord;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -29,25 +31,21 @@ record DeadLetterSelection(Map<Integer, TreeSet<Long>> chosen, String filter, bo
     /** A redrive task is stored as offset commit metadata, which is limited to 4,096 characters. */
     private static final int MAX_FILTER_CHARS = 1_500;
 
-    static DeadLetterSelection read(JsonFields body) {
-        Map<Integer, TreeSet<Long>> chosen = new TreeMap<>();
-        if (body.has(RecordsAlias.STANDARD) && body.has(RecordsAlias.EARLIER)) {
+    /** Validates a request. */
+    static DeadLetterSelection of(DlqSelection request) {
+        if (request.records() != null && request.letters() != null) {
             throw new RequestRejectedException(
                     ProblemCode.UNPROCESSABLE,
                     "Specify either \"records\" or its alias \"" + RecordsAlias.EARLIER + "\", not both.");
         }
-        List<JsonFields> letters =
-                body.objects(body.has(RecordsAlias.STANDARD) ? RecordsAlias.STANDARD : RecordsAlias.EARLIER);
-        for (JsonFields letter : letters) {
-            chosen.computeIfAbsent(
-                            (int) letter.requiredNumber("partition", 0, Integer.MAX_VALUE),
-                            partition -> new TreeSet<>())
-                    .add(letter.requiredNumber("offset", 0, Long.MAX_VALUE));
-            letter.rejectUnknownFields();
-        }
-        String filter = body.text("filter").orElse("").strip();
-        boolean all = body.flag("all").orElse(false);
-        if ((letters.isEmpty() ? 0 : 1) + (filter.isEmpty() ? 0 : 1) + (all ? 1 : 0) != 1) {
+        List<DlqOffset> offsets = request.records() != null
+                ? request.records()
+                : Objects.requireNonNullElse(request.letters(), List.of());
+        Map<Integer, TreeSet<Long>> chosen = new TreeMap<>();
+        offsets.forEach(record -> chosen.computeIfAbsent(record.partition(), partition -> new TreeSet<>())
+                .add(record.offset()));
+        String filter = Objects.requireNonNullElse(request.filter(), "").strip();
+        if ((offsets.isEmpty() ? 0 : 1) + (filter.isEmpty() ? 0 : 1) + (request.all() ? 1 : 0) != 1) {
             throw new RequestRejectedException(
                     ProblemCode.UNPROCESSABLE,
                     "Select the DLQ records with \"" + RecordsAlias.STANDARD + "\":[{\"partition\":0,\"offset\":7}],"
@@ -58,15 +56,15 @@ record DeadLetterSelection(Map<Integer, TreeSet<Long>> chosen, String filter, bo
                     ProblemCode.BAD_FILTER,
                     "The filter is " + filter.length() + " characters long. The maximum is " + MAX_FILTER_CHARS + ".");
         }
-        if (letters.size() > MAX_CHOSEN) {
+        if (offsets.size() > MAX_CHOSEN) {
             throw new RequestRejectedException(
                     ProblemCode.UNPROCESSABLE, "Select at most " + MAX_CHOSEN + " DLQ records, or use a filter.");
         }
         return new DeadLetterSelection(
                 chosen,
                 filter,
-                body.flag("again").orElse(!letters.isEmpty()),
-                body.number("max", 1, Long.MAX_VALUE).orElse(Long.MAX_VALUE));
+                Objects.requireNonNullElse(request.again(), !offsets.isEmpty()),
+                Objects.requireNonNullElse(request.max(), Long.MAX_VALUE));
     }
 
     boolean isChosen() {

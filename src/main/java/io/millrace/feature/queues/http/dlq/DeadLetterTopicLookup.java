@@ -12,7 +12,6 @@ import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
-import io.vertx.core.json.JsonArray;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -76,17 +75,21 @@ final class DeadLetterTopicLookup {
                 .toList();
     }
 
+    record ReadingGroup(String groupId) {}
+
     /** Returns the groups with committed offsets in these topics, which would receive a redriven copy. */
-    Future<Map<String, JsonArray>> readers(Set<String> names) {
-        Map<String, JsonArray> readers = new HashMap<>();
+    Future<Map<String, List<String>>> readers(Set<String> names) {
+        Map<String, List<String>> readers = new HashMap<>();
         Future<?> all = Future.succeededFuture();
         for (String name : names) {
             ApiRequest request =
                     new ApiRequest(HttpMethod.GET, "/", Map.of("topic", name), Map.of(), Map.of(), Buffer.buffer());
-            all = all.compose(before -> nodes.query("topic-groups", request)).map(answers -> {
-                JsonArray groups = new JsonArray();
-                answers.results().forEach(group -> groups.add(group.getString("group_id")));
-                readers.put(name, groups);
+            all = all.compose(before -> nodes.query("topic-groups", request)).map(responses -> {
+                readers.put(
+                        name,
+                        responses.as(ReadingGroup.class).stream()
+                                .map(ReadingGroup::groupId)
+                                .toList());
                 return null;
             });
         }

@@ -6,27 +6,30 @@ import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.Operation.READ;
 
 import io.millrace.feature.queues.http.dlq.DeadLetterScanRequests.ScanCaller;
+import io.millrace.feature.queues.http.model.DlqDescription;
+import io.millrace.feature.queues.http.model.DlqOffset;
+import io.millrace.feature.queues.http.model.DlqRecord;
+import io.millrace.feature.queues.http.model.DlqRecordPage;
+import io.millrace.feature.queues.http.model.DlqSelection;
+import io.millrace.feature.queues.http.model.DlqTopic;
+import io.millrace.feature.queues.http.model.DlqTopicList;
 import io.millrace.filter.RecordFilter;
-import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.CallerPermissions;
-import io.millrace.http.JsonFields;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.decoding.DecodedRecord;
 import io.millrace.http.decoding.PayloadDecoder;
+import io.millrace.http.spec.Param;
 import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -34,7 +37,7 @@ import java.util.stream.IntStream;
 
 /**
  * The read-only DLQ routes: {@code GET /admin/dead-letters} lists the topics, {@code …/{topic}} describes one with its
- * failure reasons, and {@code …/{topic}/letters} lists its records. Any broker serves them. Thread-safe because it has
+ * failure reasons, and {@code …/{topic}/records} lists its records. Any broker serves them. Thread-safe because it has
  * no state of its own.
  */
 final class DeadLetterViews {
@@ -43,19 +46,26 @@ final class DeadLetterViews {
     /** The maximum number of records over which failure reasons are counted. */
     private static final int MAX_COUNTED = 10_000;
 
+    private static final List<Param> LIST_QUERY = List.of(
+            Param.text("filter", "CEL expression that the records must match"),
+            Param.oneOf("state", "Whether to list only unresolved records, which is the default", "open", "all"),
+            Param.number("partition", "Partition at which the page starts"),
+            Param.number("offset", "Offset at which the page starts"),
+            Param.number("limit", "Maximum number of results"));
+
     private final Vertx vertx;
     private final DeadLetterTopicLookup topics;
     private final DeadLetterReader reads;
     private final DeadLetterLedger ledger;
-    private final DeadLetterScanRequests deadLetterScanRequests;
+    private final DeadLetterScanRequests scans;
 
     DeadLetterViews(
             Vertx vertx,
             DeadLetterTopicLookup topics,
             DeadLetterReader reads,
             DeadLetterLedger ledger,
-            DeadLetterScanRequests deadLetterScanRequests) {
-        this.deadLetterScanRequests = deadLetterScanRequests;
+            DeadLetterScanRequests scans) {
+        this.scans = scans;
         this.vertx = vertx;
         this.topics = topics;
         this.reads = reads;
@@ -63,50 +73,57 @@ final class DeadLetterViews {
     }
 
     void addTo(RouteTable.Builder routes) {
-        routes.get("/admin/dead-letters", onCluster(DESCRIBE), this::list)
-                .get(
+        routes.get(
+                        "/admin/dead-letters",
+                        onCluster(DESCRIBE),
+                        "Lists DLQ topics with their number of unresolved records")
+                .handle(DlqTopicList.class, request -> list());
+        routes.get(
                         "/admin/dead-letters/{topic}",
                         onTopic(READ),
-                        RecordsAlias.counting(deadLetterScanRequests.waiting(this::describe)))
-                .onUndelivered(deadLetterScanRequests::onDisconnect);
-        for (String field : List.of(RecordsAlias.STANDARD, RecordsAlias.EARLIER)) {
-            routes.get(
-                            "/admin/dead-letters/{topic}/" + field,
-                            onTopic(READ),
-                            deadLetterScanRequests.waiting((request, asker) -> listRecords(request, asker, field)),
-                            "filter",
-                            "state",
-                            "partition",
-                            "offset",
-                            "limit")
-                    .onUndelivered(deadLetterScanRequests::onDisconnect);
-        }
+                        "Describes a DLQ topic, with its unresolved records by group, reason and error")
+                .onUndelivered(scans::onDisconnect)
+                .handle(DlqDescription.class, request -> scans.run(request, caller -> describe(request, caller)));
+        routes.get(
+                        "/admin/dead-letters/{topic}/records",
+                        onTopic(READ),
+                        "Lists DLQ records with the failure metadata from their headers")
+                .query(LIST_QUERY)
+                .onUndelivered(scans::onDisconnect)
+                .handle(DlqRecordPage.class, request -> scans.run(request, caller -> listRecords(request, caller)));
+        routes.get(
+                        "/admin/dead-letters/{topic}/letters",
+                        onTopic(READ),
+                        "Alias of GET /admin/dead-letters/{topic}/records that returns the records in a field named after the last path segment")
+                .query(LIST_QUERY)
+                .onUndelivered(scans::onDisconnect)
+                .handle(
+                        DlqRecordPage.Legacy.class,
+                        request -> scans.run(request, caller -> listRecords(request, caller))
+                                .map(page -> new DlqRecordPage.Legacy(page.topic(), page.records(), page.next())));
     }
 
-    private Future<ApiReply> list(ApiRequest request) {
+    private Future<DlqTopicList> list() {
         Sequence reading = new Sequence();
-        List<Future<JsonObject>> found =
-                topics.all().stream().map(topic -> summary(topic, reading)).toList();
-        return Future.join(found).map(done -> {
-            JsonArray all = new JsonArray();
-            found.forEach(topic -> all.add(topic.result()));
-            return ApiReply.json(new JsonObject().put("topics", all));
-        });
+        return Future.join(topics.all().stream()
+                        .map(topic -> summary(topic, reading))
+                        .toList())
+                .map(done -> new DlqTopicList(done.list()));
     }
 
-    private Future<JsonObject> summary(TopicRegistration topic, Sequence reading) {
+    private Future<DlqTopic> summary(TopicRegistration topic, Sequence reading) {
         List<Future<Long>> open = IntStream.range(0, topic.partitions().size())
                 .mapToObj(partition -> Future.all(reads.span(topic, partition), ledger.load(topic, partition))
                         .compose(found -> openCount(topic, partition, found.resultAt(0), found.resultAt(1), reading)))
                 .toList();
-        return Future.join(open).transform(done -> {
-            boolean all = done.succeeded();
-            return Future.succeededFuture(new JsonObject()
-                    .put("topic", topic.name())
-                    .put("partitions", topic.partitions().size())
-                    .put("groups", new JsonArray(topics.writers(topic.name())))
-                    .put("open", all ? open.stream().mapToLong(Future::result).sum() : null));
-        });
+        return Future.join(open)
+                .transform(done -> Future.succeededFuture(new DlqTopic(
+                        topic.name(),
+                        topic.partitions().size(),
+                        topics.writers(topic.name()),
+                        done.succeeded()
+                                ? open.stream().mapToLong(Future::result).sum()
+                                : null)));
     }
 
     /** Leaves out the transaction markers of a schedule topic's DLQ, as far as one read reaches. */
@@ -138,7 +155,7 @@ final class DeadLetterViews {
     }
 
     /** A single scan of the unresolved records yields both the oldest record and the failure reasons. */
-    private Future<ApiReply> describe(ApiRequest request, ScanCaller asker) {
+    private Future<DlqDescription> describe(ApiRequest request, ScanCaller caller) {
         TopicRegistration topic = topics.find(request.pathParameter("topic"));
         Map<List<String>, Integer> reasons = new TreeMap<>(Comparator.comparing(List::toString));
         long[] oldestMs = {Long.MAX_VALUE};
@@ -146,7 +163,7 @@ final class DeadLetterViews {
         DeadLetterSelection all = new DeadLetterSelection(Map.of(), "", true, MAX_COUNTED);
         return summary(topic, new Sequence())
                 .compose(summary -> new DeadLetterScan(
-                                reads, ledger, topic, all, RecordFilter.allOf(List.of()), Long.MAX_VALUE, asker)
+                                reads, ledger, topic, all, RecordFilter.allOf(List.of()), Long.MAX_VALUE, caller)
                         .run(found -> {
                             for (DeadLetterRecord deadLetterRecord : found.deadLetters()) {
                                 counted[0]++;
@@ -161,21 +178,22 @@ final class DeadLetterViews {
                             }
                             return Future.succeededFuture(true);
                         })
-                        .map(complete -> {
-                            JsonArray byReason = new JsonArray();
-                            reasons.forEach((key, count) -> byReason.add(new JsonObject()
-                                    .put("group", key.get(0))
-                                    .put("reason", key.get(1))
-                                    .put("error", key.get(2))
-                                    .put("letters", count)));
-                            return ApiReply.json(summary.put("oldest_ms", counted[0] == 0 ? null : oldestMs[0])
-                                    .put("reasons", byReason)
-                                    .put("counted", counted[0])
-                                    .put("counted_all", complete));
-                        }));
+                        .map(complete -> new DlqDescription(
+                                summary,
+                                counted[0] == 0 ? null : oldestMs[0],
+                                failures(reasons),
+                                counted[0],
+                                complete)));
     }
 
-    private Future<ApiReply> listRecords(ApiRequest request, ScanCaller asker, String field) {
+    private static List<DlqDescription.Failure> failures(Map<List<String>, Integer> counts) {
+        List<DlqDescription.Failure> failures = new ArrayList<>();
+        counts.forEach(
+                (key, count) -> failures.add(new DlqDescription.Failure(key.get(0), key.get(1), key.get(2), count)));
+        return failures;
+    }
+
+    private Future<DlqRecordPage> listRecords(ApiRequest request, ScanCaller caller) {
         TopicRegistration topic = topics.find(request.pathParameter("topic"));
         int limit = (int) request.queryNumber("limit", DEFAULT_LIMIT, 1, MAX_LIMIT);
         int partition =
@@ -185,33 +203,21 @@ final class DeadLetterViews {
         if (!List.of("open", "all").contains(state)) {
             throw new RequestRejectedException(ProblemCode.BAD_PARAMETER, "state=" + state + " must be open or all.");
         }
-        Optional<String> filter = request.queryParameter("filter").filter(text -> !text.isBlank());
-        JsonObject wanted = filter.map(text -> new JsonObject().put("filter", text))
-                .orElseGet(() -> new JsonObject().put("all", true))
-                .put("again", true);
-        DeadLetterSelection choice = DeadLetterSelection.read(JsonFields.read(wanted.toBuffer()));
-        DeadLetterSelection page = new DeadLetterSelection(Map.of(), choice.filter(), true, limit);
-        List<JsonObject> found = new ArrayList<>();
-        return vertx.executeBlocking(choice::compiled).compose(compiled -> {
-            DeadLetterScan walk = new DeadLetterScan(reads, ledger, topic, page, compiled, Long.MAX_VALUE, asker)
+        String filter = request.queryParameter("filter").orElse("");
+        DeadLetterSelection page =
+                DeadLetterSelection.of(new DlqSelection(null, null, filter, filter.isBlank(), true, (long) limit));
+        List<DlqRecord> found = new ArrayList<>();
+        return vertx.executeBlocking(page::compiled).compose(compiled -> {
+            DeadLetterScan walk = new DeadLetterScan(reads, ledger, topic, page, compiled, Long.MAX_VALUE, caller)
                     .from(partition, offset);
             return (state.equals("open") ? walk : walk.withResolved())
-                    .run(part -> show(part, found, asker.permissions()))
-                    .map(complete -> ApiReply.json(new JsonObject()
-                            .put("topic", topic.name())
-                            .put(field, new JsonArray(found))
-                            .put(
-                                    "next",
-                                    complete
-                                            ? null
-                                            : new JsonObject()
-                                                    .put("partition", walk.partition())
-                                                    .put("offset", walk.offset()))));
+                    .run(part -> show(part, found, caller.permissions()))
+                    .map(complete -> new DlqRecordPage(
+                            topic.name(), found, complete ? null : new DlqOffset(walk.partition(), walk.offset())));
         });
     }
 
-    private Future<Boolean> show(
-            DeadLetterScan.Page part, List<JsonObject> found, CallerPermissions callerPermissions) {
+    private Future<Boolean> show(DeadLetterScan.Page part, List<DlqRecord> found, CallerPermissions callerPermissions) {
         PayloadDecoder payloads = reads.newDecoder(callerPermissions);
         return payloads.fetchFor(part.deadLetters())
                 .compose(done -> reads.runThrottled(() -> {

@@ -1,10 +1,5 @@
 package io.millrace.feature.queues.http.dlq;
 
-import static io.millrace.http.BodySchema.flag;
-import static io.millrace.http.BodySchema.listOf;
-import static io.millrace.http.BodySchema.number;
-import static io.millrace.http.BodySchema.object;
-import static io.millrace.http.BodySchema.text;
 import static io.millrace.http.RequiredPermissions.onGroup;
 import static io.millrace.security.access.Operation.READ;
 
@@ -18,10 +13,10 @@ import io.millrace.feature.queues.dlq.DeadLetterMetadata;
 import io.millrace.feature.queues.dlq.DeadLetterReason;
 import io.millrace.feature.queues.dlq.DeadLetterTopics;
 import io.millrace.feature.queues.dlq.DeadLetterWriter;
-import io.millrace.http.ApiReply;
+import io.millrace.feature.queues.http.model.GroupDlqRequest;
+import io.millrace.feature.queues.http.model.GroupDlqResult;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.AsyncLoop;
-import io.millrace.http.JsonFields;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
@@ -31,11 +26,9 @@ import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.InMemoryFetchResult;
 import io.millrace.http.records.FetchedRecordExtractor;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.security.access.Operation;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -78,21 +71,16 @@ final class GroupDeadLetterResource {
         routes.post(
                         "/admin/groups/{group}/dead-letters",
                         onGroup(READ),
-                        RecordsAlias.counting(forwarded.byOwner(
-                                "group-dead-letters",
-                                request -> coordinators
-                                        .ofGroup(request.pathParameter("group"))
-                                        .map(outcome ->
-                                                Problems.valueOf(outcome).nodeId()),
-                                TIMEOUT_MS,
-                                this::write)),
-                        "dry_run")
-                .body(object().withRequired("topic", text())
-                        .withRequired("partition", number())
-                        .withRequired("offsets", listOf(number()))
-                        .with("error", text())
-                        .with("member", text())
-                        .with("advance", flag()));
+                        "Sends records to a group's DLQ and advances its committed offset past them")
+                .destructive()
+                .via(forwarded.toOwner("group-dead-letters", this::coordinator, TIMEOUT_MS, GroupDlqResult.class))
+                .handle(GroupDlqRequest.class, GroupDlqResult.class, this::write);
+    }
+
+    private Future<Integer> coordinator(ApiRequest request) {
+        return coordinators
+                .ofGroup(request.pathParameter("group"))
+                .map(outcome -> Problems.valueOf(outcome).nodeId());
     }
 
     /** The records to send to the DLQ. Immutable by convention. */
@@ -103,19 +91,20 @@ final class GroupDeadLetterResource {
         }
     }
 
-    private Future<ApiReply> write(ApiRequest request) {
+    private Future<GroupDlqResult> write(ApiRequest request, GroupDlqRequest body) {
         String groupId = request.pathParameter("group");
-        JsonFields body = request.json();
-        String name = body.requiredText("topic");
-        request.permissions().require(RoutePermission.onTopic(Operation.READ, name));
-        TopicRegistration topic = topics.requireExisting(name);
-        int partition =
-                (int) body.requiredNumber("partition", 0, topic.partitions().size() - 1L);
-        TreeSet<Long> offsets = new TreeSet<>(body.longs("offsets"));
-        String error = body.text("error").orElse("");
-        String member = body.text("member").orElse("");
-        boolean advance = body.flag("advance").orElse(false);
-        body.rejectUnknownFields();
+        request.permissions().require(RoutePermission.onTopic(READ, body.topic()));
+        TopicRegistration topic = topics.requireExisting(body.topic());
+        int partition = body.partition();
+        if (partition >= topic.partitions().size()) {
+            throw new RequestRejectedException(
+                    ProblemCode.UNPROCESSABLE,
+                    "The field 'partition' must be between 0 and "
+                            + (topic.partitions().size() - 1) + ".");
+        }
+        TreeSet<Long> offsets = new TreeSet<>(body.offsets());
+        String error = Objects.requireNonNullElse(body.error(), "");
+        String member = Objects.requireNonNullElse(body.member(), "");
         if (offsets.isEmpty() || offsets.size() > MAX_RECORDS || offsets.first() < 0) {
             throw new RequestRejectedException(
                     ProblemCode.UNPROCESSABLE, "Specify 1 to " + MAX_RECORDS + " non-negative offsets.");
@@ -128,7 +117,7 @@ final class GroupDeadLetterResource {
                             + " has no DLQ topic. Set errors.deadletterqueue.topic.name with kafka-configs --entity-type"
                             + " groups.");
         }
-        boolean dryRun = request.queryFlag("dry_run");
+        boolean dryRun = request.dryRun();
         return reads.span(topic, partition).compose(span -> {
             TreeSet<Long> there = new TreeSet<>(offsets.subSet(span.first(), span.end()));
             if (there.isEmpty()) {
@@ -137,67 +126,63 @@ final class GroupDeadLetterResource {
                         "None of the offsets is in the log: " + topic.name() + "-" + partition + " has offsets "
                                 + span.first() + " to " + (span.end() - 1) + ".");
             }
-            WriteRequest wish = new WriteRequest(groupId, topic, partition, there, advance);
+            WriteRequest target = new WriteRequest(groupId, topic, partition, there, body.advance());
             DeadLetterMetadata deadLetterMetadata = new DeadLetterMetadata(
-                    groupId, wish.topicPartition(), topic.id(), DeadLetterReason.NACK, 0, member, error, 0);
-            return write(wish, offsets, dryRun ? Optional.empty() : Optional.of(deadLetterMetadata), config);
+                    groupId, target.topicPartition(), topic.id(), DeadLetterReason.NACK, 0, member, error, 0);
+            return write(target, offsets, dryRun ? Optional.empty() : Optional.of(deadLetterMetadata), config);
         });
     }
 
-    private Future<ApiReply> write(
-            WriteRequest wish, Set<Long> asked, Optional<DeadLetterMetadata> obituary, DeadLetterConfig config) {
-        boolean dryRun = obituary.isEmpty();
+    private Future<GroupDlqResult> write(
+            WriteRequest target, Set<Long> requested, Optional<DeadLetterMetadata> metadata, DeadLetterConfig config) {
+        boolean dryRun = metadata.isEmpty();
         TreeSet<Long> found = new TreeSet<>();
-        return committed(wish) // Done first, because it fails for a share group.
-                .compose(now -> copy(wish, obituary, config, found).compose(done -> advanceOffset(wish, now, dryRun)))
-                .map(position -> {
-                    TreeSet<Long> missing = new TreeSet<>(asked);
+        return committed(target) // Done first, because it fails for a share group.
+                .compose(now ->
+                        copy(target, metadata, config, found).compose(done -> advanceOffset(target, now, dryRun)))
+                .map(committed -> {
+                    TreeSet<Long> missing = new TreeSet<>(requested);
                     missing.removeAll(found);
-                    return ApiReply.json(new JsonObject()
-                            .put("dry_run", dryRun)
-                            .put("group_id", wish.groupId())
-                            .put("dead_letter_topic", config.topic())
-                            .put("letters", found.size())
-                            .put("missing", new JsonArray(List.copyOf(missing)))
-                            .put("position", position));
+                    return new GroupDlqResult(
+                            dryRun, target.groupId(), config.topic(), found.size(), List.copyOf(missing), committed);
                 });
     }
 
     /** Writes the DLQ records, one read at a time. Without failure metadata, it only checks which records exist. */
     private Future<Void> copy(
-            WriteRequest wish, Optional<DeadLetterMetadata> obituary, DeadLetterConfig config, Set<Long> found) {
-        Long[] next = {wish.offsets().first()};
+            WriteRequest target, Optional<DeadLetterMetadata> metadata, DeadLetterConfig config, Set<Long> found) {
+        Long[] next = {target.offsets().first()};
         return AsyncLoop.whileTrue(() -> {
             long from = next[0];
-            return reads.batches(wish.topic(), wish.partition(), from).compose(read -> {
-                FetchedRecordExtractor unpacking = extract(wish, from, read);
+            return reads.batches(target.topic(), target.partition(), from).compose(read -> {
+                FetchedRecordExtractor extractor = extract(target, from, read);
                 TreeSet<Long> here = new TreeSet<>();
-                unpacking.forEach(record -> {
-                    if (wish.offsets().contains(record.offset())) {
+                extractor.forEach(record -> {
+                    if (target.offsets().contains(record.offset())) {
                         here.add(record.offset());
                     }
                     return true;
                 });
                 found.addAll(here);
-                Future<Integer> written = obituary.isEmpty() || here.isEmpty()
+                Future<Integer> written = metadata.isEmpty() || here.isEmpty()
                         ? Future.succeededFuture(0)
                         : deadLetterWriter
-                                .write(obituary.get(), config, read.batches(), here::contains)
+                                .write(metadata.get(), config, read.batches(), here::contains)
                                 .map(Problems::valueOf);
-                next[0] = wish.offsets().ceiling(unpacking.nextOffset());
-                return written.map(count -> next[0] != null && unpacking.nextOffset() > from);
+                next[0] = target.offsets().ceiling(extractor.nextOffset());
+                return written.map(count -> next[0] != null && extractor.nextOffset() > from);
             });
         });
     }
 
-    private static FetchedRecordExtractor extract(WriteRequest wish, long from, InMemoryFetchResult read) {
-        return new FetchedRecordExtractor(wish.topic().name(), wish.partition(), from, read);
+    private static FetchedRecordExtractor extract(WriteRequest target, long from, InMemoryFetchResult read) {
+        return new FetchedRecordExtractor(target.topic().name(), target.partition(), from, read);
     }
 
-    private Future<Long> committed(WriteRequest wish) {
+    private Future<Long> committed(WriteRequest target) {
         OffsetFetch fetch = new OffsetFetch(
-                wish.groupId(), Optional.empty(), -1, false, Optional.of(List.of(wish.topicPartition())));
-        return groups.submit(wish.groupId(), fetch)
+                target.groupId(), Optional.empty(), -1, false, Optional.of(List.of(target.topicPartition())));
+        return groups.submit(target.groupId(), fetch)
                 .map(outcome -> Problems.valueOf(outcome).offsets().get(0).offset());
     }
 
@@ -205,40 +190,41 @@ final class GroupDeadLetterResource {
      * Returns the old and new committed offsets. The offset advances past dead-lettered records but never skips any
      * other record.
      */
-    private Future<JsonObject> advanceOffset(WriteRequest wish, long now, boolean dryRun) {
-        JsonObject position = new JsonObject().put("before", now < 0 ? null : now);
-        if (!wish.advance()) {
-            return Future.succeededFuture(position.put("after", now < 0 ? null : now));
+    private Future<GroupDlqResult.Committed> advanceOffset(WriteRequest target, long now, boolean dryRun) {
+        Long before = now < 0 ? null : now;
+        if (!target.advance()) {
+            return Future.succeededFuture(new GroupDlqResult.Committed(before, before));
         }
-        return offsetAfter(wish, now < 0 ? wish.offsets().first() : now).compose(next -> {
-            SkipRecords skip = new SkipRecords(wish.groupId(), wish.topic().id(), wish.topicPartition(), next);
+        return offsetAfter(target, now < 0 ? target.offsets().first() : now).compose(next -> {
+            SkipRecords skip = new SkipRecords(target.groupId(), target.topic().id(), target.topicPartition(), next);
             return (dryRun || next <= now
                             ? Future.<Void>succeededFuture()
-                            : groups.submit(wish.groupId(), skip)
+                            : groups.submit(target.groupId(), skip)
                                     .map(Problems::valueOf)
                                     .<Void>mapEmpty())
-                    .map(done -> position.put("after", Math.max(now, next)));
+                    .map(done -> new GroupDlqResult.Committed(before, Math.max(now, next)));
         });
     }
 
-    private Future<Long> offsetAfter(WriteRequest wish, long first) {
+    private Future<Long> offsetAfter(WriteRequest target, long first) {
         long[] next = {first};
         return AsyncLoop.whileTrue(() -> {
                     long from = next[0];
-                    return reads.batches(wish.topic(), wish.partition(), from).map(read -> {
-                        boolean[] stopped = {false};
-                        FetchedRecordExtractor unpacking = extract(wish, from, read);
-                        unpacking.forEach(record -> {
-                            stopped[0] = !wish.offsets().contains(record.offset());
-                            next[0] = stopped[0] ? next[0] : record.offset() + 1;
-                            return !stopped[0];
-                        });
-                        boolean over = stopped[0]
-                                || unpacking.nextOffset() == from
-                                || next[0] > wish.offsets().last();
-                        next[0] = over ? next[0] : unpacking.nextOffset();
-                        return !over;
-                    });
+                    return reads.batches(target.topic(), target.partition(), from)
+                            .map(read -> {
+                                boolean[] stopped = {false};
+                                FetchedRecordExtractor extractor = extract(target, from, read);
+                                extractor.forEach(record -> {
+                                    stopped[0] = !target.offsets().contains(record.offset());
+                                    next[0] = stopped[0] ? next[0] : record.offset() + 1;
+                                    return !stopped[0];
+                                });
+                                boolean over = stopped[0]
+                                        || extractor.nextOffset() == from
+                                        || next[0] > target.offsets().last();
+                                next[0] = over ? next[0] : extractor.nextOffset();
+                                return !over;
+                            });
                 })
                 .map(over -> next[0]);
     }

@@ -1,9 +1,10 @@
 package io.millrace.feature.queues.http.dlq;
 
-import io.millrace.http.JsonFields;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The destination of a redrive. Immutable.
@@ -27,9 +28,9 @@ record RedriveDestination(Kind kind, String topic) {
         }
     }
 
-    static RedriveDestination read(JsonFields body) {
-        String to = body.text("to").orElse("auto");
-        String topic = body.text("topic").orElse("");
+    static RedriveDestination of(@Nullable String kindName, @Nullable String topicName) {
+        String to = Objects.requireNonNullElse(kindName, "auto");
+        String topic = Objects.requireNonNullElse(topicName, "");
         Kind kind = switch (to) {
             case "auto" -> Kind.AUTO;
             case "group" -> Kind.GROUP;

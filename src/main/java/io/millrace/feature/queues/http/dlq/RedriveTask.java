@@ -1,8 +1,8 @@
 package io.millrace.feature.queues.http.dlq;
 
-import io.millrace.http.JsonFields;
-import io.vertx.core.json.JsonObject;
+import io.millrace.feature.queues.http.model.RedriveStatus;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * The persistent state of a redrive by filter, from which any broker can resume it. Immutable.
@@ -76,34 +76,37 @@ record RedriveTask(
                 why.isEmpty() ? message : why);
     }
 
-    JsonObject toJson() {
-        return new JsonObject()
-                .put("state", state)
-                .put("filter", filter)
-                .put("again", again)
-                .put("max", max == Long.MAX_VALUE ? null : max)
-                .put("to", to.kind().lowerName())
-                .put("topic", to.topic().isEmpty() ? null : to.topic())
-                .put("rate", ratePerSecond)
-                .put("began_ms", beganMs)
-                .put("ended_ms", endedMs == 0 ? null : endedMs)
-                .put("redriven", redriven)
-                .put("failed", failed)
-                .put("message", message);
+    RedriveStatus status() {
+        return new RedriveStatus(
+                state,
+                new RedriveStatus.Task(
+                        filter,
+                        again,
+                        max == Long.MAX_VALUE ? null : max,
+                        to.kind().lowerName(),
+                        to.topic().isEmpty() ? null : to.topic(),
+                        ratePerSecond,
+                        beganMs,
+                        endedMs == 0 ? null : endedMs,
+                        redriven,
+                        failed,
+                        message),
+                false);
     }
 
-    static RedriveTask read(JsonObject json) {
+    static RedriveTask of(RedriveStatus status) {
+        RedriveStatus.Task task = Objects.requireNonNull(status.task());
         return new RedriveTask(
-                json.getString("filter"),
-                json.getBoolean("again"),
-                json.getValue("max") == null ? Long.MAX_VALUE : json.getLong("max"),
-                RedriveDestination.read(JsonFields.read(json.toBuffer())),
-                json.getInteger("rate"),
-                json.getLong("began_ms"),
-                json.getValue("ended_ms") == null ? 0 : json.getLong("ended_ms"),
-                json.getString("state"),
-                json.getLong("redriven"),
-                json.getLong("failed"),
-                json.getString("message"));
+                task.filter(),
+                task.again(),
+                Objects.requireNonNullElse(task.max(), Long.MAX_VALUE),
+                RedriveDestination.of(task.to(), task.topic()),
+                task.rate(),
+                task.beganMs(),
+                Objects.requireNonNullElse(task.endedMs(), 0L),
+                status.state(),
+                task.redriven(),
+                task.failed(),
+                task.message());
     }
 }

@@ -6,12 +6,14 @@ import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.command.OffsetFetch;
 import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.feature.queues.http.model.RedriveStatus;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
+import io.millrace.http.json.ApiJson;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
+import io.vertx.core.buffer.Buffer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,11 +40,7 @@ final class RedriveTaskStore {
 
     Future<Void> write(TopicRegistration topic, RedriveTask task) {
         OffsetCommit.PartitionOffset position = new OffsetCommit.PartitionOffset(
-                topic.id(),
-                new TopicPartition(topic.name(), 0),
-                NOWHERE,
-                -1,
-                task.toJson().encode());
+                topic.id(), new TopicPartition(topic.name(), 0), NOWHERE, -1, ApiJson.text(task.status()));
         OffsetCommit commit =
                 new OffsetCommit(GROUP, "", Optional.empty(), -1, Optional.empty(), true, List.of(position));
         return groups.submit(GROUP, commit).map(outcome -> {
@@ -69,8 +67,10 @@ final class RedriveTaskStore {
                         .forEach(position -> cluster.image()
                                 .topic(position.partition().topic())
                                 .filter(topic -> !position.metadata().isEmpty())
-                                .ifPresent(topic ->
-                                        tasks.put(topic, RedriveTask.read(new JsonObject(position.metadata())))));
+                                .ifPresent(topic -> tasks.put(
+                                        topic,
+                                        RedriveTask.of(ApiJson.read(
+                                                Buffer.buffer(position.metadata()), RedriveStatus.class)))));
             }
             return tasks;
         });

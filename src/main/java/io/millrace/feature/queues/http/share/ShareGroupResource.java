@@ -1,21 +1,20 @@
 package io.millrace.feature.queues.http.share;
 
-import static io.millrace.http.BodySchema.number;
-import static io.millrace.http.BodySchema.object;
-import static io.millrace.http.BodySchema.text;
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_DEFAULT;
 import static io.millrace.http.RequiredPermissions.onGroup;
 import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.Operation.READ;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.millrace.common.OperationError;
 import io.millrace.common.PartitionId;
+import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.runtime.CoordinatorLookup;
-import io.millrace.feature.queues.coordinator.SharePartitionStats;
+import io.millrace.feature.queues.http.model.ShareGroupProgress;
+import io.millrace.feature.queues.http.model.SharePartitionProgress;
 import io.millrace.feature.queues.partition.SessionlessShareService;
 import io.millrace.feature.queues.partition.ShareOffsets;
-import io.millrace.feature.queues.partition.SharePartitionStatus;
-import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
-import io.millrace.http.JsonFields;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
@@ -23,17 +22,20 @@ import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.ScatterGather;
+import io.millrace.http.json.Doc;
+import io.millrace.http.json.LegacyName;
+import io.millrace.http.json.Range;
+import io.millrace.http.masking.RecordMask;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.security.access.Operation;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serves {@code GET /admin/groups/{group}/shares}: a share group's offsets in each partition, the records that each
@@ -54,11 +56,25 @@ public final class ShareGroupResource {
     private final ForwardedRequests forwarded;
     private final ScatterGather nodes;
     private final Optional<String> readOnly;
+    private final Supplier<Optional<OperationError>> staleAclError;
+
+    record ShareReleaseRequest(String topic, @Range(min = 0) int partition) {}
+
+    record ShareReleaseResult(
+            @JsonInclude(NON_DEFAULT) boolean dryRun,
+            String groupId,
+            long released,
+
+            @Doc(ScatterGather.UNRESPONSIVE) @LegacyName("unanswered")
+            List<Integer> unresponsiveBrokers) {}
+
+    record ReleasedCount(long released) {}
 
     /**
      * Creates the resource.
      *
      * @param readOnly the reason why changes over HTTP are rejected, or empty if they are allowed
+     * @param staleAclError the reason why this broker's ACLs may be stale, in which case it shows no keys
      */
     public ShareGroupResource(
             SessionlessShareService shares,
@@ -67,7 +83,9 @@ public final class ShareGroupResource {
             CoordinatorLookup coordinators,
             ForwardedRequests forwarded,
             ScatterGather nodes,
-            Optional<String> readOnly) {
+            Optional<String> readOnly,
+            Supplier<Optional<OperationError>> staleAclError) {
+        this.staleAclError = staleAclError;
         this.readOnly = readOnly;
         this.shares = shares;
         this.offsets = offsets;
@@ -78,14 +96,20 @@ public final class ShareGroupResource {
     }
 
     public void addTo(RouteTable.Builder routes) {
-        nodes.register(HERE, this::here);
-        nodes.register(RELEASE_HERE, this::releaseHere);
+        nodes.serve(HERE, this::describeLocal);
+        nodes.serve(RELEASE_HERE, this::releaseLocal);
         routes.get(
                         "/admin/groups/{group}/shares",
                         onGroup(DESCRIBE),
-                        forwarded.byOwner("group-shares", this::coordinator, TIMEOUT_MS, this::describe))
-                .post("/admin/groups/{group}/shares/release", onGroup(READ), this::release)
-                .body(object().withRequired("topic", text()).withRequired("partition", number()));
+                        "Returns a share group's offsets, acquired records, delivery counts and blocking keys per partition")
+                .via(forwarded.toOwner("group-shares", this::coordinator, TIMEOUT_MS, ShareGroupProgress.class))
+                .handle(ShareGroupProgress.class, this::describe);
+        routes.post(
+                        "/admin/groups/{group}/shares/release",
+                        onGroup(READ),
+                        "Releases the records that a share group's consumers have acquired from a partition, for immediate redelivery")
+                .destructive()
+                .handle(ShareReleaseRequest.class, ShareReleaseResult.class, this::release);
     }
 
     private Future<Integer> coordinator(ApiRequest request) {
@@ -94,116 +118,102 @@ public final class ShareGroupResource {
     }
 
     /** Immediately releases a partition's acquired records, as if their locks had expired. */
-    private Future<ApiReply> release(ApiRequest request) {
-        readOnly.ifPresent(why -> {
-            throw new RequestRejectedException(ProblemCode.READ_ONLY, why);
-        });
-        partitionId(request); // Rejects an unknown target before querying any broker.
-        return nodes.query(RELEASE_HERE, request).map(answers -> {
-            long released = answers.results().stream()
-                    .mapToLong(found -> found.getLong("released"))
-                    .sum();
-            return ApiReply.json(new JsonObject()
-                    .put("group_id", request.pathParameter("group"))
-                    .put("released", released)
-                    .put("unanswered", answers.unresponsive()));
-        });
-    }
-
-    private Future<ApiReply> releaseHere(ApiRequest request) {
-        return shares.releaseAll(request.pathParameter("group"), partitionId(request))
-                .map(released -> ApiReply.json(new JsonArray().add(new JsonObject().put("released", released))));
-    }
-
-    private PartitionId partitionId(ApiRequest request) {
-        JsonFields body = request.json();
-        String name = body.requiredText("topic");
-        request.permissions().require(RoutePermission.onTopic(Operation.READ, name));
-        TopicRegistration topic = cluster.image()
-                .topic(name)
-                .orElseThrow(() -> new RequestRejectedException(
-                        ProblemCode.TOPIC_NOT_FOUND, "Topic '" + name + "' does not exist."));
-        int partition =
-                (int) body.requiredNumber("partition", 0, topic.partitions().size() - 1L);
-        body.rejectUnknownFields();
-        return new PartitionId(topic.id(), partition);
-    }
-
-    private Future<ApiReply> here(ApiRequest request) {
-        return shares.report(request.pathParameter("group")).map(reports -> {
-            JsonArray partitions = new JsonArray();
-            for (SharePartitionStatus report : reports) {
-                cluster.image()
-                        .topic(report.partitionId().topicId())
-                        .ifPresent(topic -> partitions.add(json(topic, report)));
-            }
-            return ApiReply.json(partitions);
-        });
-    }
-
-    private static JsonObject json(TopicRegistration topic, SharePartitionStatus report) {
-        SharePartitionStats census = report.stats();
-        JsonArray consumers = new JsonArray();
-        long inFlight = 0;
-        for (Map.Entry<String, Long> has : census.inFlight().entrySet()) {
-            inFlight += has.getValue();
-            consumers.add(new JsonObject()
-                    .put("member", has.getKey())
-                    .put("client", report.clients().getOrDefault(has.getKey(), ""))
-                    .put("records", has.getValue()));
+    private Future<ShareReleaseResult> release(ApiRequest request, ShareReleaseRequest target) {
+        String groupId = request.pathParameter("group");
+        if (readOnly.isPresent() && !request.dryRun()) {
+            throw new RequestRejectedException(ProblemCode.READ_ONLY, readOnly.get());
         }
-        JsonArray attempts = new JsonArray();
-        census.attempts()
-                .forEach((deliveries, records) -> attempts.add(
-                        new JsonObject().put("deliveries", deliveries).put("records", records)));
-        return new JsonObject()
-                .put("topic", topic.name())
-                .put("partition", report.partitionId().partition())
-                .put("start_offset", census.startOffset())
-                .put("end_offset", census.endOffset())
-                .put("in_flight", inFlight)
-                .put("released", census.available())
-                .put("resting", census.inBackoff())
-                .put("awaiting_dead_letter", census.archiving())
-                .put("oldest_lock_left_ms", inFlight == 0 ? null : report.lockLeftMs())
-                .put("consumers", consumers)
-                .put("attempts", attempts);
+        partitionId(request, target); // Rejects an unknown target before querying any broker.
+        if (request.dryRun()) {
+            return nodes.query(HERE, request)
+                    .map(responses -> new ShareReleaseResult(
+                            true, groupId, releasable(responses, target), responses.unresponsive()));
+        }
+        return nodes.query(RELEASE_HERE, request)
+                .map(responses -> new ShareReleaseResult(
+                        false,
+                        groupId,
+                        responses.as(ReleasedCount.class).stream()
+                                .mapToLong(ReleasedCount::released)
+                                .sum(),
+                        responses.unresponsive()));
     }
 
-    private Future<ApiReply> describe(ApiRequest request) {
+    private static long releasable(ScatterGather.Responses responses, ShareReleaseRequest target) {
+        return responses.as(SharePartitionProgress.class).stream()
+                .filter(row -> row.topic().equals(target.topic()) && row.partition() == target.partition())
+                .flatMap(row -> Optional.ofNullable(row.activity()).stream())
+                .mapToLong(activity -> activity.inFlight() + activity.inBackoff())
+                .sum();
+    }
+
+    private Future<List<ReleasedCount>> releaseLocal(ApiRequest request) {
+        return shares.releaseAll(
+                        request.pathParameter("group"), partitionId(request, request.bodyAs(ShareReleaseRequest.class)))
+                .map(released -> List.of(new ReleasedCount(released)));
+    }
+
+    private PartitionId partitionId(ApiRequest request, ShareReleaseRequest target) {
+        request.permissions().require(RoutePermission.onTopic(READ, target.topic()));
+        TopicRegistration topic = cluster.image()
+                .topic(target.topic())
+                .orElseThrow(() -> new RequestRejectedException(
+                        ProblemCode.TOPIC_NOT_FOUND, "Topic '" + target.topic() + "' does not exist."));
+        if (target.partition() >= topic.partitions().size()) {
+            throw new RequestRejectedException(
+                    ProblemCode.UNPROCESSABLE,
+                    "The field 'partition' must be between 0 and "
+                            + (topic.partitions().size() - 1) + ".");
+        }
+        return new PartitionId(topic.id(), target.partition());
+    }
+
+    /** The leader masks the keys, because a coordinator of an earlier version would pass them on unchecked. */
+    private Future<List<SharePartitionProgress>> describeLocal(ApiRequest request) {
+        return shares.report(request.pathParameter("group"))
+                .map(statuses -> statuses.stream()
+                        .flatMap(status -> cluster
+                                .image()
+                                .topic(status.partitionId().topicId())
+                                .stream()
+                                .map(topic -> SharePartitionJson.of(topic.name(), status, mask(request, topic))))
+                        .toList());
+    }
+
+    private Optional<RecordMask> mask(ApiRequest request, TopicRegistration topic) {
+        return staleAclError.get().isPresent()
+                ? Optional.empty()
+                : RecordMask.find(request.permissions(), cluster, topic);
+    }
+
+    private Future<ShareGroupProgress> describe(ApiRequest request) {
         String groupId = request.pathParameter("group");
         return offsets.all(groupId)
                 .map(Problems::valueOf)
-                .compose(positions -> nodes.query(HERE, request)
-                        .map(answers -> reply(
-                                groupId,
-                                positions.stream()
-                                        .filter(position -> request.permissions()
-                                                .canSeeTopic(
-                                                        position.partition().topic()))
-                                        .toList(),
-                                answers)));
+                .compose(persisted -> nodes.query(HERE, request).map(responses -> {
+                    Map<TopicPartition, SharePartitionProgress> active = new HashMap<>();
+                    responses
+                            .as(SharePartitionProgress.class)
+                            .forEach(row -> active.put(new TopicPartition(row.topic(), row.partition()), row));
+                    List<SharePartitionProgress> partitions = persisted.stream()
+                            .filter(offset -> request.permissions()
+                                    .canSeeTopic(offset.partition().topic()))
+                            .map(offset -> merge(offset, active.get(offset.partition())))
+                            .sorted(Comparator.comparing(SharePartitionProgress::topic)
+                                    .thenComparingInt(SharePartitionProgress::partition))
+                            .toList();
+                    return new ShareGroupProgress(groupId, partitions, responses.unresponsive());
+                }));
     }
 
-    private static ApiReply reply(
-            String groupId, List<ShareOffsets.PartitionOffset> positions, ScatterGather.Responses answers) {
-        Map<String, JsonObject> atWork = new HashMap<>();
-        answers.results()
-                .forEach(found -> atWork.put(found.getString("topic") + "-" + found.getInteger("partition"), found));
-        JsonArray partitions = new JsonArray();
-        positions.stream()
-                .sorted(Comparator.comparing((ShareOffsets.PartitionOffset position) ->
-                                position.partition().topic())
-                        .thenComparingInt(position -> position.partition().partition()))
-                .forEach(position -> partitions.add(new JsonObject()
-                        .put("topic", position.partition().topic())
-                        .put("partition", position.partition().partition())
-                        .put("start_offset", position.startOffset() < 0 ? null : position.startOffset())
-                        .mergeIn(atWork.getOrDefault(position.partition().toString(), new JsonObject()))
-                        .put("lag", position.lag() < 0 ? null : position.lag())));
-        return ApiReply.json(new JsonObject()
-                .put("group_id", groupId)
-                .put("partitions", partitions)
-                .put("unanswered", answers.unresponsive()));
+    private static SharePartitionProgress merge(
+            ShareOffsets.PartitionOffset persisted, @Nullable SharePartitionProgress active) {
+        Long startOffset = persisted.startOffset() < 0 ? null : persisted.startOffset();
+        return new SharePartitionProgress(
+                persisted.partition().topic(),
+                persisted.partition().partition(),
+                active == null ? startOffset : active.startOffset(),
+                active == null ? null : active.activity(),
+                persisted.lag() < 0 ? null : persisted.lag());
     }
 }

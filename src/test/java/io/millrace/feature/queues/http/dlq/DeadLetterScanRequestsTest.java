@@ -23,8 +23,8 @@ class DeadLetterScanRequestsTest {
     private final DeadLetterScanRequests deadLetterScanRequests = new DeadLetterScanRequests(memory, () -> nowMs[0]);
     private final List<ScanCaller> present = new ArrayList<>();
     private final Promise<ApiReply> answer = Promise.promise();
-    private final ApiHandler handler = deadLetterScanRequests.waiting((request, asker) -> {
-        present.add(asker);
+    private final ApiHandler handler = request -> deadLetterScanRequests.run(request, caller -> {
+        present.add(caller);
         return answer.future();
     });
 

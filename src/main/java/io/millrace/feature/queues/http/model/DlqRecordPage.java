@@ -1,0 +1,17 @@
+package io.millrace.feature.queues.http.model;
+
+import io.millrace.http.json.Doc;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A page of DLQ records. Immutable. */
+public record DlqRecordPage(
+        String topic,
+        List<DlqRecord> records,
+
+        @Doc("Where the next page starts, or null at the end") @Nullable
+        DlqOffset next) {
+    /** The same page with the field name of earlier versions. */
+    public record Legacy(
+            String topic, List<DlqRecord> letters, @Nullable DlqOffset next) {}
+}

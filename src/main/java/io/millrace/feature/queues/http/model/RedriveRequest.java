@@ -1,0 +1,22 @@
+package io.millrace.feature.queues.http.model;
+
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.millrace.http.json.Doc;
+import io.millrace.http.json.OneOf;
+import io.millrace.http.json.Range;
+import org.jspecify.annotations.Nullable;
+
+/** A request to redrive DLQ records. Immutable. */
+public record RedriveRequest(
+        @JsonUnwrapped DlqSelection selection,
+
+        @OneOf({"auto", "group", "source", "topic"}) @JsonInclude(NON_NULL) @Nullable
+        String to,
+
+        @JsonInclude(NON_NULL) @Nullable String topic,
+
+        @Doc("Records per second") @Range(min = 1, max = 100_000) @JsonInclude(NON_NULL) @Nullable
+        Integer rate) {}
