@@ -3,7 +3,6 @@ package io.millrace.feature.schemas.cli;
 import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.client.NodeOptions;
 import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import picocli.CommandLine.Mixin;
 
@@ -21,10 +20,6 @@ final class Registry {
 
     BrokerHttpClient client() {
         return http.httpClient();
-    }
-
-    JsonObject get(String path) throws InterruptedException {
-        return client().get(path);
     }
 
     /**

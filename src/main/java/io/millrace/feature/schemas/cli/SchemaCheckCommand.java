@@ -3,9 +3,11 @@ package io.millrace.feature.schemas.cli;
 import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import io.millrace.cli.terminal.JsonOption;
+import io.millrace.feature.schemas.http.SchemaJson.SchemaCompatibility;
 import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,6 +27,9 @@ final class SchemaCheckCommand implements Callable<Integer> {
     private Registry registry = new Registry();
 
     @Mixin
+    private JsonOption json = new JsonOption();
+
+    @Mixin
     private SchemaFile schema = new SchemaFile();
 
     SchemaCheckCommand(Console console) {
@@ -36,17 +41,19 @@ final class SchemaCheckCommand implements Callable<Integer> {
         BrokerHttpClient node = registry.client();
         String path =
                 "/compatibility" + Registry.path(schema.subject()) + "/versions" + schema.query() + "&verbose=true";
-        JsonObject checked = (JsonObject) node.requireSuccess(node.send("POST", path, schema.body(console)));
+        SchemaCompatibility checked = node.post(path, schema.body(console), SchemaCompatibility.class);
         String level = node.get("/config/" + BrokerHttpClient.urlEncode(schema.subject()) + "?defaultToGlobal=true")
                 .getString("compatibilityLevel");
-        if (checked.getBoolean("is_compatible")) {
-            console.printlnAndFlush(
-                    "The schema is compatible with " + schema.subject() + " (compatibility level " + level + ").");
-            return ExitCode.OK;
-        }
-        console.printlnAndFlush(
-                "The schema is incompatible with " + schema.subject() + " (compatibility level " + level + "):");
-        checked.getJsonArray("messages", new JsonArray()).forEach(message -> console.printlnAndFlush("  " + message));
-        return ExitCode.FAILED;
+        json.print(console, checked, result -> {
+            console.printlnAndFlush("The schema is %s with %s (compatibility level %s)%s"
+                    .formatted(
+                            result.compatible() ? "compatible" : "incompatible",
+                            schema.subject(),
+                            level,
+                            result.compatible() ? "." : ":"));
+            Objects.requireNonNullElse(result.messages(), List.<String>of())
+                    .forEach(message -> console.printlnAndFlush("  " + message));
+        });
+        return checked.compatible() ? ExitCode.OK : ExitCode.FAILED;
     }
 }

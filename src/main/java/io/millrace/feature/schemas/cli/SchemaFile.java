@@ -5,8 +5,8 @@ import io.millrace.cli.terminal.Console;
 import io.millrace.common.EmbeddedMessage;
 import io.millrace.common.text.UnreadableTextException;
 import io.millrace.common.text.Utf8Transcoder;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import io.millrace.feature.schemas.http.SchemaJson.SchemaSubmission;
+import io.millrace.feature.schemas.type.SchemaReference;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -63,14 +63,10 @@ final class SchemaFile {
         return "?normalize=" + normalize;
     }
 
-    String body(Console console) throws IOException {
-        JsonArray referred = new JsonArray();
-        references.forEach(reference -> referred.add(reference(reference)));
-        return new JsonObject()
-                .put("schema", text(console))
-                .put("schemaType", type())
-                .put("references", referred)
-                .encode();
+    SchemaSubmission body(Console console) throws IOException {
+        List<SchemaReference> referenced =
+                references.stream().map(SchemaFile::reference).toList();
+        return SchemaSubmission.of(text(console), type(), referenced);
     }
 
     private String type() {
@@ -78,16 +74,13 @@ final class SchemaFile {
         return type.map(name -> name.toUpperCase(Locale.ROOT)).orElse(TYPES.getOrDefault(extension, "AVRO"));
     }
 
-    private static JsonObject reference(String written) {
+    private static SchemaReference reference(String written) {
         Matcher parts = REFERENCE.matcher(written);
         if (!parts.matches()) {
             throw CommandFailure.usage("Invalid --reference " + written
                     + ". Expected name=subject:version, such as shop.Address=address-value:1.");
         }
-        return new JsonObject()
-                .put("name", parts.group(1))
-                .put("subject", parts.group(2))
-                .put("version", Integer.parseInt(parts.group(3)));
+        return new SchemaReference(parts.group(1), parts.group(2), Integer.parseInt(parts.group(3)));
     }
 
     /** Editors save text in various encodings. */

@@ -2,7 +2,8 @@ package io.millrace.feature.schemas.cli;
 
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
-import io.vertx.core.json.JsonObject;
+import io.millrace.cli.terminal.JsonOption;
+import io.millrace.feature.schemas.http.SchemaJson.RegisteredSchema;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -22,6 +23,9 @@ final class SchemaRegisterCommand implements Callable<Integer> {
     private Registry registry = new Registry();
 
     @Mixin
+    private JsonOption json = new JsonOption();
+
+    @Mixin
     private SchemaFile schema = new SchemaFile();
 
     SchemaRegisterCommand(Console console) {
@@ -31,10 +35,11 @@ final class SchemaRegisterCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException, IOException {
         String path = Registry.path(schema.subject()) + "/versions" + schema.query();
-        JsonObject registered = (JsonObject)
-                registry.client().requireSuccess(registry.client().send("POST", path, schema.body(console)));
-        console.printlnAndFlush("The schema is registered as version " + registered.getInteger("version") + " of "
-                + schema.subject() + " with ID " + registered.getInteger("id") + ".");
+        json.print(
+                console,
+                registry.client().post(path, schema.body(console), RegisteredSchema.class),
+                registered -> console.printlnAndFlush("The schema is registered as version " + registered.version()
+                        + " of " + schema.subject() + " with ID " + registered.id() + "."));
         return ExitCode.OK;
     }
 }

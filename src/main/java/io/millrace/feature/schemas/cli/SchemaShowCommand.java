@@ -3,10 +3,13 @@ package io.millrace.feature.schemas.cli;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.JsonOption;
+import io.millrace.feature.schemas.http.SchemaJson.StoredSchema;
+import io.millrace.feature.schemas.http.SchemaJson.VersionedSchema;
+import io.millrace.http.json.ApiJson;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.Json;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -30,6 +33,9 @@ final class SchemaShowCommand implements Callable<Integer> {
 
     @Mixin
     private Registry registry = new Registry();
+
+    @Mixin
+    private JsonOption json = new JsonOption();
 
     @Parameters(arity = "0..1", paramLabel = "subject", description = "Name of the subject.")
     private Optional<String> subject = Optional.empty();
@@ -56,22 +62,26 @@ final class SchemaShowCommand implements Callable<Integer> {
         if (subject.isPresent() == id.isPresent()) {
             throw CommandFailure.usage("Specify either a subject or --id.");
         }
-        JsonObject schema = id.isPresent()
-                ? registry.get("/schemas/ids/" + id.get())
-                : registry.get(Registry.path(subject.get()) + "/versions/" + version);
-        console.printErr(title(schema));
-        schema.getJsonArray("references", new JsonArray())
-                .forEach(reference -> console.printErr("  references " + reference));
-        console.records().println(text(schema.getString("schema")));
+        if (id.isPresent()) {
+            json.print(
+                    console,
+                    registry.client().get("/schemas/ids/" + id.get(), StoredSchema.class),
+                    found -> print("ID " + id.get(), found));
+        } else {
+            json.print(
+                    console,
+                    registry.client().get(Registry.path(subject.get()) + "/versions/" + version, VersionedSchema.class),
+                    found -> print(
+                            "Version " + found.version() + " of " + found.subject() + ", ID " + found.id(),
+                            found.content()));
+        }
         return ExitCode.OK;
     }
 
-    private String title(JsonObject schema) {
-        String type = schema.getString("schemaType", "AVRO");
-        return id.isPresent()
-                ? "ID " + id.get() + ", " + type
-                : "Version " + schema.getInteger("version") + " of " + schema.getString("subject") + ", ID "
-                        + schema.getInteger("id") + ", " + type;
+    private void print(String title, StoredSchema schema) {
+        console.printErr(title + ", " + Objects.requireNonNullElse(schema.schemaType(), "AVRO"));
+        schema.references().forEach(reference -> console.printErr("  references " + ApiJson.text(reference)));
+        console.records().println(text(schema.schema()));
     }
 
     private String text(String stored) {

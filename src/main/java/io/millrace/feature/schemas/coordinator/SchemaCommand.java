@@ -63,4 +63,7 @@ public sealed interface SchemaCommand<T> extends Command<RegistryResult<T>> {
 
     /** Deletes a context that has no subjects. */
     record DeleteContext(String context) implements SchemaCommand<Boolean> {}
+
+    /** Returns the result of another command without making its changes. */
+    record DryRun<T>(SchemaCommand<T> command) implements SchemaCommand<T> {}
 }

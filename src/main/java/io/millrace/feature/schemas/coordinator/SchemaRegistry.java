@@ -53,7 +53,9 @@ public final class SchemaRegistry implements Coordinator<SchemaEvent> {
     }
 
     private RegistryResult<?> execute(DecisionBuilder<SchemaEvent> decisionBuilder, SchemaCommand<?> command) {
-        if (command instanceof SchemaCommand.Register register) {
+        if (command instanceof SchemaCommand.DryRun<?> dryRun) {
+            return execute(new DecisionBuilder<>(decisionBuilder.nowMs(), discarded -> {}), dryRun.command());
+        } else if (command instanceof SchemaCommand.Register register) {
             return registration.register(decisionBuilder, register);
         } else if (command instanceof SchemaCommand.DeleteVersion delete) {
             return deletion.delete(decisionBuilder, delete);

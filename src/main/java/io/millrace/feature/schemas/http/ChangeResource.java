@@ -1,5 +1,6 @@
 package io.millrace.feature.schemas.http;
 
+import static io.millrace.feature.schemas.http.RegistryRoutes.FORMAT;
 import static io.millrace.security.access.Operation.DELETE;
 import static io.millrace.security.access.Operation.WRITE;
 
@@ -7,6 +8,8 @@ import io.millrace.feature.schemas.coordinator.SchemaCommand.DeleteSubject;
 import io.millrace.feature.schemas.coordinator.SchemaContent;
 import io.millrace.feature.schemas.coordinator.SchemaVersion;
 import io.millrace.feature.schemas.coordinator.SubjectName;
+import io.millrace.feature.schemas.http.SchemaJson.RegisteredSchema;
+import io.millrace.feature.schemas.http.SchemaJson.SchemaSubmission;
 import io.millrace.feature.schemas.service.Registrations;
 import io.millrace.feature.schemas.service.SchemaService;
 import io.millrace.http.ApiHandler;
@@ -14,10 +17,11 @@ import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
+import io.millrace.http.json.ApiJson;
+import io.millrace.http.json.JsonShape;
+import io.millrace.http.spec.Param;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -50,35 +54,49 @@ final class ChangeResource {
     }
 
     void addTo(RegistryRoutes routes) {
+        Param permanent = Param.flag("permanent", "Whether to permanently delete what has been soft-deleted");
         // Serializers register their schemas at every start. For an existing schema, that is only a lookup.
-        routes.post(
+        routes.postSchema(
                         "/subjects/{subject}/versions",
                         SubjectAccess.toSubject(WRITE),
-                        RegistryRoutes.SCHEMA,
-                        this::findOrRegister,
-                        "normalize",
-                        "format")
-                .delete("/subjects/{subject}", SubjectAccess.toSubject(DELETE), deleteSubject, "permanent")
-                .delete(
+                        "Registers a schema as the next version of a subject, unless it is already registered")
+                .query(FORMAT)
+                .returns(RegisteredSchema.class)
+                .handleRaw(this::findOrRegister);
+        routes.delete(
+                        "/subjects/{subject}",
+                        SubjectAccess.toSubject(DELETE),
+                        "Deletes a subject. Its schemas can still decode records until it is permanently deleted")
+                .query(permanent)
+                .returns(JsonShape.listOf(Integer.class))
+                .handleRaw(deleteSubject);
+        routes.delete(
                         "/subjects/{subject}/versions/{version}",
                         SubjectAccess.toSubject(DELETE),
-                        leader.onLeader("schema-delete-version", false, this::deleteVersion),
-                        "permanent");
+                        "Deletes a version of a subject")
+                .query(permanent)
+                .via(handler -> leader.onLeader("schema-delete-version", false, handler))
+                .handle(Integer.class, this::deleteVersion);
     }
 
     /** Registers a schema as if a client had requested it. */
-    Future<ApiReply> register(String subject, JsonObject schema) {
+    Future<ApiReply> register(String subject, SchemaSubmission schema) {
         return findOrRegister(new ApiRequest(
                 HttpMethod.POST,
                 "/subjects/" + subject + "/versions",
                 Map.of("subject", subject),
                 Map.of(),
                 Map.of(),
-                schema.toBuffer()));
+                ApiJson.write(schema)));
     }
 
     /** An existing schema, the usual case for a starting producer, is found without contacting the leader. */
     private Future<ApiReply> findOrRegister(ApiRequest request) {
+        if (request.dryRun()) {
+            throw new RequestRejectedException(
+                    ProblemCode.BAD_PARAMETER,
+                    "This route has no dry run. To check a schema, use POST /compatibility/subjects/{subject}/versions.");
+        }
         SubjectName subject = RegistryRequest.subject(request);
         Map<String, @Nullable Object> body = RegistryRequest.body(request);
         SchemaContent content = VisibleReferences.authorize(request, subject, RegistryRequest.registration(body));
@@ -91,7 +109,7 @@ final class ChangeResource {
 
     private Future<ApiReply> registeredReply(SchemaVersion version) {
         return schemas.content(version)
-                .map(content -> SchemaJson.reply(SchemaJson.registered(version.id(), version.version(), content)));
+                .map(content -> RegistryRoutes.reply(RegisteredSchema.of(version.id(), version.version(), content)));
     }
 
     /** If registration is not allowed, an existing schema is still found regardless of its formatting. */
@@ -118,22 +136,25 @@ final class ChangeResource {
                         RegistryRequest.number(body, "version"),
                         RegistryRequest.booleanParam(request, "normalize"))
                 .map(RegistryProblems::valueOf)
-                .map(registered -> SchemaJson.reply(
-                        SchemaJson.registered(registered.id(), registered.version(), registered.content())));
+                .map(registered -> RegistryRoutes.reply(
+                        RegisteredSchema.of(registered.id(), registered.version(), registered.content())));
     }
 
     private Future<ApiReply> deleteSubject(ApiRequest request) {
         SubjectName subject = RegistryRequest.subject(request);
-        return schemas.submit(new DeleteSubject(subject, RegistryRequest.booleanParam(request, "permanent")))
+        return schemas.submit(
+                        new DeleteSubject(subject, RegistryRequest.strictFlag(request, "permanent")), request.dryRun())
                 .map(RegistryProblems::valueOf)
-                .map(versions -> SchemaJson.reply(new JsonArray(versions)));
+                .map(RegistryRoutes::reply);
     }
 
-    private Future<ApiReply> deleteVersion(ApiRequest request) {
+    private Future<Integer> deleteVersion(ApiRequest request) {
         SubjectName subject = RegistryRequest.subject(request);
         return schemas.deleteVersion(
-                        subject, RegistryRequest.version(request), RegistryRequest.booleanParam(request, "permanent"))
-                .map(RegistryProblems::valueOf)
-                .map(SchemaJson::reply);
+                        subject,
+                        RegistryRequest.version(request),
+                        RegistryRequest.strictFlag(request, "permanent"),
+                        request.dryRun())
+                .map(RegistryProblems::valueOf);
     }
 }

@@ -7,14 +7,13 @@ import io.millrace.feature.schemas.coordinator.SchemaContent;
 import io.millrace.feature.schemas.coordinator.SchemaVersion;
 import io.millrace.feature.schemas.coordinator.SubjectName;
 import io.millrace.feature.schemas.coordinator.SubjectVersions;
+import io.millrace.feature.schemas.http.SchemaJson.SchemaCompatibility;
 import io.millrace.feature.schemas.service.Registrations;
 import io.millrace.feature.schemas.service.SchemaService;
-import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
+import io.millrace.http.spec.Param;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,34 +28,34 @@ final class CompatibilityResource {
     }
 
     void addTo(RegistryRoutes routes) {
-        routes.post(
-                        "/compatibility/subjects/{subject}/versions",
+        String path = "/compatibility/subjects/{subject}/versions";
+        Param verbose = Param.flag("verbose", "Whether to add the reasons for an incompatibility");
+        routes.postSchema(
+                        path,
                         SubjectAccess.toSubject(DESCRIBE),
-                        RegistryRoutes.SCHEMA,
-                        this::checkAllVersions,
-                        "normalize",
-                        "verbose")
-                .post(
-                        "/compatibility/subjects/{subject}/versions/{version}",
+                        "Checks whether a schema is compatible with a subject, without registering it")
+                .query(verbose)
+                .handle(SchemaCompatibility.class, this::checkAllVersions);
+        routes.postSchema(
+                        path + "/{version}",
                         SubjectAccess.toSubject(DESCRIBE),
-                        RegistryRoutes.SCHEMA,
-                        this::checkVersion,
-                        "normalize",
-                        "verbose");
+                        "Checks whether a schema is compatible with one version of a subject")
+                .query(verbose)
+                .handle(SchemaCompatibility.class, this::checkVersion);
     }
 
     /** Tests against the versions that a registration would be checked against. */
-    private Future<ApiReply> checkAllVersions(ApiRequest request) {
+    private Future<SchemaCompatibility> checkAllVersions(ApiRequest request) {
         SubjectName subject = RegistryRequest.subject(request);
         SchemaContent content =
                 VisibleReferences.authorize(request, subject, RegistryRequest.content(RegistryRequest.body(request)));
         return schemas.currentView()
                 .compose(view -> registrations.checkCompatibility(
                         subject, content, RegistryRequest.booleanParam(request, "normalize")))
-                .map(complaints -> response(request, complaints));
+                .map(errors -> response(request, errors));
     }
 
-    private Future<ApiReply> checkVersion(ApiRequest request) {
+    private Future<SchemaCompatibility> checkVersion(ApiRequest request) {
         SubjectName subject = RegistryRequest.subject(request);
         Optional<Integer> number = RegistryRequest.version(request);
         return schemas.currentView().compose(view -> {
@@ -74,20 +73,17 @@ final class CompatibilityResource {
         });
     }
 
-    private Future<ApiReply> check(ApiRequest request, SubjectName subject, List<SchemaVersion> against) {
+    private Future<SchemaCompatibility> check(ApiRequest request, SubjectName subject, List<SchemaVersion> against) {
         SchemaContent content =
                 VisibleReferences.authorize(request, subject, RegistryRequest.content(RegistryRequest.body(request)));
         return registrations
                 .checkCompatibility(subject, content, RegistryRequest.booleanParam(request, "normalize"), against)
-                .map(complaints -> response(request, complaints));
+                .map(errors -> response(request, errors));
     }
 
-    private static ApiReply response(ApiRequest request, RegistryResult<List<String>> registryResult) {
-        List<String> complaints = RegistryProblems.valueOf(registryResult);
-        JsonObject json = new JsonObject().put("is_compatible", complaints.isEmpty());
-        return SchemaJson.reply(
-                RegistryRequest.booleanParam(request, "verbose")
-                        ? json.put("messages", new JsonArray(complaints))
-                        : json);
+    private static SchemaCompatibility response(ApiRequest request, RegistryResult<List<String>> registryResult) {
+        List<String> errors = RegistryProblems.valueOf(registryResult);
+        return new SchemaCompatibility(
+                errors.isEmpty(), RegistryRequest.booleanParam(request, "verbose") ? errors : null);
     }
 }

@@ -44,7 +44,13 @@ final class RegistryLeader {
      */
     ApiHandler onLeader(String name, boolean repeatable, ApiHandler handler) {
         forwarded.register(name, handler);
-        return request -> send(name, repeatable, request, clock.nowNanos() + TIMEOUT_NANOS)
+        String dryRunName = name + "-dry-run"; // An older leader would ignore the parameter and make the change.
+        forwarded.register(dryRunName, handler);
+        return request -> send(
+                        request.dryRun() ? dryRunName : name,
+                        repeatable || request.dryRun(),
+                        request,
+                        clock.nowNanos() + TIMEOUT_NANOS)
                 .compose(reply -> schemas.currentView().map(known -> reply));
     }
 

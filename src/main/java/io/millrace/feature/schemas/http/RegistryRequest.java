@@ -90,6 +90,17 @@ final class RegistryRequest {
                 .orElse(false);
     }
 
+    /** Like {@link #booleanParam}, but rejects a value that is not a boolean. For requests that delete something. */
+    static boolean strictFlag(ApiRequest request, String name) {
+        boolean set = booleanParam(request, name);
+        String text = request.queryParameter(name).orElse("false");
+        if (!set && !text.equalsIgnoreCase("false")) {
+            throw new RequestRejectedException(
+                    ProblemCode.BAD_PARAMETER, name + "=" + text + " must be true or false.");
+        }
+        return set;
+    }
+
     /** Returns the properties in the query, whose names and values are repeated parameters. */
     static Map<String, String> properties(ApiRequest request) {
         List<String> names = all(request, "key");

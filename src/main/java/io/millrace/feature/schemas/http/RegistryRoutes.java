@@ -1,63 +1,29 @@
 package io.millrace.feature.schemas.http;
 
-import io.millrace.feature.schemas.coordinator.RegistryMode;
-import io.millrace.feature.schemas.coordinator.SchemaContent;
-import io.millrace.feature.schemas.type.CompatibilityLevel;
-import io.millrace.http.ApiHandler;
+import io.millrace.feature.schemas.http.SchemaJson.SchemaSubmission;
 import io.millrace.http.ApiReply;
-import io.millrace.http.BodySchema;
 import io.millrace.http.MediaTypes;
 import io.millrace.http.RequiredPermissions;
+import io.millrace.http.RouteDeclaration;
 import io.millrace.http.RouteTable;
-import java.util.Arrays;
+import io.millrace.http.json.ApiJson;
+import io.millrace.http.spec.Param;
+import io.vertx.core.buffer.Buffer;
+import java.util.List;
 
 /**
- * Adds each registry route to a table twice, the second time under {@code /contexts/{context}}. That lets clients
+ * Declares each registry route at two paths, the second under {@code /contexts/{context}}. That lets clients
  * without context support select a context through their base URL. Confined to broker startup.
  */
 final class RegistryRoutes {
-    private static final String IN_CONTEXT = "/contexts/{context}";
-
-    private static final String[] MEDIA_TYPES = {
-        MediaTypes.SCHEMA_REGISTRY, "application/vnd.schemaregistry+json", ApiReply.JSON
-    };
-
-    /** A schema as clients send it. */
-    static final BodySchema SCHEMA = BodySchema.object()
-            .withRequired("schema", BodySchema.text())
-            .with("schemaType", BodySchema.oneOf(SchemaContent.TYPES.toArray(String[]::new)))
-            .with(
-                    "references",
-                    BodySchema.listOf(BodySchema.object()
-                            .withRequired("name", BodySchema.text())
-                            .withRequired("subject", BodySchema.text())
-                            .withRequired("version", BodySchema.number())))
-            .with("metadata", BodySchema.anyValue())
-            .with("ruleSet", BodySchema.anyValue())
-            .with("id", BodySchema.number())
-            .with("version", BodySchema.number())
-            .withMediaTypes(MEDIA_TYPES);
-
-    static final BodySchema CONFIG = BodySchema.object()
-            .with(
-                    "compatibility",
-                    BodySchema.oneOf(Arrays.stream(CompatibilityLevel.values())
-                            .map(Enum::name)
-                            .toArray(String[]::new)))
-            .with("normalize", BodySchema.flag())
-            .with("compatibilityGroup", BodySchema.text())
-            .with("defaultMetadata", BodySchema.anyValue())
-            .with("overrideMetadata", BodySchema.anyValue())
-            .with("defaultRuleSet", BodySchema.anyValue())
-            .with("overrideRuleSet", BodySchema.anyValue())
-            .withMediaTypes(MEDIA_TYPES);
-
-    static final BodySchema MODE = BodySchema.object()
-            .withRequired(
-                    "mode",
-                    BodySchema.oneOf(
-                            Arrays.stream(RegistryMode.values()).map(Enum::name).toArray(String[]::new)))
-            .withMediaTypes(MEDIA_TYPES);
+    static final List<Param> PAGE = List.of(
+            Param.number("offset", "The number of entries to skip"),
+            Param.number("limit", "The maximum number of entries, or -1 for all"));
+    static final Param DELETED = Param.flag("deleted", "Whether to include soft-deleted versions");
+    static final Param FORMAT =
+            Param.text("format", "The form of the schema text, such as resolved for Avro or serialized for Protobuf");
+    static final Param NORMALIZE = Param.flag("normalize", "Whether to normalize the schema first");
+    static final Param SUBJECT_PREFIX = Param.text("subjectPrefix", "Selects the subjects with this prefix");
 
     private final RouteTable.Builder routes;
 
@@ -65,46 +31,37 @@ final class RegistryRoutes {
         this.routes = routes;
     }
 
-    RegistryRoutes get(String path, RequiredPermissions requiredPermissions, ApiHandler handler, String... query) {
-        routes.get(path, requiredPermissions, handler, query).inRegistry();
-        routes.get(IN_CONTEXT + path, requiredPermissions, handler, query).inRegistry();
-        return this;
+    RouteDeclaration get(String path, RequiredPermissions needs, String summary) {
+        return inContexts(routes.get(path, needs, summary), path);
     }
 
-    /** Adds a POST route that is read-only, or that rejects changes itself on a read-only broker. */
-    RegistryRoutes post(
-            String path,
-            RequiredPermissions requiredPermissions,
-            BodySchema body,
-            ApiHandler handler,
-            String... query) {
-        routes.post(path, requiredPermissions, handler, query)
-                .body(body)
-                .inRegistry()
-                .readOnly();
-        routes.post(IN_CONTEXT + path, requiredPermissions, handler, query)
-                .body(body)
-                .inRegistry()
-                .readOnly();
-        return this;
+    /** Declares a route that takes a schema. It is read-only, or rejects changes itself on a read-only broker. */
+    RouteDeclaration postSchema(String path, RequiredPermissions needs, String summary) {
+        return inContexts(routes.post(path, needs, summary), path)
+                .readOnly()
+                .query(NORMALIZE)
+                .accepts(SchemaSubmission.class);
     }
 
-    RegistryRoutes put(
-            String path,
-            RequiredPermissions requiredPermissions,
-            BodySchema body,
-            ApiHandler handler,
-            String... query) {
-        routes.put(path, requiredPermissions, handler, query).body(body).inRegistry();
-        routes.put(IN_CONTEXT + path, requiredPermissions, handler, query)
-                .body(body)
-                .inRegistry();
-        return this;
+    RouteDeclaration put(String path, RequiredPermissions needs, String summary) {
+        return inContexts(routes.put(path, needs, summary), path);
     }
 
-    RegistryRoutes delete(String path, RequiredPermissions requiredPermissions, ApiHandler handler, String... query) {
-        routes.delete(path, requiredPermissions, handler, query).inRegistry();
-        routes.delete(IN_CONTEXT + path, requiredPermissions, handler, query).inRegistry();
-        return this;
+    RouteDeclaration delete(String path, RequiredPermissions needs, String summary) {
+        return inContexts(routes.delete(path, needs, summary), path).destructive();
+    }
+
+    /** Returns a response for a handler that other brokers or features call too. */
+    static ApiReply reply(Object body) {
+        return ApiReply.of(200, MediaTypes.SCHEMA_REGISTRY, ApiJson.write(body));
+    }
+
+    /** Returns a schema's text verbatim, for saving to a file. */
+    static ApiReply verbatim(String text) {
+        return ApiReply.of(200, MediaTypes.SCHEMA_REGISTRY, Buffer.buffer(text));
+    }
+
+    private static RouteDeclaration inContexts(RouteDeclaration route, String path) {
+        return route.alsoAt("/contexts/{context}" + path).inRegistry();
     }
 }

@@ -1,23 +1,32 @@
 package io.millrace.feature.schemas.http;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+import static io.millrace.feature.schemas.http.RegistryRoutes.DELETED;
+import static io.millrace.feature.schemas.http.RegistryRoutes.FORMAT;
+import static io.millrace.feature.schemas.http.RegistryRoutes.PAGE;
+import static io.millrace.feature.schemas.http.RegistryRoutes.SUBJECT_PREFIX;
 import static io.millrace.http.RequiredPermissions.CHECKED_BY_RESOURCE;
 import static io.millrace.http.RequiredPermissions.NONE;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.millrace.feature.schemas.coordinator.SchemaCatalog;
 import io.millrace.feature.schemas.coordinator.SchemaContent;
 import io.millrace.feature.schemas.coordinator.SchemaVersion;
 import io.millrace.feature.schemas.coordinator.SubjectName;
+import io.millrace.feature.schemas.http.SchemaJson.StoredSchema;
+import io.millrace.feature.schemas.http.SchemaJson.VersionedSchema;
 import io.millrace.feature.schemas.service.SchemaService;
-import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
+import io.millrace.http.spec.Param;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Looks up schemas by ID. A locally known ID is served immediately because it is immutable. For an unknown ID, the
@@ -31,47 +40,61 @@ final class SchemaIdResource {
 
     private final SchemaService schemas;
 
+    record SchemaById(
+            @JsonUnwrapped StoredSchema content,
+
+            @JsonProperty("maxId") @JsonInclude(NON_NULL) @Nullable
+            Integer maxId) {}
+
+    record SchemaUsage(String subject, int version) {}
+
+    record SchemaIdInContext(String context, int id) {}
+
     SchemaIdResource(SchemaService schemas) {
         this.schemas = schemas;
     }
 
     void addTo(RegistryRoutes routes) {
+        Param subject = Param.text("subject", "A subject that selects the context of the ID");
+        routes.get("/schemas/types", NONE, "Lists the supported schema types")
+                .handleList(String.class, request -> Future.succeededFuture(SchemaContent.TYPES));
+        routes.get("/schemas", CHECKED_BY_RESOURCE, "Lists up to 1,000 schemas with their text")
+                .query(SUBJECT_PREFIX, DELETED, Param.flag("latestOnly", "Whether to list only the latest versions"))
+                .query(PAGE)
+                .handleList(VersionedSchema.class, this::list);
+        routes.get("/schemas/ids/{id}", CHECKED_BY_RESOURCE, "Returns a schema by ID")
+                .query(subject, FORMAT, Param.flag("fetchMaxId", "Whether to add the highest ID of the context"))
+                .handle(SchemaById.class, this::show);
+        routes.get("/schemas/ids/{id}/schema", CHECKED_BY_RESOURCE, "Returns only the text of a schema")
+                .query(subject, FORMAT)
+                .returns(Object.class)
+                .handleRaw(request -> show(request)
+                        .map(found -> RegistryRoutes.verbatim(found.content().schema())));
         routes.get(
-                        "/schemas/types",
-                        NONE,
-                        request -> Future.succeededFuture(SchemaJson.reply(new JsonArray(SchemaContent.TYPES))))
-                .get(
-                        "/schemas",
-                        CHECKED_BY_RESOURCE,
-                        this::list,
-                        "subjectPrefix",
-                        "deleted",
-                        "latestOnly",
-                        "offset",
-                        "limit")
-                .get("/schemas/ids/{id}", CHECKED_BY_RESOURCE, this::show, "subject", "format", "fetchMaxId")
-                .get("/schemas/ids/{id}/schema", CHECKED_BY_RESOURCE, this::text, "subject", "format")
-                .get(
                         "/schemas/ids/{id}/subjects",
                         CHECKED_BY_RESOURCE,
-                        this::subjects,
-                        "subject",
-                        "deleted",
-                        "offset",
-                        "limit")
-                .get(
+                        "Lists the subjects under which a schema is registered")
+                .query(subject, DELETED)
+                .query(PAGE)
+                .handleList(String.class, this::subjects);
+        routes.get(
                         "/schemas/ids/{id}/versions",
                         CHECKED_BY_RESOURCE,
-                        this::versions,
-                        "subject",
-                        "deleted",
-                        "offset",
-                        "limit")
-                .get("/schemas/guids/{guid}", CHECKED_BY_RESOURCE, this::byGuid, "format")
-                .get("/schemas/guids/{guid}/ids", CHECKED_BY_RESOURCE, this::idsOfGuid);
+                        "Lists the subjects and versions under which a schema is registered")
+                .query(subject, DELETED)
+                .query(PAGE)
+                .handleList(SchemaUsage.class, this::versions);
+        routes.get(
+                        "/schemas/guids/{guid}",
+                        CHECKED_BY_RESOURCE,
+                        "Returns a schema by the GUID that record headers carry")
+                .query(FORMAT)
+                .handle(StoredSchema.class, this::byGuid);
+        routes.get("/schemas/guids/{guid}/ids", CHECKED_BY_RESOURCE, "Lists the ID of a schema in each context")
+                .handleList(SchemaIdInContext.class, this::idsOfGuid);
     }
 
-    private Future<ApiReply> list(ApiRequest request) {
+    private Future<List<VersionedSchema>> list(ApiRequest request) {
         boolean deleted = RegistryRequest.booleanParam(request, "deleted");
         boolean latestOnly = RegistryRequest.booleanParam(request, "latestOnly");
         String prefix = request.queryParameter("subjectPrefix").orElse("");
@@ -92,10 +115,10 @@ final class SchemaIdResource {
                         "The " + page.size() + " schemas total " + chars + " characters, but a response is limited to "
                                 + MAX_CHARS + ". Use limit= and offset= to request fewer at a time.");
             }
-            List<Future<JsonObject>> shown = page.stream()
-                    .map(version -> schemas.content(version).map(content -> SchemaJson.version(version, content)))
+            List<Future<VersionedSchema>> shown = page.stream()
+                    .map(version -> schemas.content(version).map(content -> VersionedSchema.of(version, content)))
                     .toList();
-            return Future.all(shown).map(all -> SchemaJson.reply(new JsonArray(all.list())));
+            return Future.all(shown).map(all -> all.list());
         });
     }
 
@@ -156,27 +179,16 @@ final class SchemaIdResource {
                 : Future.succeededFuture(answer.apply(known));
     }
 
-    private Future<ApiReply> show(ApiRequest request) {
+    private Future<SchemaById> show(ApiRequest request) {
         return withId(request, versions -> versions.get(0))
                 .compose(version -> schemas.content(version)
                         .compose(content -> VisibleReferences.formatted(request, schemas, version, content))
-                        .map(content -> {
-                            JsonObject json = SchemaJson.content(version, content);
-                            if (RegistryRequest.booleanParam(request, "fetchMaxId")) {
-                                json.put(
-                                        "maxId",
-                                        schemas.catalog()
-                                                .highestId(version.subject().context()));
-                            }
-                            return SchemaJson.reply(json);
-                        }));
-    }
-
-    private Future<ApiReply> text(ApiRequest request) {
-        return withId(request, versions -> versions.get(0))
-                .compose(version -> schemas.content(version)
-                        .compose(content -> VisibleReferences.formatted(request, schemas, version, content))
-                        .map(content -> SchemaJson.raw(content.text())));
+                        .map(content -> new SchemaById(
+                                StoredSchema.of(version.guid(), content),
+                                RegistryRequest.booleanParam(request, "fetchMaxId")
+                                        ? schemas.catalog()
+                                                .highestId(version.subject().context())
+                                        : null)));
     }
 
     /** The subjects that use an ID can change, unlike its schema. */
@@ -190,19 +202,21 @@ final class SchemaIdResource {
                                 .toList()));
     }
 
-    private Future<ApiReply> subjects(ApiRequest request) {
+    private Future<List<String>> subjects(ApiRequest request) {
         return usages(request)
                 .map(versions -> versions.stream()
                         .map(version -> version.subject().toString())
                         .distinct()
                         .sorted()
                         .toList())
-                .map(names -> SchemaJson.reply(new JsonArray(RegistryRequest.page(request, names))));
+                .map(names -> RegistryRequest.page(request, names));
     }
 
-    private Future<ApiReply> versions(ApiRequest request) {
+    private Future<List<SchemaUsage>> versions(ApiRequest request) {
         return usages(request)
-                .map(versions -> SchemaJson.reply(SchemaJson.subjectVersions(RegistryRequest.page(request, versions))));
+                .map(versions -> RegistryRequest.page(request, versions).stream()
+                        .map(version -> new SchemaUsage(version.subject().toString(), version.version()))
+                        .toList());
     }
 
     private Future<List<SchemaVersion>> withGuid(ApiRequest request) {
@@ -223,23 +237,17 @@ final class SchemaIdResource {
         });
     }
 
-    private Future<ApiReply> byGuid(ApiRequest request) {
+    private Future<StoredSchema> byGuid(ApiRequest request) {
         return withGuid(request)
                 .map(versions -> versions.get(0))
-                .compose(version -> schemas.content(version)
-                        .map(content -> SchemaJson.reply(SchemaJson.content(version, content))));
+                .compose(version -> schemas.content(version).map(content -> StoredSchema.of(version.guid(), content)));
     }
 
-    private Future<ApiReply> idsOfGuid(ApiRequest request) {
-        return withGuid(request).map(versions -> {
-            JsonArray ids = new JsonArray();
-            versions.stream()
-                    .map(version -> new JsonObject()
-                            .put("context", version.subject().context())
-                            .put("id", version.id()))
-                    .distinct()
-                    .forEach(ids::add);
-            return SchemaJson.reply(ids);
-        });
+    private Future<List<SchemaIdInContext>> idsOfGuid(ApiRequest request) {
+        return withGuid(request)
+                .map(versions -> versions.stream()
+                        .map(version -> new SchemaIdInContext(version.subject().context(), version.id()))
+                        .distinct()
+                        .toList());
     }
 }

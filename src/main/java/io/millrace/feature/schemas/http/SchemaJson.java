@@ -1,72 +1,119 @@
 package io.millrace.feature.schemas.http;
 
-import io.millrace.feature.schemas.coordinator.SchemaContent;
-import io.millrace.feature.schemas.coordinator.SchemaEventCodec;
-import io.millrace.feature.schemas.coordinator.SchemaVersion;
-import io.millrace.http.ApiReply;
-import io.millrace.http.MediaTypes;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.Json;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
-import java.util.List;
-import java.util.UUID;
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 
-/** Renders schemas as JSON, omitting empty fields and the type if it is Avro. Stateless. */
-final class SchemaJson {
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.millrace.feature.schemas.coordinator.SchemaContent;
+import io.millrace.feature.schemas.coordinator.SchemaVersion;
+import io.millrace.feature.schemas.type.SchemaReference;
+import io.millrace.http.json.Doc;
+import io.millrace.http.json.OneOf;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** The requests and responses that the registry's routes share with its commands. They use Confluent's field names. */
+public final class SchemaJson {
     private SchemaJson() {}
 
-    static ApiReply reply(Object json) {
-        return ApiReply.of(200, MediaTypes.SCHEMA_REGISTRY, Json.encodeToBuffer(json));
-    }
+    /** A schema as clients send it. {@link RegistryRequest} reads it, with Confluent's error codes. */
+    public record SchemaSubmission(
+            String schema,
 
-    /** Returns the schema text verbatim, for saving to a file. */
-    static ApiReply raw(String text) {
-        return ApiReply.of(200, MediaTypes.SCHEMA_REGISTRY, Buffer.buffer(text));
-    }
+            @JsonProperty("schemaType") @OneOf({"AVRO", "PROTOBUF", "JSON"}) @Nullable
+            String schemaType,
 
-    /** Renders a version with all its details. */
-    static JsonObject version(SchemaVersion version, SchemaContent content) {
-        JsonObject json = new JsonObject()
-                .put("subject", version.subject().toString())
-                .put("version", version.version())
-                .put("id", version.id());
-        json.mergeIn(content(version, content));
-        return version.deleted() ? json.put("deleted", true) : json;
-    }
+            List<SchemaReference> references,
+            @JsonInclude(NON_NULL) @Nullable Map<String, @Nullable Object> metadata,
 
-    /** Renders the schema of an ID. */
-    static JsonObject content(SchemaVersion version, SchemaContent content) {
-        return content(version.guid(), content);
-    }
+            @JsonProperty("ruleSet") @JsonInclude(NON_NULL) @Nullable
+            Map<String, @Nullable Object> ruleSet,
 
-    /** Renders the result of registering a new or existing schema. */
-    static JsonObject registered(int id, int version, SchemaContent content) {
-        return new JsonObject().put("id", id).put("version", version).mergeIn(content(content.guid(), content));
-    }
+            @Doc("Only in IMPORT mode") @JsonInclude(NON_NULL) @Nullable
+            Integer id,
 
-    private static JsonObject content(UUID guid, SchemaContent content) {
-        JsonObject json = new JsonObject().put("guid", guid.toString());
-        if (!content.type().equals(SchemaContent.AVRO)) {
-            json.put("schemaType", content.type());
+            @JsonInclude(NON_NULL) @Nullable Integer version) {
+        public static SchemaSubmission of(String schema, String type, List<SchemaReference> references) {
+            return new SchemaSubmission(schema, type, references, null, null, null, null);
         }
-        if (!content.references().isEmpty()) {
-            json.put("references", new JsonArray(SchemaEventCodec.references(content.references())));
-        }
-        if (content.metadata() != null) {
-            json.put("metadata", new JsonObject(content.metadata()));
-        }
-        if (content.ruleSet() != null) {
-            json.put("ruleSet", new JsonObject(content.ruleSet()));
-        }
-        return json.put("schema", content.text());
     }
 
-    /** Renders the subjects and versions that use a schema. */
-    static JsonArray subjectVersions(List<SchemaVersion> versions) {
-        JsonArray places = new JsonArray();
-        versions.forEach(version -> places.add(
-                new JsonObject().put("subject", version.subject().toString()).put("version", version.version())));
-        return places;
+    /** The content of a registered schema. */
+    public record StoredSchema(
+            String guid,
+
+            @Doc("Absent for Avro") @JsonProperty("schemaType") @JsonInclude(NON_NULL) @Nullable
+            String schemaType,
+
+            @JsonInclude(NON_EMPTY) List<SchemaReference> references,
+            @JsonInclude(NON_NULL) @Nullable Map<String, @Nullable Object> metadata,
+
+            @JsonProperty("ruleSet") @JsonInclude(NON_NULL) @Nullable
+            Map<String, @Nullable Object> ruleSet,
+
+            String schema) {
+        public StoredSchema {
+            references = Objects.requireNonNullElse(references, List.of());
+        }
+
+        static StoredSchema of(UUID guid, SchemaContent content) {
+            return new StoredSchema(
+                    guid.toString(),
+                    content.type().equals(SchemaContent.AVRO) ? null : content.type(),
+                    content.references(),
+                    content.metadata(),
+                    content.ruleSet(),
+                    content.text());
+        }
     }
+
+    /** A version of a subject. */
+    public record VersionedSchema(
+            String subject,
+            int version,
+            int id,
+            @JsonUnwrapped StoredSchema content,
+            @JsonInclude(NON_NULL) @Nullable Boolean deleted) {
+        static VersionedSchema of(SchemaVersion version, SchemaContent content) {
+            return new VersionedSchema(
+                    version.subject().toString(),
+                    version.version(),
+                    version.id(),
+                    StoredSchema.of(version.guid(), content),
+                    version.deleted() ? true : null);
+        }
+    }
+
+    /** The result of registering a new or existing schema. */
+    public record RegisteredSchema(
+            int id, int version, @JsonUnwrapped StoredSchema content) {
+        static RegisteredSchema of(int id, int version, SchemaContent content) {
+            return new RegisteredSchema(id, version, StoredSchema.of(content.guid(), content));
+        }
+    }
+
+    /** The result of a compatibility check. */
+    public record SchemaCompatibility(
+            @JsonProperty("is_compatible") boolean compatible,
+
+            @Doc("Only with verbose=true") @JsonInclude(NON_NULL) @Nullable
+            List<String> messages) {}
+
+    /** A page of subjects. */
+    public record SubjectList(int total, long page, long pageSize, List<SubjectSummary> subjects) {}
+
+    /** A subject and its latest version. */
+    public record SubjectSummary(
+            String subject,
+            int version,
+            int id,
+            String type,
+            @Doc("The number of versions") int versions,
+            boolean deleted,
+            String compatibility) {}
 }

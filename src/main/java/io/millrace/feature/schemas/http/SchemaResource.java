@@ -2,8 +2,10 @@ package io.millrace.feature.schemas.http;
 
 import static io.millrace.http.RequiredPermissions.NONE;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.millrace.common.Clock;
 import io.millrace.feature.SubjectRegistry;
+import io.millrace.feature.schemas.http.SchemaJson.SchemaSubmission;
 import io.millrace.feature.schemas.service.Registrations;
 import io.millrace.feature.schemas.service.SchemaRegistryModule;
 import io.millrace.feature.schemas.service.SchemaService;
@@ -15,8 +17,9 @@ import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Map;
 
 /** All routes of the schema registry. */
 public final class SchemaResource {
@@ -26,6 +29,13 @@ public final class SchemaResource {
     private final SettingResource settings;
     private final String clusterId;
     private final String version;
+
+    record RegistryIdentity(Scope scope, String id) {
+        record Scope(List<String> path, Map<String, String> clusters) {}
+    }
+
+    record RegistryVersion(
+            String version, @JsonProperty("commitId") String commitId) {}
 
     /**
      * Creates the resource.
@@ -70,40 +80,36 @@ public final class SchemaResource {
 
     /** Registers an inline schema of a produce request unless it already exists, and returns its ID. */
     public Future<Integer> register(String subject, SchemaType type, String text) {
-        return changes.register(
-                        subject, new JsonObject().put("schemaType", type.name()).put("schema", text))
+        return changes.register(subject, SchemaSubmission.of(text, type.name(), List.of()))
                 .map(SchemaResource::registeredId);
     }
 
     /** The leader's error response is rethrown with the same message. */
     private static int registeredId(ApiReply reply) {
-        JsonObject said = reply.body().toJsonObject();
+        JsonObject body = reply.body().toJsonObject();
         if (reply.status() / 100 != 2) {
             throw new RequestRejectedException(
-                    ProblemCode.ofRegistry(said.getInteger("error_code")), said.getString("message"));
+                    ProblemCode.ofRegistry(body.getInteger("error_code")), body.getString("message"));
         }
-        return said.getInteger("id");
+        return body.getInteger("id");
     }
 
     private void addDiscoveryRoutes(RegistryRoutes routes) {
-        JsonObject clusters =
-                new JsonObject().put("kafka-cluster", clusterId).put("schema-registry-cluster", clusterId);
-        JsonObject id = new JsonObject()
-                .put("scope", new JsonObject().put("path", new JsonArray()).put("clusters", clusters))
-                .put("id", "");
-        routes.get("/v1/metadata/id", NONE, request -> Future.succeededFuture(SchemaJson.reply(id)))
-                .get(
-                        "/v1/metadata/version",
-                        NONE,
-                        request -> Future.succeededFuture(SchemaJson.reply(
-                                new JsonObject().put("version", version).put("commitId", ""))))
-                .get(
+        RegistryIdentity.Scope scope = new RegistryIdentity.Scope(
+                List.of(), Map.of("kafka-cluster", clusterId, "schema-registry-cluster", clusterId));
+        routes.get("/v1/metadata/id", NONE, "Returns the cluster ID of the schema registry")
+                .handleSync(RegistryIdentity.class, request -> new RegistryIdentity(scope, ""));
+        routes.get("/v1/metadata/version", NONE, "Returns the version of the schema registry")
+                .handleSync(RegistryVersion.class, request -> new RegistryVersion(version, ""));
+        routes.get(
                         "/associations/subjects/{subject}",
                         SubjectAccess.TO_SEE,
-                        request -> Future.succeededFuture(SchemaJson.reply(new JsonArray())))
-                .get(
+                        "Lists the resources associated with a subject. The list is always empty, so clients use the subject name")
+                .handleList(JsonObject.class, request -> Future.succeededFuture(List.of()));
+        routes.get(
                         "/associations/resources/{namespace}/{resource}",
                         NONE,
-                        request -> Future.succeededFuture(SchemaJson.reply(new JsonArray())));
+                        "Lists the subjects associated with a topic. The list is always empty, so clients use the topic name")
+                .handleList(JsonObject.class, request -> Future.succeededFuture(List.of()));
     }
 }

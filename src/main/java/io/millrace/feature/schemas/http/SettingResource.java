@@ -6,6 +6,7 @@ import static io.millrace.security.access.Operation.ALTER;
 import static io.millrace.security.access.Operation.ALTER_CONFIGS;
 import static io.millrace.security.access.Operation.DESCRIBE_CONFIGS;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.millrace.feature.schemas.coordinator.RegistryMode;
 import io.millrace.feature.schemas.coordinator.RegistrySettings;
 import io.millrace.feature.schemas.coordinator.SchemaCatalog;
@@ -16,19 +17,22 @@ import io.millrace.feature.schemas.coordinator.SchemaCommand.SetMode;
 import io.millrace.feature.schemas.coordinator.SchemaCommand.UpdateConfig;
 import io.millrace.feature.schemas.coordinator.SubjectName;
 import io.millrace.feature.schemas.service.SchemaService;
+import io.millrace.feature.schemas.type.CompatibilityLevel;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
+import io.millrace.http.RequiredPermissions;
 import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
+import io.millrace.http.spec.Param;
 import io.millrace.security.access.Operation;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +42,18 @@ final class SettingResource {
     private final RegistryLeader leader;
     private final ApiHandler configure;
     private final ApiHandler setMode;
+
+    record RegistryModeSetting(RegistryMode mode) {}
+
+    /** {@link RequestedSettings} reads this body, because a null removes a config and an absent field keeps it. */
+    record RegistryConfigUpdate(
+            @Nullable CompatibilityLevel compatibility,
+            @Nullable Boolean normalize,
+            @JsonProperty("compatibilityGroup") @Nullable String compatibilityGroup,
+            @JsonProperty("defaultMetadata") @Nullable JsonObject defaultMetadata,
+            @JsonProperty("overrideMetadata") @Nullable JsonObject overrideMetadata,
+            @JsonProperty("defaultRuleSet") @Nullable JsonObject defaultRuleSet,
+            @JsonProperty("overrideRuleSet") @Nullable JsonObject overrideRuleSet) {}
 
     SettingResource(SchemaService schemas, RegistryLeader leader) {
         this.schemas = schemas;
@@ -55,35 +71,70 @@ final class SettingResource {
     }
 
     void addTo(RegistryRoutes routes) {
-        ApiHandler forgetConfig = leader.onLeader("schema-forget-config", false, this::deleteConfig);
-        ApiHandler forgetMode = leader.onLeader("schema-forget-mode", false, this::deleteMode);
-        for (String of : new String[] {"", "/{subject}"}) {
-            routes.get("/config" + of, SubjectAccess.toConfig(DESCRIBE_CONFIGS), this::config, "defaultToGlobal")
-                    .put("/config" + of, SubjectAccess.toConfig(ALTER_CONFIGS), RegistryRoutes.CONFIG, configure)
-                    .delete("/config" + of, SubjectAccess.toConfig(ALTER_CONFIGS), forgetConfig)
-                    .get("/mode" + of, SubjectAccess.toConfig(DESCRIBE_CONFIGS), this::mode, "defaultToGlobal")
-                    .put("/mode" + of, SubjectAccess.toConfig(ALTER_CONFIGS), RegistryRoutes.MODE, setMode, "force")
-                    .delete("/mode" + of, SubjectAccess.toConfig(ALTER_CONFIGS), forgetMode, "recursive");
+        ApiHandler deleteConfig = leader.onLeader("schema-forget-config", false, this::deleteConfig);
+        ApiHandler deleteMode = leader.onLeader("schema-forget-mode", false, this::deleteMode);
+        RequiredPermissions describe = SubjectAccess.toConfig(DESCRIBE_CONFIGS);
+        RequiredPermissions alter = SubjectAccess.toConfig(ALTER_CONFIGS);
+        Param inherited = Param.flag("defaultToGlobal", "Whether to return the inherited value if none is set");
+        for (String of : List.of("", "/{subject}")) {
+            String scope = of.isEmpty() ? "the registry" : "a subject";
+            // A config also has the fields that another registry has stored in it.
+            routes.get("/config" + of, describe, "Returns the compatibilityLevel and other configs of " + scope)
+                    .query(inherited)
+                    .returns(JsonObject.class)
+                    .handleRaw(this::config);
+            routes.put("/config" + of, alter, "Sets the compatibility config of " + scope)
+                    .dryRun()
+                    .accepts(RegistryConfigUpdate.class)
+                    .returns(JsonObject.class)
+                    .handleRaw(configure);
+            routes.delete("/config" + of, alter, "Resets the compatibility config of " + scope)
+                    .returns(JsonObject.class)
+                    .handleRaw(deleteConfig);
+            routes.get(
+                            "/mode" + of,
+                            describe,
+                            "Returns the mode of " + scope + ", which controls whether schemas can be registered")
+                    .query(inherited)
+                    .returns(RegistryModeSetting.class)
+                    .handleRaw(this::mode);
+            routes.put(
+                            "/mode" + of,
+                            alter,
+                            "Sets the mode of " + scope
+                                    + ". Without force, IMPORT permanently deletes its soft-deleted versions")
+                    .destructive()
+                    .query(Param.flag("force", "Whether to allow IMPORT although schemas exist"))
+                    .accepts(RegistryModeSetting.class)
+                    .returns(RegistryModeSetting.class)
+                    .handleRaw(setMode);
+            routes.delete("/mode" + of, alter, "Resets the mode of " + scope)
+                    .query(Param.flag("recursive", "Whether to also reset the modes of a context's subjects"))
+                    .returns(RegistryModeSetting.class)
+                    .handleRaw(deleteMode);
         }
     }
 
     /** Adds the routes for managing contexts, which are not scoped to a context. */
     void addTo(RouteTable.Builder routes) {
-        routes.get("/contexts", CHECKED_BY_RESOURCE, this::contexts, "offset", "limit", "contextPrefix")
+        routes.get("/contexts", CHECKED_BY_RESOURCE, "Lists the contexts of the schema registry")
                 .inRegistry()
-                .delete(
-                        "/contexts/{context}",
-                        onCluster(ALTER),
-                        leader.onLeader("schema-delete-context", false, this::deleteContext))
-                .inRegistry();
+                .query(RegistryRoutes.PAGE)
+                .query(Param.text("contextPrefix", "Selects the contexts with this prefix"))
+                .handleList(String.class, this::contexts);
+        routes.delete("/contexts/{context}", onCluster(ALTER), "Deletes a context that has no subjects")
+                .inRegistry()
+                .destructive()
+                .via(handler -> leader.onLeader("schema-delete-context", false, handler))
+                .handle(Void.class, this::deleteContext);
     }
 
     private Future<ApiReply> config(ApiRequest request) {
         SubjectName scope = RegistryRequest.scope(request);
-        boolean inForce = scope.isContext() || RegistryRequest.booleanParam(request, "defaultToGlobal");
+        boolean effective = scope.isContext() || RegistryRequest.booleanParam(request, "defaultToGlobal");
         return schemas.currentView().map(view -> {
             RegistrySettings settings = view.catalog().settings();
-            if (!inForce && settings.config(scope).isEmpty()) {
+            if (!effective && settings.config(scope).isEmpty()) {
                 throw RegistryNotFound.error(
                         view,
                         ProblemCode.NO_COMPATIBILITY,
@@ -92,7 +143,7 @@ final class SettingResource {
                                 + " effective level.");
             }
             JsonObject json = new JsonObject(settings.effectiveConfig(scope));
-            return SchemaJson.reply(json.put(
+            return RegistryRoutes.reply(json.put(
                     RegistrySettings.COMPATIBILITY,
                     settings.compatibility(scope).name()));
         });
@@ -100,7 +151,7 @@ final class SettingResource {
 
     private Future<ApiReply> configure(ApiRequest request) {
         Map<String, @Nullable Object> changes = RequestedSettings.of(RegistryRequest.body(request));
-        return schemas.submit(new UpdateConfig(RegistryRequest.scope(request), changes))
+        return schemas.submit(new UpdateConfig(RegistryRequest.scope(request), changes), request.dryRun())
                 .map(RegistryProblems::valueOf)
                 .map(SettingResource::asRequested);
     }
@@ -108,21 +159,21 @@ final class SettingResource {
     private static ApiReply asRequested(Map<String, @Nullable Object> settings) {
         JsonObject json = new JsonObject(new LinkedHashMap<>(settings));
         Object level = json.remove(RegistrySettings.COMPATIBILITY);
-        return SchemaJson.reply(level == null ? json : json.put(RequestedSettings.LEVEL_IN_REQUESTS, level));
+        return RegistryRoutes.reply(level == null ? json : json.put(RequestedSettings.LEVEL_IN_REQUESTS, level));
     }
 
     private Future<ApiReply> deleteConfig(ApiRequest request) {
-        return schemas.submit(new DeleteConfig(RegistryRequest.scope(request)))
+        return schemas.submit(new DeleteConfig(RegistryRequest.scope(request)), request.dryRun())
                 .map(RegistryProblems::valueOf)
-                .map(before -> SchemaJson.reply(new JsonObject(new LinkedHashMap<>(before))));
+                .map(RegistryRoutes::reply);
     }
 
     private Future<ApiReply> mode(ApiRequest request) {
         SubjectName scope = RegistryRequest.scope(request);
-        boolean inForce = scope.isContext() || RegistryRequest.booleanParam(request, "defaultToGlobal");
+        boolean effective = scope.isContext() || RegistryRequest.booleanParam(request, "defaultToGlobal");
         return schemas.currentView().map(view -> {
             RegistrySettings settings = view.catalog().settings();
-            if (!inForce && settings.mode(scope).isEmpty()) {
+            if (!effective && settings.mode(scope).isEmpty()) {
                 throw RegistryNotFound.error(
                         view,
                         ProblemCode.NO_MODE,
@@ -134,24 +185,33 @@ final class SettingResource {
     }
 
     private static ApiReply reply(RegistryMode mode) {
-        return SchemaJson.reply(new JsonObject().put("mode", mode.name()));
+        return RegistryRoutes.reply(new RegistryModeSetting(mode));
     }
 
     private Future<ApiReply> setMode(ApiRequest request) {
-        String name = String.valueOf(RegistryRequest.body(request).get("mode"));
+        Map<String, @Nullable Object> body = RegistryRequest.body(request);
+        String name = String.valueOf(body.get("mode"));
         RegistryMode mode = RegistryMode.fromName(name)
                 .orElseThrow(() -> new RequestRejectedException(
                         ProblemCode.INVALID_MODE,
                         "Unknown mode '" + name + "'. Valid values: " + Arrays.toString(RegistryMode.values()) + "."));
-        return schemas.submit(new SetMode(
-                        RegistryRequest.scope(request), mode, RegistryRequest.booleanParam(request, "force")))
+        if (body.size() > 1) {
+            throw new RequestRejectedException(
+                    ProblemCode.UNKNOWN_FIELD,
+                    "The request body must contain only the field 'mode'. Pass force and dry_run in the query.");
+        }
+        return schemas.submit(
+                        new SetMode(RegistryRequest.scope(request), mode, RegistryRequest.strictFlag(request, "force")),
+                        request.dryRun())
                 .map(RegistryProblems::valueOf)
                 .map(SettingResource::reply);
     }
 
     private Future<ApiReply> deleteMode(ApiRequest request) {
-        return schemas.submit(new DeleteMode(
-                        RegistryRequest.scope(request), RegistryRequest.booleanParam(request, "recursive")))
+        return schemas.submit(
+                        new DeleteMode(
+                                RegistryRequest.scope(request), RegistryRequest.strictFlag(request, "recursive")),
+                        request.dryRun())
                 .map(RegistryProblems::valueOf)
                 .map(SettingResource::reply);
     }
@@ -164,19 +224,19 @@ final class SettingResource {
                         .anyMatch(subject -> SubjectAccess.canSee(request.permissions(), subject));
     }
 
-    private Future<ApiReply> contexts(ApiRequest request) {
+    private Future<List<String>> contexts(ApiRequest request) {
         String prefix = request.queryParameter("contextPrefix").orElse("");
         return schemas.currentView()
                 .map(view -> view.catalog().contexts().stream()
                         .filter(context -> context.startsWith(prefix))
                         .filter(context -> isVisible(request, view.catalog(), new SubjectName(context, "")))
                         .toList())
-                .map(contexts -> SchemaJson.reply(new JsonArray(RegistryRequest.page(request, contexts))));
+                .map(contexts -> RegistryRequest.page(request, contexts));
     }
 
-    private Future<ApiReply> deleteContext(ApiRequest request) {
-        return schemas.submit(new DeleteContext(RegistryRequest.context(request).context()))
+    private Future<Void> deleteContext(ApiRequest request) {
+        return schemas.submit(new DeleteContext(RegistryRequest.context(request).context()), request.dryRun())
                 .map(RegistryProblems::valueOf)
-                .map(known -> ApiReply.noContent());
+                .mapEmpty();
     }
 }

@@ -6,13 +6,13 @@ import io.millrace.feature.schemas.coordinator.SchemaCatalog;
 import io.millrace.feature.schemas.coordinator.SchemaVersion;
 import io.millrace.feature.schemas.coordinator.SubjectName;
 import io.millrace.feature.schemas.coordinator.SubjectVersions;
+import io.millrace.feature.schemas.http.SchemaJson.SubjectList;
+import io.millrace.feature.schemas.http.SchemaJson.SubjectSummary;
 import io.millrace.feature.schemas.service.SchemaService;
-import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
+import io.millrace.http.Page;
 import io.millrace.http.RouteTable;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Locale;
 
@@ -31,10 +31,16 @@ final class SubjectListing {
     }
 
     void addTo(RouteTable.Builder routes) {
-        routes.get("/admin/subjects", CHECKED_BY_RESOURCE, this::list, "search", "deleted", "page", "page_size");
+        routes.get(
+                        "/admin/subjects",
+                        CHECKED_BY_RESOURCE,
+                        "Lists subjects with their latest version, without the schema text")
+                .query(Page.QUERY)
+                .query(RegistryRoutes.DELETED)
+                .handle(SubjectList.class, this::list);
     }
 
-    private Future<ApiReply> list(ApiRequest request) {
+    private Future<SubjectList> list(ApiRequest request) {
         String search = request.queryParameter("search").orElse("").toLowerCase(Locale.ROOT);
         boolean deleted = request.queryFlag("deleted");
         long page = request.queryNumber("page", 1, 1, Integer.MAX_VALUE);
@@ -45,29 +51,28 @@ final class SubjectListing {
                             subject.toString().toLowerCase(Locale.ROOT).contains(search))
                     .filter(subject -> SubjectAccess.canSee(request.permissions(), subject))
                     .toList();
-            JsonArray subjects = new JsonArray();
-            found.stream()
-                    .skip((page - 1) * size)
-                    .limit(size)
-                    .forEach(subject -> subjects.add(row(view.catalog(), subject)));
-            return ApiReply.json(new JsonObject()
-                    .put("total", found.size())
-                    .put("page", page)
-                    .put("page_size", size)
-                    .put("subjects", subjects));
+            return new SubjectList(
+                    found.size(),
+                    page,
+                    size,
+                    found.stream()
+                            .skip((page - 1) * size)
+                            .limit(size)
+                            .map(subject -> row(view.catalog(), subject))
+                            .toList());
         });
     }
 
-    private static JsonObject row(SchemaCatalog catalog, SubjectName subject) {
+    private static SubjectSummary row(SchemaCatalog catalog, SubjectName subject) {
         SubjectVersions versions = catalog.versions(subject);
         SchemaVersion newest = versions.latest().or(() -> versions.newest(true)).orElseThrow();
-        return new JsonObject()
-                .put("subject", subject.toString())
-                .put("version", newest.version())
-                .put("id", newest.id())
-                .put("type", newest.type())
-                .put("versions", versions.all(newest.deleted()).size())
-                .put("deleted", newest.deleted())
-                .put("compatibility", catalog.settings().compatibility(subject).name());
+        return new SubjectSummary(
+                subject.toString(),
+                newest.version(),
+                newest.id(),
+                newest.type(),
+                versions.all(newest.deleted()).size(),
+                newest.deleted(),
+                catalog.settings().compatibility(subject).name());
     }
 }

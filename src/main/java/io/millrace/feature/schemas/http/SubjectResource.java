@@ -1,5 +1,9 @@
 package io.millrace.feature.schemas.http;
 
+import static io.millrace.feature.schemas.http.RegistryRoutes.DELETED;
+import static io.millrace.feature.schemas.http.RegistryRoutes.FORMAT;
+import static io.millrace.feature.schemas.http.RegistryRoutes.PAGE;
+import static io.millrace.feature.schemas.http.RegistryRoutes.SUBJECT_PREFIX;
 import static io.millrace.http.RequiredPermissions.CHECKED_BY_RESOURCE;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
@@ -8,13 +12,13 @@ import io.millrace.feature.schemas.coordinator.SchemaContent;
 import io.millrace.feature.schemas.coordinator.SchemaVersion;
 import io.millrace.feature.schemas.coordinator.SubjectName;
 import io.millrace.feature.schemas.coordinator.SubjectVersions;
+import io.millrace.feature.schemas.http.SchemaJson.VersionedSchema;
 import io.millrace.feature.schemas.service.RegistryView;
 import io.millrace.feature.schemas.service.SchemaService;
-import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
+import io.millrace.http.spec.Param;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,52 +38,51 @@ final class SubjectResource {
     }
 
     void addTo(RegistryRoutes routes) {
-        routes.get(
-                        "/subjects",
-                        CHECKED_BY_RESOURCE,
-                        this::list,
-                        "subjectPrefix",
-                        "deleted",
-                        "deletedOnly",
-                        "offset",
-                        "limit")
-                .post(
+        String version = "/subjects/{subject}/versions/{version}";
+        Param deletedOnly = Param.flag("deletedOnly", "Whether to list only soft-deleted entries");
+        routes.get("/subjects", CHECKED_BY_RESOURCE, "Lists the subjects in the schema registry")
+                .query(SUBJECT_PREFIX, DELETED, deletedOnly)
+                .query(PAGE)
+                .handleList(String.class, this::list);
+        routes.postSchema(
                         "/subjects/{subject}",
                         SubjectAccess.toSubject(DESCRIBE),
-                        RegistryRoutes.SCHEMA,
-                        this::lookUp,
-                        "normalize",
-                        "deleted")
-                .get(
+                        "Looks up the version under which a schema is registered in a subject")
+                .query(DELETED)
+                .handle(VersionedSchema.class, this::lookUp);
+        routes.get(
                         "/subjects/{subject}/metadata",
                         SubjectAccess.TO_SEE,
-                        this::withMetadata,
-                        "key",
-                        "value",
-                        "deleted")
-                .get(
-                        "/subjects/{subject}/versions",
+                        "Returns the latest version that has the specified metadata properties")
+                .query(
+                        Param.text("key", "The name of a property. Repeatable"),
+                        Param.text("value", "Its value"),
+                        DELETED)
+                .handle(VersionedSchema.class, this::withMetadata);
+        routes.get("/subjects/{subject}/versions", SubjectAccess.TO_SEE, "Lists the versions of a subject")
+                .query(DELETED, deletedOnly)
+                .query(PAGE)
+                .handleList(Integer.class, this::versions);
+        routes.get(
+                        version,
                         SubjectAccess.TO_SEE,
-                        this::versions,
-                        "deleted",
-                        "deletedOnly",
-                        "offset",
-                        "limit")
-                .get("/subjects/{subject}/versions/{version}", SubjectAccess.TO_SEE, this::version, "deleted", "format")
-                .get(
-                        "/subjects/{subject}/versions/{version}/schema",
+                        "Returns a version of a subject. Use latest for the most recent version")
+                .query(DELETED, FORMAT)
+                .handle(VersionedSchema.class, this::version);
+        routes.get(version + "/schema", SubjectAccess.TO_SEE, "Returns only the schema text of a version")
+                .query(DELETED, FORMAT)
+                .returns(Object.class)
+                .handleRaw(request -> version(request)
+                        .map(found -> RegistryRoutes.verbatim(found.content().schema())));
+        routes.get(
+                        version + "/referencedby",
                         SubjectAccess.TO_SEE,
-                        this::text,
-                        "deleted",
-                        "format")
-                .get(
-                        "/subjects/{subject}/versions/{version}/referencedby",
-                        SubjectAccess.TO_SEE,
-                        this::referrers,
-                        "deleted");
+                        "Lists the IDs of the schemas that reference a version")
+                .query(DELETED)
+                .handleList(Integer.class, this::referrers);
     }
 
-    private Future<ApiReply> list(ApiRequest request) {
+    private Future<List<String>> list(ApiRequest request) {
         String prefix = request.queryParameter("subjectPrefix")
                 .orElse(request.path().containsKey("context") ? "" : ALL_CONTEXTS);
         boolean deletedOnly = RegistryRequest.booleanParam(request, "deletedOnly");
@@ -91,7 +94,7 @@ final class SubjectResource {
                     .filter(subject -> SubjectAccess.canSee(request.permissions(), subject))
                     .map(SubjectName::toString)
                     .toList();
-            return SchemaJson.reply(new JsonArray(RegistryRequest.page(request, names)));
+            return RegistryRequest.page(request, names);
         });
     }
 
@@ -107,7 +110,7 @@ final class SubjectResource {
                 .toList();
     }
 
-    private Future<ApiReply> lookUp(ApiRequest request) {
+    private Future<VersionedSchema> lookUp(ApiRequest request) {
         SubjectName subject = RegistryRequest.subject(request);
         SchemaContent content =
                 VisibleReferences.authorize(request, subject, RegistryRequest.content(RegistryRequest.body(request)));
@@ -116,18 +119,18 @@ final class SubjectResource {
             requireVersions(view, subject, deleted);
             return schemas.find(subject, content, RegistryRequest.booleanParam(request, "normalize"), deleted)
                     .map(RegistryProblems::valueOf)
-                    .compose(found -> versionReply(found.orElseThrow(() -> RegistryNotFound.error(
+                    .compose(found -> withContent(found.orElseThrow(() -> RegistryNotFound.error(
                             view,
                             ProblemCode.SCHEMA_NOT_FOUND,
                             "The schema is not registered under subject " + subject + "."))));
         });
     }
 
-    private Future<ApiReply> versionReply(SchemaVersion version) {
-        return schemas.content(version).map(content -> SchemaJson.reply(SchemaJson.version(version, content)));
+    private Future<VersionedSchema> withContent(SchemaVersion version) {
+        return schemas.content(version).map(content -> VersionedSchema.of(version, content));
     }
 
-    private Future<ApiReply> versions(ApiRequest request) {
+    private Future<List<Integer>> versions(ApiRequest request) {
         SubjectName subject = RegistryRequest.subject(request);
         boolean deletedOnly = RegistryRequest.booleanParam(request, "deletedOnly");
         boolean deleted = deletedOnly || RegistryRequest.booleanParam(request, "deleted");
@@ -136,7 +139,7 @@ final class SubjectResource {
                     .filter(version -> !deletedOnly || version.deleted())
                     .map(SchemaVersion::version)
                     .toList();
-            return SchemaJson.reply(new JsonArray(RegistryRequest.page(request, numbers)));
+            return RegistryRequest.page(request, numbers);
         });
     }
 
@@ -164,23 +167,15 @@ final class SubjectResource {
                         "Version " + number.orElse(0) + " of subject " + subject + " does not exist."));
     }
 
-    private Future<ApiReply> version(ApiRequest request) {
+    private Future<VersionedSchema> version(ApiRequest request) {
         return schemas.currentView()
                 .map(view -> version(view, request))
                 .compose(version -> schemas.content(version)
                         .compose(content -> VisibleReferences.formatted(request, schemas, version, content))
-                        .map(content -> SchemaJson.reply(SchemaJson.version(version, content))));
+                        .map(content -> VersionedSchema.of(version, content)));
     }
 
-    private Future<ApiReply> text(ApiRequest request) {
-        return schemas.currentView()
-                .map(view -> version(view, request))
-                .compose(version -> schemas.content(version)
-                        .compose(content -> VisibleReferences.formatted(request, schemas, version, content))
-                        .map(content -> SchemaJson.raw(content.text())));
-    }
-
-    private Future<ApiReply> referrers(ApiRequest request) {
+    private Future<List<Integer>> referrers(ApiRequest request) {
         return schemas.currentView().map(view -> {
             SchemaVersion version = version(view, request);
             Set<Integer> ids = view.catalog().referrers(version.subject(), version.version()).stream()
@@ -189,19 +184,19 @@ final class SubjectResource {
                     .filter(referrer -> !referrer.deleted() || RegistryRequest.booleanParam(request, "deleted"))
                     .map(SchemaVersion::id)
                     .collect(Collectors.toCollection(TreeSet::new));
-            return SchemaJson.reply(new JsonArray(List.copyOf(ids)));
+            return List.copyOf(ids);
         });
     }
 
     /** Returns the latest version with the properties in the query: {@code key=a&value=1&key=b&value=2}. */
-    private Future<ApiReply> withMetadata(ApiRequest request) {
+    private Future<VersionedSchema> withMetadata(ApiRequest request) {
         SubjectName subject = RegistryRequest.subject(request);
         Map<String, String> wanted = RegistryRequest.properties(request);
         boolean deleted = RegistryRequest.booleanParam(request, "deleted");
         return schemas.currentView().compose(view -> {
             List<SchemaVersion> versions =
                     requireVersions(view, subject, deleted).all(deleted);
-            return versionReply(versions.stream()
+            return withContent(versions.stream()
                     .filter(version -> version.properties().entrySet().containsAll(wanted.entrySet()))
                     .reduce((older, newer) -> newer)
                     .orElseThrow(() -> RegistryNotFound.error(

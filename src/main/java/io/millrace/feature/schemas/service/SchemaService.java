@@ -220,6 +220,11 @@ public final class SchemaService {
                 : shard.get().submit(command).map(SchemaService::toResult);
     }
 
+    /** Submits a command, or only evaluates it. */
+    public <T> Future<RegistryResult<T>> submit(SchemaCommand<T> command, boolean dryRun) {
+        return submit(dryRun ? new SchemaCommand.DryRun<>(command) : command);
+    }
+
     private static <T> RegistryResult<T> toResult(Outcome<RegistryResult<T>> outcome) {
         if (outcome instanceof Outcome.Done<RegistryResult<T>> done) {
             return done.value();
@@ -234,7 +239,7 @@ public final class SchemaService {
 
     /** Soft-deletes a version, by default the latest, or permanently deletes a soft-deleted one. */
     public Future<RegistryResult<Integer>> deleteVersion(
-            SubjectName subject, Optional<Integer> number, boolean permanent) {
+            SubjectName subject, Optional<Integer> number, boolean permanent, boolean dryRun) {
         return replica.catchUp().compose(caughtUp -> {
             var versions = replica.catalog().versions(subject);
             Optional<SchemaVersion> found = number.isEmpty() ? versions.newest(permanent) : versions.find(number.get());
@@ -252,9 +257,10 @@ public final class SchemaService {
             }
             int version = found.get().version();
             return permanent
-                    ? submit(new SchemaCommand.DeleteVersion(subject, version, null))
+                    ? submit(new SchemaCommand.DeleteVersion(subject, version, null), dryRun)
                     : texts.of(found.get())
-                            .compose(content -> submit(new SchemaCommand.DeleteVersion(subject, version, content)));
+                            .compose(content ->
+                                    submit(new SchemaCommand.DeleteVersion(subject, version, content), dryRun));
         });
     }
 }

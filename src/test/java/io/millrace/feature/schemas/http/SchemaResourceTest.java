@@ -321,4 +321,37 @@ class SchemaResourceTest {
                     .isEqualTo(403);
         }
     }
+
+    @Test
+    void changesNothingInADryRunOrWithAnUnknownParameter() {
+        registry.register("dry-value", NARROW);
+        registry.send("PUT", "/config/dry-value", "{\"compatibility\":\"FULL\"}");
+        registry.send("PUT", "/mode/dry-value", "{\"mode\":\"READWRITE\"}");
+
+        for (String path : List.of(
+                "/subjects/dry-value", "/subjects/dry-value/versions/1", "/config/dry-value", "/mode/dry-value")) {
+            assertThat(registry.send("DELETE", path + "?dry_run=true", "").status())
+                    .as(path)
+                    .isEqualTo(200);
+            assertThat(registry.send("DELETE", path + "?dry_run=true", "{}").status())
+                    .as(path)
+                    .isEqualTo(200);
+            assertThat(registry.send("DELETE", path + "?dryrun=true", "").status())
+                    .as(path)
+                    .isBetween(400, 422);
+            assertThat(registry.send("DELETE", path + "?permanent=yes", "").status())
+                    .as(path)
+                    .isBetween(400, 422);
+            assertThat(registry.send("DELETE", path, "{\"dry_run\":true}").status())
+                    .as(path)
+                    .isBetween(400, 422);
+        }
+        registry.send("PUT", "/mode/dry-value?dry_run=true", "{\"mode\":\"READONLY\"}");
+
+        assertThat(code(registry.send("DELETE", "/subjects/dry-value?permanent=True&dry_run=true", "")))
+                .isEqualTo(40405);
+        assertThat(registry.get("/subjects/dry-value/versions").body()).isEqualTo("[1]");
+        assertThat(registry.get("/config/dry-value").body()).contains("FULL");
+        assertThat(registry.get("/mode/dry-value").body()).contains("READWRITE");
+    }
 }
