@@ -4,8 +4,10 @@ import { get, path, remove } from '../lib/api.js';
 import { useLoad } from '../lib/load.js';
 import { Link, setQuery, useQuery } from '../lib/router.js';
 import { duration, plural, time } from '../lib/format.js';
+import { preview } from '../lib/payload.js';
 import { Page } from '../components/Page.js';
 import { PlanDialog } from '../components/PlanDialog.js';
+import { SearchBox } from '../components/SearchBox.js';
 import { Table } from '../components/Table.js';
 import { ChangeButton, PageHead } from '../components/parts.js';
 import { Empty, Loaded, Problem } from '../components/states.js';
@@ -17,27 +19,42 @@ const untilDue = (ms) => (ms > Date.now() ? `in ${duration(ms - Date.now())}` : 
 const recordLink = (topic, { partition, offset }) => html`<${Link}
   href=${messagesHref(topic, { at: `${partition}:${offset}`, partitions: partition, mode: 'oldest', from: `offset:${offset}` })}>${partition}:${offset}<//>`;
 
+function content(payload) {
+  if (!payload) return '';
+  const text = preview({ size: 0, ...payload }) + (payload.truncated ? '…' : '');
+  return payload.format === 'null' ? html`<span class="quiet">null</span>` : html`<span class="mono" title=${text}>${text}</span>`;
+}
+
+/** A search that has not reached the end can return an empty page with a cursor. */
+function NoRecords({ search, more }) {
+  if (more) return html`<${Empty} icon="search" title="No matches so far">Choose Next page to search the records that are due later.<//>`;
+  if (search) return html`<${Empty} icon="search" title="No matching records">The search covers the keys, values and headers of pending records.<//>`;
+  return html`<${Empty} icon="clock" title="No pending records">Produce a record with a <code>deliver-at</code> or <code>deliver-after</code> header to this topic.<//>`;
+}
+
 const columns = (topic, cancel) => [
-  { key: 'due', title: 'Due', width: '300px', cell: ({ due_ms: ms }) => html`${time(ms)} <span class="quiet">${untilDue(ms)}</span>` },
-  { key: 'record', title: 'Record', width: '150px', about: 'Partition and offset', cell: (record) => recordLink(topic, record) },
-  { key: 'id', title: 'ID', cell: ({ id }) => id },
-  { key: 'repeats', title: 'Repeats', cell: ({ repeats }) => repeats },
+  { key: 'due', title: 'Due', width: '270px', cell: ({ due_ms: ms }) => html`${time(ms)} <span class="quiet">${untilDue(ms)}</span>` },
+  { key: 'record', title: 'Record', width: '100px', about: 'Partition and offset', cell: (record) => recordLink(topic, record) },
+  { key: 'key', title: 'Key', width: '130px', cell: ({ key }) => content(key) },
+  { key: 'value', title: 'Value', cell: ({ value }) => content(value) },
+  { key: 'id', title: 'ID', width: '130px', cell: ({ id }) => id },
+  { key: 'repeats', title: 'Repeats', width: '150px', cell: ({ repeats }) => html`<span title=${repeats}>${repeats}</span>` },
   { key: 'cancel', title: 'Actions', hidden: true, stays: true, width: '110px', cell: (record) => html`<${ChangeButton} needs=${{ topic: 'WRITE', of: topic }}
     onClick=${() => cancel(record)} aria-label="Cancel ${record.partition}:${record.offset}">Cancel<//>` },
 ];
 
 function CancelDialog({ topic, record, onDone, onClose }) {
-  const run = (dryRun) => (dryRun ? Promise.resolve(record) : remove(path`/admin/schedules/${topic}/${record.partition}/${record.offset}`));
+  const run = (dryRun) => remove(path`/admin/schedules/${topic}/${record.partition}/${record.offset}`, { dry_run: dryRun });
   const plan = () => html`The record at offset ${record.offset} of ${topic}-${record.partition}, which is due at ${time(record.due_ms)}, will not be delivered${record.repeats && ' again'}.`;
   return html`<${PlanDialog} danger title="Cancel delivery" action="Cancel delivery" run=${run} plan=${plan} done="Delivery canceled" onDone=${onDone} onClose=${onClose} />`;
 }
 
 /** The pending records of one schedule topic, in the order of their due times. */
 export default function SchedulePage({ params: { topic } }) {
-  const [{ cursor = '' }] = useQuery();
+  const [{ cursor = '', search = '' }] = useQuery();
   const [canceling, setCanceling] = useState(null);
   const schedules = useSchedules();
-  const load = useLoad((signal) => get(path`/admin/schedules/${topic}`, { cursor }, signal), [topic, cursor], { everyMs: 5_000 });
+  const load = useLoad((signal) => get(path`/admin/schedules/${topic}`, { cursor, search, content: true }, signal), [topic, cursor, search], { everyMs: search ? 60_000 : 5_000 });
   const schedule = schedules.value?.schedules.find((each) => each.topic === topic);
   const about = schedule ? html`${plural(schedule.pending, 'pending record')}${schedule.target && html` for ${topicLink(schedule.target)}`} ${state(schedule)}` : ' ';
   return html`<${Page}>
@@ -47,8 +64,9 @@ export default function SchedulePage({ params: { topic } }) {
       ${messagesButton(topic)}
     <//>
     ${schedule?.error && html`<${Problem} error=${{ message: schedule.error }} />`}
+    <div class="bar"><${SearchBox} label="Search pending records" value=${search} onSearch=${(text) => setQuery({ search: text, cursor: '' })} /></div>
     <${Loaded} from=${load} what="Loading pending records">${() => (load.value.records.length === 0
-      ? html`<${Empty} icon="clock" title="No pending records">Produce a record with a <code>deliver-at</code> or <code>deliver-after</code> header to this topic.<//>`
+      ? html`<${NoRecords} search=${search} more=${load.value.cursor} />`
       : html`<${Table} label="Pending records" columns=${columns(topic, setCanceling)} rows=${load.value.records} rowKey=${({ partition, offset }) => `${partition}:${offset}`} />`)}<//>
     ${canceling && html`<${CancelDialog} topic=${topic} record=${canceling} onDone=${() => [load, schedules].forEach(({ reload }) => reload())} onClose=${() => setCanceling(null)} />`}
   <//>`;

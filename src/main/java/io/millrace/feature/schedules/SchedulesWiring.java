@@ -15,6 +15,7 @@ import io.millrace.feature.schedules.runtime.ScheduleQueries;
 import io.millrace.feature.schedules.runtime.Schedules;
 import io.millrace.http.RouteTable;
 import io.millrace.http.alert.AlertSource;
+import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.metadata.runtime.ImageListener;
 import io.millrace.partition.retention.PartitionHold;
 import io.millrace.partition.service.ProduceValidator;
@@ -72,7 +73,9 @@ final class SchedulesWiring implements BrokerFeature {
         new LeaderRequests(
                         context.controller(),
                         new ScheduleQueries(schedules),
-                        context.broker().clock())
+                        context.broker().clock(),
+                        context.extensions().find(PayloadCodec.class).orElse(PayloadCodec.plain()),
+                        http.scanWorkers())
                 .registerWith(http.brokers());
         new ScheduleResource(context.controller(), http.forwarded(), http.brokers()).addTo(routes);
     }

@@ -21,7 +21,7 @@ class SchedulePagesIT {
                 {"topic_name": "reminders-later", "partitions_count": 1, "configs": {"schedule.target": "reminders"}}""");
         assertThat(created.status()).as(created.body()).isEqualTo(201);
         http.postKafka("/topics/reminders", "json", """
-                {"records": [{"value": 1, "deliver_every": "2h", "schedule_id": "<i>water</i>"}]}""");
+                {"records": [{"key": "fern", "value": {"plant": "<b>fern</b>", "liters": 2}, "deliver_every": "2h", "schedule_id": "<i>water</i>"}]}""");
 
         browser.open("/console/topics/reminders");
         browser.press("Delete");
@@ -31,7 +31,11 @@ class SchedulePagesIT {
         browser.click("td a", "reminders-later");
         browser.await("td", "<i>water</i>");
         assertThat(browser.obstacles()).isEmpty();
+        browser.await("td", "<b>fern</b>");
         browser.screenshot("schedule");
+        browser.open("/console/schedules/reminders-later?search=cactus");
+        browser.await(".state", "No matching records");
+        browser.open("/console/schedules/reminders-later?search=liters");
         browser.click("button[aria-label='Cancel 0:0']");
         browser.await("dialog .plan", "will not be delivered again");
         browser.press("Cancel delivery");

@@ -184,6 +184,36 @@ class SchedulesTest {
     }
 
     @Test
+    void searchesPendingRecordsButNotTheirMaskedFields() throws Exception {
+        create("cards", Map.of(), Map.of("masked.fields", "value.card,headers[\"schedule-id\"]"));
+        for (int index = 0; index < 700; index++) {
+            var unused = producer.send(Delivered.record("cards-later", null, "{}", "deliver-after=1h"));
+        }
+        send("cards", "{\"name\":\"Ann\",\"card\":\"secret\"}", "deliver-after=2h", "schedule-id=secret-id");
+        awaitPending("cards", 701);
+        String path = "/admin/schedules/cards-later";
+        assertThat(broker.http().delete(path + "/0/700?dry_run=true").status()).isEqualTo(200);
+        assertThat(command("describe", "cards-later", "--search", "ANN", "--json"))
+                .containsOnlyOnce("offset")
+                .contains("secret-id");
+
+        allow("cards-later", "User:ANONYMOUS", AclOperation.DESCRIBE);
+        Answer denied = broker.http().get(path + "?content=true");
+        allow("masked:cards-later", "User:ANONYMOUS", AclOperation.READ);
+
+        assertThat(denied.status()).isEqualTo(403);
+        assertThat(broker.http()
+                        .get(path + "?content=true&limit=1000&search=ann")
+                        .body())
+                .contains("Ann", "***")
+                .doesNotContain("secret");
+        for (String probe : List.of("search=secret", "id=secret-id")) {
+            assertThat(broker.http().get(path + "?limit=1000&" + probe).json().getJsonArray("records"))
+                    .isEmpty();
+        }
+    }
+
+    @Test
     void repeatsUntilCanceledOnTheCommandLine() throws Exception {
         create("tick", Map.of(), Map.of());
         send("tick", "tick", "deliver-every=100", "schedule-id=clock");

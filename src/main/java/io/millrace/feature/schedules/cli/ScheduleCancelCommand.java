@@ -5,7 +5,9 @@ import io.millrace.cli.client.NodeOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
-import io.vertx.core.json.JsonObject;
+import io.millrace.cli.terminal.JsonOption;
+import io.millrace.feature.schedules.http.ScheduleJson.ScheduleCancellation;
+import io.millrace.feature.schedules.http.ScheduleJson.ScheduleCancellation.Canceled;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -20,6 +22,9 @@ final class ScheduleCancelCommand implements Callable<Integer> {
 
     @Mixin
     private NodeOptions options = new NodeOptions();
+
+    @Mixin
+    private JsonOption json = new JsonOption();
 
     @Parameters(paramLabel = "TOPIC", description = "The schedule topic.")
     private String topic = "";
@@ -47,14 +52,18 @@ final class ScheduleCancelCommand implements Callable<Integer> {
         }
         String selector = id.map(name -> "?id=" + BrokerHttpClient.urlEncode(name))
                 .orElseGet(() -> "/" + partition.orElseThrow() + "/" + offset.orElseThrow());
-        JsonObject response = options.httpClient()
+        ScheduleCancellation response = options.httpClient()
                 .withTimeout(ScheduleCommand.TIMEOUT)
-                .delete(ScheduleCommand.path(topic) + selector);
-        for (JsonObject record : ScheduleCommand.objects(response, "canceled")) {
-            console.println("Canceled offset " + record.getLong("offset") + " of " + topic + "-"
-                    + record.getInteger("partition") + ", which was due at "
-                    + ScheduleCommand.time(record.getLong("due_ms")) + ".");
-        }
+                .delete(ScheduleCommand.path(topic) + selector, ScheduleCancellation.class);
+        json.print(console, response, this::print);
         return ExitCode.OK;
+    }
+
+    private void print(ScheduleCancellation cancellation) {
+        for (Canceled record : cancellation.canceled()) {
+            console.println("Canceled offset " + record.offset() + " of " + topic + "-"
+                    + record.partition() + ", which was due at "
+                    + ScheduleCommand.time(record.dueMs()) + ".");
+        }
     }
 }

@@ -2,10 +2,8 @@ package io.millrace.feature.schedules.cli;
 
 import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.terminal.Console;
-import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -39,17 +37,11 @@ public final class ScheduleCommand implements Runnable {
         return "/admin/schedules/" + BrokerHttpClient.urlEncode(topic);
     }
 
-    static List<JsonObject> objects(JsonObject response, String field) {
-        return response.getJsonArray(field).stream().map(JsonObject.class::cast).toList();
-    }
-
     static String time(@Nullable Long timeMs) {
         return timeMs == null ? "-" : Instant.ofEpochMilli(timeMs).toString();
     }
 
-    /** Returns a field that can be null. */
-    static String text(JsonObject object, String field) {
-        String text = object.getString(field);
+    static String text(@Nullable String text) {
         return text == null ? "-" : text;
     }
 

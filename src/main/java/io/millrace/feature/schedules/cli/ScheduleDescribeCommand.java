@@ -5,8 +5,12 @@ import io.millrace.cli.client.NodeOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.JsonOption;
 import io.millrace.cli.terminal.Table;
-import io.vertx.core.json.JsonObject;
+import io.millrace.feature.schedules.http.ScheduleJson.PendingPage;
+import io.millrace.feature.schedules.http.ScheduleJson.PendingRecord;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -26,6 +30,9 @@ final class ScheduleDescribeCommand implements Callable<Integer> {
     @Mixin
     private NodeOptions options = new NodeOptions();
 
+    @Mixin
+    private JsonOption json = new JsonOption();
+
     @Parameters(paramLabel = "TOPIC", description = "The schedule topic.")
     private String topic = "";
 
@@ -40,6 +47,12 @@ final class ScheduleDescribeCommand implements Callable<Integer> {
 
     @Option(names = "--id", paramLabel = "id", description = "Show only the record with this schedule-id.")
     private Optional<String> id = Optional.empty();
+
+    @Option(
+            names = "--search",
+            paramLabel = "text",
+            description = "Show only records whose key, value or headers contain this text.")
+    private Optional<String> search = Optional.empty();
 
     @Option(
             names = "--limit",
@@ -57,31 +70,38 @@ final class ScheduleDescribeCommand implements Callable<Integer> {
         if (limit < 1) {
             throw CommandFailure.usage("--limit must be at least 1.");
         }
-        Table table = new Table("due", "partition", "offset", "id", "repeats");
-        String filter = parameter("from", from) + parameter("to", to) + parameter("id", id);
+        String filter =
+                parameter("from", from) + parameter("to", to) + parameter("id", id) + parameter("search", search);
         Optional<String> cursor = Optional.empty();
-        int listed = 0;
+        List<PendingRecord> listed = new ArrayList<>();
         do {
-            JsonObject page = options.httpClient()
+            PendingPage page = options.httpClient()
                     .withTimeout(ScheduleCommand.TIMEOUT)
-                    .get(ScheduleCommand.path(topic) + "?limit=" + Math.min(PAGE_RECORDS, limit - listed) + filter
-                            + parameter("cursor", cursor));
-            for (JsonObject record : ScheduleCommand.objects(page, "records")) {
-                table.row(
-                        ScheduleCommand.time(record.getLong("due_ms")),
-                        record.getInteger("partition"),
-                        record.getLong("offset"),
-                        ScheduleCommand.text(record, "id"),
-                        ScheduleCommand.text(record, "repeats"));
-                listed++;
-            }
-            cursor = Optional.ofNullable(page.getString("cursor"));
-        } while (cursor.isPresent() && listed < limit);
-        table.print(console);
+                    .get(
+                            ScheduleCommand.path(topic) + "?limit=" + Math.min(PAGE_RECORDS, limit - listed.size())
+                                    + filter + parameter("cursor", cursor),
+                            PendingPage.class);
+            listed.addAll(page.records());
+            cursor = Optional.ofNullable(page.cursor());
+        } while (cursor.isPresent() && listed.size() < limit);
+        json.print(console, new PendingPage(listed, cursor.orElse(null)), this::print);
         if (cursor.isPresent()) {
             console.printErr("More records are pending. Raise --limit, or select a period with --from and --to.");
         }
         return ExitCode.OK;
+    }
+
+    private void print(PendingPage page) {
+        Table table = new Table("due", "partition", "offset", "id", "repeats");
+        for (PendingRecord record : page.records()) {
+            table.row(
+                    ScheduleCommand.time(record.dueMs()),
+                    record.partition(),
+                    record.offset(),
+                    ScheduleCommand.text(record.id()),
+                    ScheduleCommand.text(record.repeats()));
+        }
+        table.print(console);
     }
 
     private static String parameter(String name, Optional<String> value) {

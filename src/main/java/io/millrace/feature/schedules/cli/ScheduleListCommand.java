@@ -5,8 +5,10 @@ import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.JsonOption;
 import io.millrace.cli.terminal.Table;
-import io.vertx.core.json.JsonObject;
+import io.millrace.feature.schedules.http.ScheduleJson.ScheduleList;
+import io.millrace.feature.schedules.http.ScheduleJson.ScheduleSummary;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -20,32 +22,35 @@ final class ScheduleListCommand implements Callable<Integer> {
     @Mixin
     private NodeOptions options = new NodeOptions();
 
+    @Mixin
+    private JsonOption json = new JsonOption();
+
     ScheduleListCommand(Console console) {
         this.console = console;
     }
 
     @Override
     public Integer call() throws InterruptedException {
-        List<JsonObject> topics = ScheduleCommand.objects(
-                options.httpClient().withTimeout(ScheduleCommand.TIMEOUT).get("/admin/schedules"), "schedules");
+        ScheduleList list =
+                options.httpClient().withTimeout(ScheduleCommand.TIMEOUT).get("/admin/schedules", ScheduleList.class);
+        List<ScheduleSummary> topics = list.schedules();
         Table table = new Table("topic", "target", "pending", "next due", "overdue");
-        for (JsonObject topic : topics) {
-            long overdueSeconds = topic.getLong("overdue_ms") / 1_000;
+        for (ScheduleSummary topic : topics) {
+            long overdueSeconds = topic.overdueMs() / 1_000;
             table.row(
-                    topic.getString("topic"),
-                    ScheduleCommand.text(topic, "target"),
-                    topic.getLong("pending"),
-                    ScheduleCommand.time(topic.getLong("next_due_ms")),
+                    topic.topic(),
+                    ScheduleCommand.text(topic.target()),
+                    topic.pending(),
+                    ScheduleCommand.time(topic.nextDueMs()),
                     overdueSeconds == 0 ? "-" : overdueSeconds + " s");
         }
-        table.print(console);
+        json.print(console, list, all -> table.print(console));
         topics.stream()
-                .filter(topic -> topic.getString("error") != null)
-                .forEach(topic ->
-                        console.printErr(topic.getString("topic") + " is stalled: " + topic.getString("error")));
+                .filter(topic -> topic.error() != null)
+                .forEach(topic -> console.printErr(topic.topic() + " is stalled: " + topic.error()));
         List<String> incomplete = topics.stream()
-                .filter(topic -> !topic.getBoolean("complete"))
-                .map(topic -> topic.getString("topic"))
+                .filter(topic -> !topic.complete())
+                .map(ScheduleSummary::topic)
                 .toList();
         if (!incomplete.isEmpty()) {
             throw CommandFailure.failed(

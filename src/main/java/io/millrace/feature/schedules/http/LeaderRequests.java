@@ -5,6 +5,7 @@ import io.millrace.common.Outcome;
 import io.millrace.common.PartitionId;
 import io.millrace.common.TopicId;
 import io.millrace.common.config.topic.ScheduleSettings;
+import io.millrace.feature.schedules.http.ScheduleJson.ScheduleCancellation.Canceled;
 import io.millrace.feature.schedules.index.DueRecord;
 import io.millrace.feature.schedules.runtime.ScheduleQueries;
 import io.millrace.feature.schedules.runtime.ScheduleQueries.Position;
@@ -18,23 +19,29 @@ import io.millrace.http.Problems;
 import io.millrace.http.QueryParameters;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.ScatterGather;
+import io.millrace.http.decoding.PayloadCodec;
+import io.millrace.http.masking.RecordMask;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
-import java.util.ArrayList;
+import io.vertx.core.WorkerExecutor;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Handles a leader's part of the requests that {@link ScheduleResource} has authorized. Thread-safe. */
 public final class LeaderRequests {
     static final String STATUS = "schedule-status";
     static final String LIST = "schedule-list";
     static final String CANCEL = "schedule-cancel";
+
+    // An older leader would ignore a search, a mask or a dry run, so these requests have names that it does not know.
+    static final String SEARCH = "schedule-search";
+    static final String CANCEL_DRY_RUN = "schedule-cancel-dry-run";
 
     /** The query parameter with the partitions that a leader is asked about. */
     static final String PARTITIONS = "partitions";
@@ -46,70 +53,77 @@ public final class LeaderRequests {
     private final ClusterView cluster;
     private final ScheduleQueries queries;
     private final Clock clock;
+    private final PayloadCodec codec;
+    private final WorkerExecutor workers;
 
-    public LeaderRequests(ClusterView cluster, ScheduleQueries queries, Clock clock) {
+    record LedPartition(
+            String topic,
+            int partition,
+            boolean loading,
+            long pending,
+            @Nullable Long nextDueMs,
+            long overdueMs,
+            @Nullable String error) {}
+
+    public LeaderRequests(
+            ClusterView cluster, ScheduleQueries queries, Clock clock, PayloadCodec codec, WorkerExecutor workers) {
         this.cluster = cluster;
         this.queries = queries;
         this.clock = clock;
+        this.codec = codec;
+        this.workers = workers;
     }
 
     public void registerWith(ScatterGather brokers) {
-        brokers.registerSync(STATUS, request -> statuses());
-        brokers.register(LIST, this::list);
-        brokers.register(CANCEL, this::cancel);
+        brokers.serveSync(STATUS, request -> statuses());
+        brokers.serve(LIST, request -> scan(request).map(PendingScan.Result::records));
+        brokers.register(SEARCH, request -> scan(request).map(ApiReply::ok));
+        brokers.serve(CANCEL, request -> cancel(request, queries::cancel));
+        brokers.serve(CANCEL_DRY_RUN, request -> cancel(request, queries::canceledBy));
     }
 
-    private JsonArray statuses() {
+    private List<LedPartition> statuses() {
         long nowMs = clock.nowMs();
-        return new JsonArray(queries.ledPartitions().stream()
-                .map(status -> new JsonObject()
-                        .put("topic", status.partition().topic())
-                        .put("partition", status.partition().partition())
-                        .put("loading", status.isLoading())
-                        .put("pending", status.pending())
-                        .put(
-                                "next_due_ms",
-                                status.nextDueMs().isPresent()
-                                        ? status.nextDueMs().getAsLong()
-                                        : null)
-                        .put("overdue_ms", status.overdueMs(nowMs))
-                        .put("error", status.error().or(status::postponement).orElse(null)))
-                .toList());
+        return queries.ledPartitions().stream()
+                .map(status -> new LedPartition(
+                        status.partition().topic(),
+                        status.partition().partition(),
+                        status.isLoading(),
+                        status.pending(),
+                        status.nextDueMs().isPresent() ? status.nextDueMs().getAsLong() : null,
+                        status.overdueMs(nowMs),
+                        status.error().or(status::postponement).orElse(null)))
+                .toList();
     }
 
-    private Future<ApiReply> list(ApiRequest request) {
-        return queries.list(topic(cluster, request).id(), partitions(request), selection(request))
-                .map(outcome -> ApiReply.json(new JsonArray(Problems.valueOf(outcome).stream()
-                        .map(listed -> json(listed.partition(), listed.due())
-                                .put("id", listed.id().orElse(null))
-                                .put("repeats", listed.repetition().orElse(null)))
-                        .toList())));
+    /** The records are decoded with the schemas of their target. */
+    private Future<PendingScan.Result> scan(ApiRequest request) {
+        TopicRegistration topic = topic(cluster, request);
+        TopicRegistration target = cluster.image()
+                .topic(ScheduleSettings.targetOf(topic.overrides()))
+                .orElse(topic);
+        RecordMask mask = RecordMask.of(request.permissions(), cluster, topic);
+        return codec.visibleTo(request.permissions())
+                .displayDecoder(target.overrides())
+                .map(decoder -> new PendingPreviews(request, decoder, mask, workers))
+                .compose(previews -> new PendingScan(
+                                queries, topic.id(), partitions(request), selection(request), previews, clock)
+                        .run());
     }
 
-    private Future<ApiReply> cancel(ApiRequest request) {
+    private Future<List<Canceled>> cancel(
+            ApiRequest request, BiFunction<PartitionId, Instruction.Cancel, Future<Outcome<List<DueRecord>>>> action) {
         TopicId topic = topic(cluster, request).id();
-        List<Future<List<JsonObject>>> results = new ArrayList<>();
-        for (int number : partitions(request)) {
-            PartitionId partition = new PartitionId(topic, number);
-            Instruction.Cancel cancel = request.path().containsKey("offset")
-                    ? new Instruction.CancelOffset(offset(request))
-                    : new Instruction.CancelId(id(request).orElseThrow());
-            results.add(queries.cancel(partition, cancel)
-                    .map(outcome -> Problems.valueOf(outcome).stream()
-                            .map(due -> json(number, due))
-                            .toList()));
-        }
+        Instruction.Cancel cancel = request.path().containsKey("offset")
+                ? new Instruction.CancelOffset(offset(request))
+                : new Instruction.CancelId(id(request).orElseThrow());
+        List<Future<Stream<Canceled>>> results = partitions(request).stream()
+                .map(number -> action.apply(new PartitionId(topic, number), cancel)
+                        .map(outcome -> Problems.valueOf(outcome).stream()
+                                .map(due -> new Canceled(number, due.offset(), due.dueMs()))))
+                .toList();
         return Future.all(results)
-                .map(all -> ApiReply.json(new JsonArray(results.stream()
-                        .flatMap(result -> result.result().stream())
-                        .toList())));
-    }
-
-    private static JsonObject json(int partition, DueRecord due) {
-        return new JsonObject()
-                .put("partition", partition)
-                .put("offset", due.offset())
-                .put("due_ms", due.dueMs());
+                .map(all -> results.stream().flatMap(Future::result).toList());
     }
 
     private static List<Integer> partitions(ApiRequest request) {

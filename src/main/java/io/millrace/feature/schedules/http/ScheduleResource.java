@@ -2,32 +2,40 @@ package io.millrace.feature.schedules.http;
 
 import static io.millrace.http.RequiredPermissions.CHECKED_BY_RESOURCE;
 import static io.millrace.http.RequiredPermissions.onTopic;
-import static io.millrace.security.access.Operation.READ;
 import static io.millrace.security.access.Operation.WRITE;
 
 import io.millrace.common.config.topic.ScheduleSettings;
+import io.millrace.feature.schedules.http.LeaderRequests.LedPartition;
+import io.millrace.feature.schedules.http.ScheduleJson.PendingPage;
+import io.millrace.feature.schedules.http.ScheduleJson.PendingRecord;
+import io.millrace.feature.schedules.http.ScheduleJson.ScheduleCancellation;
+import io.millrace.feature.schedules.http.ScheduleJson.ScheduleCancellation.Canceled;
+import io.millrace.feature.schedules.http.ScheduleJson.ScheduleList;
+import io.millrace.feature.schedules.http.ScheduleJson.ScheduleSummary;
 import io.millrace.feature.schedules.runtime.ScheduleQueries.Position;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
+import io.millrace.http.RequiredPermissions;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.ScatterGather;
+import io.millrace.http.json.ApiJson;
+import io.millrace.http.masking.RecordMask;
+import io.millrace.http.spec.Param;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Lists schedule topics, and lists and cancels their pending records. Any broker accepts a request, and combines the
@@ -48,15 +56,44 @@ public final class ScheduleResource {
     }
 
     public void addTo(RouteTable.Builder routes) {
-        routes.get("/admin/schedules", CHECKED_BY_RESOURCE, this::topics)
-                .get("/admin/schedules/{topic}", onTopic(READ), this::records, "from", "to", "id", "cursor", "limit")
-                .delete("/admin/schedules/{topic}", onTopic(WRITE), this::cancelId, "id")
-                .delete("/admin/schedules/{topic}/{partition}/{offset}", onTopic(WRITE), this::cancelOffset);
+        Param id = Param.text("id", "The schedule-id of the record");
+        routes.get(
+                        "/admin/schedules",
+                        CHECKED_BY_RESOURCE,
+                        "Lists schedule topics with their pending records and next due time")
+                .handle(ScheduleList.class, request -> summaries(request, topic -> true));
+        routes.get(
+                        "/admin/schedules/{topic}",
+                        RequiredPermissions.toViewTopic(),
+                        "Lists the pending records of a schedule topic in the order of their due times")
+                .query(
+                        id,
+                        Param.text("from", "The earliest due time: RFC 3339, or milliseconds since the epoch"),
+                        Param.text("to", "The latest due time"),
+                        Param.text("search", "Text that the key, the value or a header must contain"),
+                        Param.flag("content", "Whether to add the start of each key and value"),
+                        Param.text("cursor", "The cursor of the previous response"),
+                        Param.number("limit", "The maximum number of records"))
+                .returns(PendingPage.class)
+                .handleRaw(this::records);
+        routes.delete("/admin/schedules/{topic}", onTopic(WRITE), "Cancels the pending record that has an ID")
+                .query(id)
+                .destructive()
+                .returns(ScheduleCancellation.class)
+                .handleRaw(this::cancelId);
+        routes.delete(
+                        "/admin/schedules/{topic}/{partition}/{offset}",
+                        onTopic(WRITE),
+                        "Cancels the pending record at an offset")
+                .destructive()
+                .returns(ScheduleCancellation.class)
+                .handleRaw(this::cancelOffset);
     }
 
-    private Future<ApiReply> topics(ApiRequest request) {
+    Future<ScheduleList> summaries(ApiRequest request, Predicate<TopicRegistration> selected) {
         List<TopicRegistration> topics = cluster.image().topicsByName().values().stream()
                 .filter(topic -> ScheduleSettings.isEnabled(topic.overrides())
+                        && selected.test(topic)
                         && request.permissions().canSeeTopic(topic.name()))
                 .sorted(Comparator.comparing(TopicRegistration::name))
                 .toList();
@@ -68,73 +105,60 @@ public final class ScheduleResource {
                 .sorted()
                 .toList();
         return brokers.query(LeaderRequests.STATUS, request, leaders).map(responses -> {
-            Map<String, List<JsonObject>> byTopic =
-                    responses.results().stream().collect(Collectors.groupingBy(status -> status.getString("topic")));
-            List<JsonObject> summaries = topics.stream()
+            Map<String, List<LedPartition>> byTopic =
+                    responses.as(LedPartition.class).stream().collect(Collectors.groupingBy(LedPartition::topic));
+            List<ScheduleSummary> summaries = topics.stream()
                     .map(topic -> summary(topic, byTopic.getOrDefault(topic.name(), List.of()), request))
                     .toList();
-            return ApiReply.json(new JsonObject()
-                    .put("schedules", new JsonArray(summaries))
-                    .put("unanswered", responses.unresponsive()));
+            return new ScheduleList(summaries, responses.unresponsive());
         });
     }
 
     /** Errors can name the target and the DLQ, which the caller must be allowed to see. */
-    private static JsonObject summary(TopicRegistration topic, List<JsonObject> partitions, ApiRequest request) {
+    private static ScheduleSummary summary(TopicRegistration topic, List<LedPartition> partitions, ApiRequest request) {
         String target = ScheduleSettings.targetOf(topic.overrides());
         boolean seesTarget = request.permissions().canSeeTopic(target);
         long loaded = partitions.stream()
-                .filter(status -> !status.getBoolean("loading"))
-                .map(status -> status.getInteger("partition"))
+                .filter(status -> !status.loading())
+                .map(LedPartition::partition)
                 .distinct()
                 .count();
-        return new JsonObject()
-                .put("topic", topic.name())
-                .put("target", seesTarget ? target : null)
-                .put("partitions", topic.partitions().size())
-                .put("complete", loaded == topic.partitions().size())
-                .put(
-                        "pending",
-                        partitions.stream()
-                                .mapToLong(status -> status.getLong("pending"))
-                                .sum())
-                .put(
-                        "next_due_ms",
-                        partitions.stream()
-                                .map(status -> status.getLong("next_due_ms"))
-                                .filter(Objects::nonNull)
-                                .min(Long::compare)
-                                .orElse(null))
-                .put(
-                        "overdue_ms",
-                        partitions.stream()
-                                .mapToLong(status -> status.getLong("overdue_ms"))
-                                .max()
-                                .orElse(0))
-                .put(
-                        "error",
-                        partitions.stream()
-                                .map(status -> status.getString("error"))
-                                .filter(Objects::nonNull)
-                                .findFirst()
-                                .map(error -> seesTarget ? error : "Records cannot be delivered to the target topic.")
-                                .orElse(null));
+        return new ScheduleSummary(
+                topic.name(),
+                seesTarget ? target : null,
+                topic.partitions().size(),
+                loaded == topic.partitions().size(),
+                partitions.stream().mapToLong(LedPartition::pending).sum(),
+                partitions.stream()
+                        .flatMap(status -> Stream.ofNullable(status.nextDueMs()))
+                        .min(Long::compare)
+                        .orElse(null),
+                partitions.stream().mapToLong(LedPartition::overdueMs).max().orElse(0),
+                partitions.stream()
+                        .flatMap(status -> Stream.ofNullable(status.error()))
+                        .findFirst()
+                        .map(error -> seesTarget ? error : "Records cannot be delivered to the target topic.")
+                        .orElse(null));
     }
 
     private Future<ApiReply> records(ApiRequest request) {
         int limit = LeaderRequests.selection(request).limit() - 1;
         TopicRegistration topic = LeaderRequests.topic(cluster, request);
-        return fromLeaders(topic, topic.partitions(), LeaderRequests.LIST, request, records -> {
-            records.sort(Comparator.comparing(ScheduleResource::position, Position.ORDER));
-            Position next = records.size() > limit ? position(records.get(limit)) : null;
-            return ApiReply.json(new JsonObject()
-                    .put("records", new JsonArray(records.subList(0, Math.min(limit, records.size()))))
-                    .put("cursor", next == null ? null : next.dueMs() + ":" + next.partition() + ":" + next.offset()));
-        });
-    }
-
-    private static Position position(JsonObject record) {
-        return new Position(record.getLong("due_ms"), record.getInteger("partition"), record.getLong("offset"));
+        boolean filtered = RecordMask.of(request.permissions(), cluster, topic).hidesFields()
+                || PendingPreviews.search(request).isPresent();
+        return fromLeaders(
+                topic, topic.partitions(), filtered ? LeaderRequests.SEARCH : LeaderRequests.LIST, request, replies -> {
+                    List<PendingScan.Result> parts = replies.stream()
+                            .map(reply -> filtered
+                                    ? reply.bodyAs(PendingScan.Result.class)
+                                    : new PendingScan.Result(ApiJson.readList(reply.body(), PendingRecord.class), null))
+                            .toList();
+                    PendingScan.Result page = PendingScan.Result.merge(parts, limit);
+                    Position next = page.next();
+                    return ApiReply.ok(new PendingPage(
+                            page.records(),
+                            next == null ? null : next.dueMs() + ":" + next.partition() + ":" + next.offset()));
+                });
     }
 
     private Future<ApiReply> cancelId(ApiRequest request) {
@@ -143,12 +167,7 @@ public final class ScheduleResource {
                 .orElseThrow(() -> new RequestRejectedException(
                         ProblemCode.BAD_PARAMETER, "Specify the schedule-id to cancel with ?id=."));
         TopicRegistration topic = LeaderRequests.topic(cluster, request);
-        return fromLeaders(
-                topic,
-                topic.partitions(),
-                LeaderRequests.CANCEL,
-                request,
-                canceled -> canceled(canceled, "with ID '" + id + "' in " + topic.name()));
+        return cancel(topic, topic.partitions(), request, "with ID '" + id + "' in " + topic.name());
     }
 
     private Future<ApiReply> cancelOffset(ApiRequest request) {
@@ -159,21 +178,23 @@ public final class ScheduleResource {
                 .orElseThrow(() -> new RequestRejectedException(
                         ProblemCode.PARTITION_NOT_FOUND,
                         "Partition " + number + " of topic '" + topic.name() + "' does not exist."));
-        return fromLeaders(
-                topic,
-                List.of(partition),
-                LeaderRequests.CANCEL,
-                request,
-                canceled -> canceled(canceled, "at offset " + offset + " of " + topic.name() + "-" + number));
+        return cancel(topic, List.of(partition), request, "at offset " + offset + " of " + topic.name() + "-" + number);
     }
 
-    private static ApiReply canceled(List<JsonObject> records, String place) {
-        if (records.isEmpty()) {
-            throw new RequestRejectedException(
-                    ProblemCode.SCHEDULED_RECORD_NOT_FOUND,
-                    "No record is pending " + place + ". It may have been delivered, canceled or replaced.");
-        }
-        return ApiReply.json(new JsonObject().put("canceled", new JsonArray(records)));
+    private Future<ApiReply> cancel(
+            TopicRegistration topic, List<PartitionRegistration> partitions, ApiRequest request, String place) {
+        String handler = request.dryRun() ? LeaderRequests.CANCEL_DRY_RUN : LeaderRequests.CANCEL;
+        return fromLeaders(topic, partitions, handler, request, replies -> {
+            List<Canceled> records = replies.stream()
+                    .flatMap(reply -> ApiJson.readList(reply.body(), Canceled.class).stream())
+                    .toList();
+            if (records.isEmpty()) {
+                throw new RequestRejectedException(
+                        ProblemCode.SCHEDULED_RECORD_NOT_FOUND,
+                        "No record is pending " + place + ". It may have been delivered, canceled or replaced.");
+            }
+            return ApiReply.ok(new ScheduleCancellation(request.dryRun(), records));
+        });
     }
 
     /** Fails unless every leader responds, because a partial result would look like a complete one. */
@@ -182,7 +203,7 @@ public final class ScheduleResource {
             List<PartitionRegistration> partitions,
             String handler,
             ApiRequest request,
-            Function<List<JsonObject>, ApiReply> combine) {
+            Function<List<ApiReply>, ApiReply> combine) {
         partitions.forEach(partition -> Problems.throwIfPresent(partition.noLeaderError(topic.name())));
         Map<Integer, String> byLeader = partitions.stream()
                 .collect(Collectors.groupingBy(
@@ -197,14 +218,11 @@ public final class ScheduleResource {
                         TIMEOUT_MS))
                 .toList();
         return Future.all(replies).map(all -> {
-            List<JsonObject> records = new ArrayList<>();
-            for (Future<ApiReply> reply : replies) {
-                if (reply.result().status() != OK) {
-                    return reply.result();
-                }
-                reply.result().body().toJsonArray().forEach(record -> records.add((JsonObject) record));
-            }
-            return combine.apply(records);
+            List<ApiReply> received = all.list();
+            return received.stream()
+                    .filter(reply -> reply.status() != OK)
+                    .findFirst()
+                    .orElseGet(() -> combine.apply(received));
         });
     }
 }

@@ -10,15 +10,12 @@ import io.millrace.feature.schedules.index.PendingRecords;
 import io.millrace.feature.schedules.index.RecordLoader;
 import io.millrace.feature.schedules.index.ScheduledRecord;
 import io.millrace.feature.schedules.timing.Instruction;
-import io.millrace.feature.schedules.timing.Repetition;
 import io.millrace.log.record.CorruptRecordException;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -29,9 +26,6 @@ public final class ScheduleQueries {
     private static final long CANCEL_TIMEOUT_MS = 10_000;
 
     private final Schedules schedules;
-
-    /** A pending record without its content. Immutable. */
-    public record Listed(int partition, DueRecord due, Optional<String> id, Optional<String> repetition) {}
 
     /** The position of a record in a topic's order of delivery. Immutable. */
     public record Position(long dueMs, int partition, long offset) {
@@ -57,28 +51,19 @@ public final class ScheduleQueries {
         return schedules.statuses().stream().filter(PartitionStatus::isLeader).toList();
     }
 
-    /** Returns the first selected records of some partitions, in no particular order. Only those are read from the log. */
-    public Future<Outcome<List<Listed>>> list(TopicId topic, List<Integer> partitions, Selection selection) {
+    /** Returns the first selected records of some partitions, in the order of delivery. Reads only the index. */
+    public Future<Outcome<List<Position>>> positions(TopicId topic, List<Integer> partitions, Selection selection) {
         List<Future<Outcome<List<Position>>>> found = partitions.stream()
                 .map(number -> schedules.call(
                         new PartitionId(topic, number),
                         partition -> Future.succeededFuture(
                                 partition.pending().map(pending -> select(pending, number, selection)))))
                 .toList();
-        return concat(found).compose(outcome -> {
-            if (outcome instanceof Outcome.Refused<List<Position>> refused) {
-                return Future.succeededFuture(new Outcome.Refused<>(refused.error()));
-            }
-            Map<Integer, List<DueRecord>> wanted = new HashMap<>();
-            outcome.orElseThrow().stream()
-                    .sorted(Position.ORDER)
-                    .limit(selection.limit())
-                    .forEach(at -> wanted.computeIfAbsent(at.partition(), number -> new ArrayList<>())
-                            .add(new DueRecord(at.dueMs(), at.offset())));
-            return concat(wanted.entrySet().stream()
-                    .map(each -> describe(new PartitionId(topic, each.getKey()), each.getValue(), new ArrayList<>()))
-                    .toList());
-        });
+        return concat(found)
+                .map(outcome -> outcome.map(all -> all.stream()
+                        .sorted(Position.ORDER)
+                        .limit(selection.limit())
+                        .toList()));
     }
 
     private static List<Position> select(PendingRecords pending, int partition, Selection selection) {
@@ -91,38 +76,22 @@ public final class ScheduleQueries {
                 .toList();
     }
 
-    /** Reads in several steps, so that deliveries continue in between. */
-    private Future<Outcome<List<Listed>>> describe(PartitionId id, List<DueRecord> wanted, List<Listed> listed) {
-        if (wanted.isEmpty()) {
-            return Future.succeededFuture(Outcome.done(listed));
-        }
-        return schedules
-                .call(id, partition -> Future.succeededFuture(describeSome(partition, id.partition(), wanted, listed)))
-                .compose(rest -> rest instanceof Outcome.Done<List<DueRecord>> done
-                        ? describe(id, done.value(), listed)
-                        : Future.succeededFuture(rest.map(none -> listed)));
+    /** Some of the requested records that are still pending, and the requests that remain. Immutable. */
+    public record Loaded(List<ScheduledRecord> records, List<DueRecord> remaining) {}
+
+    /** Reads a bounded amount of records, so that deliveries continue between two calls. */
+    public Future<Outcome<Loaded>> load(PartitionId id, List<DueRecord> wanted) {
+        return schedules.call(id, partition -> Future.succeededFuture(load(partition, wanted)));
     }
 
-    /** Adds to {@code listed}, and returns the records that remain. */
-    private static Outcome<List<DueRecord>> describeSome(
-            ScheduledPartition partition, int number, List<DueRecord> wanted, List<Listed> listed) {
+    private static Outcome<Loaded> load(ScheduledPartition partition, List<DueRecord> wanted) {
         return partition.pending().flatMap(pending -> {
             List<DueRecord> current = wanted.stream()
                     .filter(due -> pending.at(due.offset()).isPresent())
                     .toList();
             try {
                 List<ScheduledRecord> records = RecordLoader.load(partition.log(), current);
-                for (ScheduledRecord record : records) {
-                    listed.add(
-                            record.instruction() instanceof Outcome.Done<Instruction.Deliver> valid
-                                    ? new Listed(
-                                            number,
-                                            record.due(),
-                                            valid.value().id(),
-                                            valid.value().repetition().map(Repetition::describe))
-                                    : new Listed(number, record.due(), Optional.empty(), Optional.empty()));
-                }
-                return Outcome.done(current.subList(records.size(), current.size()));
+                return Outcome.done(new Loaded(records, current.subList(records.size(), current.size())));
             } catch (IOException | CorruptRecordException unreadable) {
                 return Outcome.refused(
                         Reason.STORAGE_ERROR,
@@ -130,6 +99,11 @@ public final class ScheduleQueries {
                                 + partition.hosted().topicPartition() + ": " + unreadable.getMessage());
             }
         });
+    }
+
+    /** Returns the records that {@link #cancel} would cancel. */
+    public Future<Outcome<List<DueRecord>>> canceledBy(PartitionId id, Instruction.Cancel request) {
+        return schedules.call(id, partition -> Future.succeededFuture(partition.canceledBy(request)));
     }
 
     /** Cancels records of a partition, and returns them. */

@@ -8,6 +8,7 @@ import io.millrace.feature.schedules.index.DueRecord;
 import io.millrace.feature.schedules.index.PendingRecords;
 import io.millrace.feature.schedules.index.ScheduleIndex;
 import io.millrace.feature.schedules.index.ScheduleLog;
+import io.millrace.feature.schedules.timing.Instruction;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.waiting.FetchWaiter;
@@ -16,6 +17,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -89,6 +91,10 @@ final class ScheduledPartition implements FetchWaiter {
     /** Returns the pending records, unless this broker cannot answer for them. */
     Outcome<PendingRecords> pending() {
         return leaderDispatcher().map(leading -> index.pending());
+    }
+
+    Outcome<List<DueRecord>> canceledBy(Instruction.Cancel request) {
+        return leaderDispatcher().flatMap(leading -> index.canceledBy(request));
     }
 
     ScheduleLog log() {

@@ -28,7 +28,7 @@ public final class ScheduleHeaders {
     static final String CRON = "deliver-cron";
     static final String ZONE = "deliver-zone";
     static final String PARTITION = ScheduleSettings.PARTITION_HEADER;
-    static final String ID = "schedule-id";
+    public static final String ID = "schedule-id";
     static final String CANCEL = "schedule-cancel";
 
     private static final Set<String> NAMES = Set.of(AT, AFTER, EVERY, CRON, ZONE, ID, CANCEL);
