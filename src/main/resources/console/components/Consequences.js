@@ -29,3 +29,12 @@ export function Use({ use }) {
   return html`<p>${groups.length > 0 && html`${plural(groups.length, 'group')} ${groups.length === 1 ? 'has' : 'have'} committed offsets for the topic${active.length > 0 && html`, <strong>${count(active.length)} with active members</strong>`}: ${list(groups.map(({ group_id: id }) => id))}. `}
     ${writes && `${writes.charAt(0).toUpperCase()}${writes.slice(1)}.`}</p>`;
 }
+
+/** What depends on the topics of some plans. If the topics are `deleted`, it adds what happens to each dependent. */
+export function Dependents({ plans, deleted = false }) {
+  const topics = new Set(plans.map(({ topic }) => topic));
+  const hasOwnPlan = ({ kind, topic, name }) => kind === 'schedule' && name !== topic && topics.has(name);
+  return plans.flatMap(({ dependents = [] }) => dependents).filter((dependent) => !hasOwnPlan(dependent)).map(({ description, effect }) => (deleted
+    ? html`<p class="loss"><${Icon} name="warning" /><span>${description} ${effect}</span></p>`
+    : html`<p>${description}</p>`));
+}

@@ -3,12 +3,11 @@ import { useState } from '../vendor/preact-hooks.js';
 import { html } from '../lib/html.js';
 import { patch, path, post, remove } from '../lib/api.js';
 import { bytes, count, plural } from '../lib/format.js';
-import { Use } from '../components/Consequences.js';
+import { Dependents, Use } from '../components/Consequences.js';
 import { Field } from '../components/Field.js';
 import { PlanDialog } from '../components/PlanDialog.js';
 import { Table } from '../components/Table.js';
 import { Placement } from './placement.js';
-import { ScheduleLosses } from './schedule-losses.js';
 
 export function AddPartitionsDialog({ topic, now, onDone, onClose }) {
   const [total, setTotal] = useState(String(now + 1));
@@ -37,6 +36,16 @@ export function DescribeTopicDialog({ topic: { name, description, owner }, onDon
   <//>`;
 }
 
+export const PROTECTION = 'deletion.protection.enable';
+
+/** Enables or disables the topic's deletion protection. */
+export function ProtectionDialog({ topic, enable, onDone, onClose }) {
+  return html`<${PlanDialog} title="Deletion protection of ${topic}" action=${enable ? 'Enable protection' : 'Disable protection'} danger=${!enable}
+      run=${(dryRun) => patch(path`/admin/topics/${topic}/configs`, { configs: { [PROTECTION]: String(enable) } }, { dry_run: dryRun })}
+      done="${enable ? 'Enabled' : 'Disabled'} the deletion protection of ${topic}." onDone=${onDone} onClose=${onClose}
+      plan=${() => html`<p>Requests to delete the topic, to empty it or to reduce its retention will be ${enable ? 'rejected' : 'accepted again'} on every API.</p>`} />`;
+}
+
 const EMPTY_COLUMNS = [
   { key: 'partition', title: 'Partition', number: true, width: '96px', cell: ({ partition }) => partition },
   { key: 'from', title: 'Start offset', number: true, cell: (plan) => count(plan.log_start_offset) },
@@ -59,7 +68,7 @@ export function EmptyTopicDialog({ topic, onDone, onClose }) {
       done=${(result) => emptied(topic, result)} onDone=${onDone} onClose=${onClose}
       plan=${(plan) => html`<p>All ${plural(plan.records, 'record')} in ${plural(plan.partitions.length, 'partition')} will be permanently deleted.
         The topic and its configuration are kept, and offsets are not reset. Disk space is freed immediately on a nearly full disk, and otherwise after a few minutes.</p>
-        <${Use} use=${plan.use} />
+        <${Dependents} plans=${[plan]} /><${Use} use=${plan.use} />
         ${plan.records > 0 && html`<${Table} label="Records to delete" columns=${EMPTY_COLUMNS}
           rows=${plan.partitions.filter(({ records, message }) => records > 0 || message)} rowKey=${({ partition }) => partition} />`}`} />`;
 }
@@ -70,5 +79,5 @@ export function DeleteTopicDialog({ topic, viewOf, onDone, onClose }) {
       done="Deleted topic ${topic}." onDone=${onDone} onClose=${onClose}
       plan=${(plan) => viewOf ? html`<p>The view and its committed offsets will be permanently deleted. The records stay in ${viewOf}.</p><${Use} use=${plan.use} />` : html`<p>The topic, ${plural(plan.partitions, 'partition')} and <strong>${plan.use.records === null ? 'an unknown number of records' : plural(plan.use.records, 'record')}</strong> (${plan.use.bytes === null ? 'size unknown' : bytes(plan.use.bytes)}) will be permanently
         deleted from all brokers. Committed offsets for the topic will no longer be valid.</p>
-        ${plan.views && html`<p>Its views will also be deleted: ${plan.views.join(', ')}.</p>`}<${ScheduleLosses} plans=${[plan]} /><${Use} use=${plan.use} />`} />`;
+        <${Dependents} plans=${[plan]} deleted /><${Use} use=${plan.use} />`} />`;
 }

@@ -12,7 +12,7 @@ import { Badge, ChangeButton, Figure, PageHead, Tabs } from '../components/parts
 import { Failed, Loaded, Loading, Problem } from '../components/states.js';
 import { accessHref, messagesButton, topicHref } from './links.js';
 import { SendDialog } from './message-send.js';
-import { AddPartitionsDialog, DeleteTopicDialog, DescribeTopicDialog, EmptyTopicDialog } from './topic-changes.js';
+import { AddPartitionsDialog, DeleteTopicDialog, DescribeTopicDialog, EmptyTopicDialog, PROTECTION, ProtectionDialog } from './topic-changes.js';
 import { CreateTopicDialog, likeTopic } from './topic-create.js';
 import { TopicClients } from './topic-activity.js';
 import { TopicAnalysis } from './topic-analysis.js';
@@ -37,6 +37,8 @@ export default function TopicPage({ params: { topic: name } }) {
   const { partitions, internal } = topic.value;
   const protectedReason = internal ? 'This is an internal topic.' : '';
   const viewReason = topic.value.view_of ? `This is a read-only view of ${topic.value.view_of}.` : '';
+  const isProtected = topic.value.overrides[PROTECTION]?.trim().toLowerCase() === 'true';
+  const deletionReason = protectedReason || (isProtected ? 'The topic has deletion protection.' : '');
   const changed = () => [topic, figures, configs].forEach(({ reload }) => reload());
   return html`<${Page} fills=${!['groups', 'analysis'].includes(tab)}>
     <${PageHead} title=${name} about=${html`<${About} topic=${topic.value} configs=${configs.value?.configs} />`}>
@@ -44,8 +46,9 @@ export default function TopicPage({ params: { topic: name } }) {
       <${ChangeButton} needs=${{ topic: 'ALTER_CONFIGS', of: name }} onClick=${() => setDialog('about')} reason=${protectedReason}>Edit details<//>
       <${ChangeButton} onClick=${() => setDialog('clone')} reason=${protectedReason || noCreation} title="Create a topic with the same configuration"><${Icon} name="copy" />Clone<//>
       <${ChangeButton} needs=${{ topic: 'ALTER', of: name }} onClick=${() => setDialog('partitions')} reason=${protectedReason || viewReason}><${Icon} name="plus" />Add partitions<//>
-      <${ChangeButton} needs=${{ topic: 'DELETE', of: name }} class="danger" onClick=${() => setDialog('empty')} reason=${protectedReason || viewReason}>Empty<//>
-      <${ChangeButton} needs=${{ topic: 'DELETE', of: name }} class="danger" onClick=${() => setDialog('delete')} reason=${protectedReason}>Delete<//>
+      <${ChangeButton} needs=${{ topic: 'ALTER_CONFIGS', of: name }} onClick=${() => setDialog('protection')} reason=${protectedReason}>${isProtected ? 'Unprotect' : 'Protect'}<//>
+      <${ChangeButton} needs=${{ topic: 'DELETE', of: name }} class="danger" onClick=${() => setDialog('empty')} reason=${deletionReason || viewReason}>Empty<//>
+      <${ChangeButton} needs=${{ topic: 'DELETE', of: name }} class="danger" onClick=${() => setDialog('delete')} reason=${deletionReason}>Delete<//>
     <//>
     <${Problem} error=${topic.error} />
     ${topic.value.view_of
@@ -64,6 +67,7 @@ export default function TopicPage({ params: { topic: name } }) {
     ${dialog.target && html`<${SendDialog} topic=${name} query=${{}} records=${[]} target=${dialog.target} onClose=${close} />`}
     ${dialog === 'about' && html`<${DescribeTopicDialog} topic=${topic.value} onClose=${close} onDone=${changed} />`}
     ${dialog === 'partitions' && html`<${AddPartitionsDialog} topic=${name} now=${partitions.length} onClose=${close} onDone=${changed} />`}
+    ${dialog === 'protection' && html`<${ProtectionDialog} topic=${name} enable=${!isProtected} onClose=${close} onDone=${changed} />`}
     ${dialog === 'empty' && html`<${EmptyTopicDialog} topic=${name} onClose=${close} onDone=${changed} />`}
     ${dialog === 'delete' && html`<${DeleteTopicDialog} topic=${name} viewOf=${topic.value.view_of} onClose=${close} onDone=${() => navigate('/console/topics')} />`}
   <//>`;

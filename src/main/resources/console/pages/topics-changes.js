@@ -4,11 +4,10 @@ import { html } from '../lib/html.js';
 import { get, patch, path, post, remove } from '../lib/api.js';
 import { useLoad } from '../lib/load.js';
 import { bytes, count, orUnknown, plural } from '../lib/format.js';
-import { Losses } from '../components/Consequences.js';
+import { Dependents, Losses } from '../components/Consequences.js';
 import { Field } from '../components/Field.js';
 import { PlanDialog } from '../components/PlanDialog.js';
 import { Table } from '../components/Table.js';
-import { ScheduleLosses } from './schedule-losses.js';
 
 const AT_ONCE = 8;
 
@@ -45,13 +44,14 @@ export function DeleteTopicsDialog({ topics, onDone, onClose }) {
   return html`<${PlanDialog} wide title="Delete ${plural(topics.length, 'topic')}" action="Delete topics" confirm=${plural(topics.length, 'topic')} onDone=${onDone} onClose=${onClose}
     run=${(dryRun) => each(topics, (topic) => remove(path`/admin/topics/${topic}`, { dry_run: dryRun }))}
     done=${(answers) => `Deleted ${plural(done(answers), 'topic')}.`} plan=${(answers) => html`<${Gone} answers=${answers}>The topics will be deleted too.<//>
-      <${ScheduleLosses} plans=${answers.flatMap(({ plan }) => plan ?? [])} />`} />`;
+      <${Dependents} deleted plans=${answers.flatMap(({ plan }) => plan ?? [])} />`} />`;
 }
 
 export function EmptyTopicsDialog({ topics, onDone, onClose }) {
   return html`<${PlanDialog} wide title="Empty ${plural(topics.length, 'topic')}" action="Delete all records" confirm=${plural(topics.length, 'topic')} onDone=${onDone} onClose=${onClose}
     run=${(dryRun) => each(topics, (topic) => post(path`/admin/topics/${topic}/empty`, undefined, { dry_run: dryRun }))}
-    done=${(answers) => `Emptied ${plural(done(answers), 'topic')}.`} plan=${(answers) => html`<${Gone} answers=${answers}>The topics and their configuration are kept.<//>`} />`;
+    done=${(answers) => `Emptied ${plural(done(answers), 'topic')}.`} plan=${(answers) => html`<${Gone} answers=${answers}>The topics and their configuration are kept.<//>
+      <${Dependents} plans=${answers.flatMap(({ plan }) => plan ?? [])} />`} />`;
 }
 
 /** Sets one config on all selected topics. */

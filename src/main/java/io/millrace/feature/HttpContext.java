@@ -6,6 +6,7 @@ import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
 import io.millrace.http.cluster.ScatterGather;
+import io.millrace.http.dependents.TopicDependents;
 import io.millrace.http.records.RecordProducer;
 import io.millrace.metadata.service.ReadOnlyMetadata;
 import io.millrace.monitoring.BrokerDiagnostics;
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param mutatingServices the services for mutating requests; they reject every change if the HTTP API is read-only
  * @param forwarded sends a request to the broker that can serve it
  * @param brokers sends a request to all brokers
+ * @param dependents finds what depends on a topic; features add their own sources
  * @param scanWorkers the thread that decompresses and filters records; it leaves the other CPUs to clients
  */
 public record HttpContext(
@@ -28,6 +30,7 @@ public record HttpContext(
         PeerCalls peers,
         ForwardedRequests forwarded,
         ScatterGather brokers,
+        TopicDependents dependents,
         RoutedReads reads,
         RoutedOffsets offsets,
         RecordProducer producer,

@@ -19,6 +19,7 @@ import io.millrace.http.admin.BrokerRetirementResource;
 import io.millrace.http.admin.ClusterHealthResource;
 import io.millrace.http.admin.ClusterStream;
 import io.millrace.http.admin.ConsoleAddresses;
+import io.millrace.http.admin.CoreDependents;
 import io.millrace.http.admin.HistoryResource;
 import io.millrace.http.admin.RebalanceResource;
 import io.millrace.http.admin.ReplicaResource;
@@ -40,6 +41,7 @@ import io.millrace.http.clients.TopicActivityResource;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.ScatterGather;
+import io.millrace.http.dependents.TopicDependents;
 import io.millrace.http.group.AdminGroupResource;
 import io.millrace.http.group.GroupDescriptions;
 import io.millrace.http.group.GroupMonitorResource;
@@ -77,6 +79,7 @@ final class AdminRouteWiring {
     private final BrokerServices mutatingServices;
 
     private final BrokerDiagnostics diagnostics;
+    private final TopicDependents dependents;
 
     private final List<BrokerFeature> features;
     private final Optional<ReadSource> readSource;
@@ -93,6 +96,7 @@ final class AdminRouteWiring {
         this.services = http.services();
         this.mutatingServices = http.mutatingServices();
         this.diagnostics = http.diagnostics();
+        this.dependents = http.dependents();
         this.features = features;
         this.readSource = readSource;
         this.certificates = certificates;
@@ -115,6 +119,7 @@ final class AdminRouteWiring {
                 services.data().producers(),
                 allBrokers,
                 clock::nowMs);
+        dependents.add(new CoreDependents(services.cluster(), use));
         AdminBrokerResource brokers = admin(routes, offsets, forwarded, allBrokers, topicStats, use);
         addBrokerRoutes(routes, forwarded, allBrokers, use);
         new HistoryResource(topicStats, diagnostics, services.cluster(), forwarded, allBrokers, config.nodeId())
@@ -161,6 +166,7 @@ final class AdminRouteWiring {
                         mutatingServices.configs(),
                         metrics,
                         use,
+                        dependents,
                         effects)
                 .addTo(routes);
         new AdminReassignmentResource(services.cluster(), mutatingServices.partitions(), dryRun.partitions())
@@ -219,7 +225,8 @@ final class AdminRouteWiring {
                         nodeId)
                 .addTo(routes);
         new TimelineResource(new TopicViews(services.cluster()), diagnostics.times(), allBrokers).addTo(routes);
-        new TopicPurge(services.cluster(), mutatingServices.data().offsets(), allBrokers, use, nodeId).addTo(routes);
+        new TopicPurge(services.cluster(), mutatingServices.data().offsets(), allBrokers, use, dependents, nodeId)
+                .addTo(routes);
         new AdminTransactionResource(
                         mutatingServices.transactions(),
                         services.transactionOwners(),

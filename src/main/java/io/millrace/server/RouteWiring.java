@@ -29,6 +29,7 @@ import io.millrace.http.consumers.ConsumerResource;
 import io.millrace.http.consumers.ConsumerType;
 import io.millrace.http.consumers.InternalConsumerClient;
 import io.millrace.http.decoding.PayloadCodec;
+import io.millrace.http.dependents.TopicDependents;
 import io.millrace.http.diagnostics.DiagnosticsResource;
 import io.millrace.http.proxy.ProduceResource;
 import io.millrace.http.proxy.RecordResource;
@@ -119,6 +120,7 @@ final class RouteWiring {
                 peers,
                 forwarded,
                 allBrokers,
+                new TopicDependents(),
                 reads,
                 offsets,
                 producer,

@@ -66,11 +66,15 @@ public final class BrokerHttpClient {
      * @param settings Kafka client settings
      */
     BrokerHttpClient(String address, Map<String, String> settings) {
+        this(address, settings, System.getenv());
+    }
+
+    private BrokerHttpClient(String address, Map<String, String> settings, Map<String, String> environment) {
         this.address = address.contains("://") ? address : "http://" + address;
         this.displayAddress = address.replaceFirst("^(.*//)?.*@", "$1");
         this.settings = Map.copyOf(settings);
         this.credentials = HttpCredentials.find(
-                uri(), System.getenv(), settings, name -> Console.promptPassword("Password for " + name + ": "));
+                uri(), environment, settings, name -> Console.promptPassword("Password for " + name + ": "));
         this.timeout = Optional.empty();
     }
 
@@ -80,6 +84,11 @@ public final class BrokerHttpClient {
         this.settings = original.settings;
         this.credentials = original.credentials;
         this.timeout = Optional.of(timeout);
+    }
+
+    /** Returns a client that sends no credentials, not even those in the environment. */
+    public static BrokerHttpClient anonymous(String address) {
+        return new BrokerHttpClient(address, Map.of(), Map.of());
     }
 
     /** Returns a client whose requests, including the response body, take at most this long. */

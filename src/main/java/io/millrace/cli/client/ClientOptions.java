@@ -113,6 +113,11 @@ public final class ClientOptions implements ConnectionOptions {
         return new BrokerHttpClient(address, foreign ? ClientSettings.normalize(properties) : userSettings());
     }
 
+    /** Returns whether a profile with an HTTP address is in use. */
+    public boolean hasHttpAddress() {
+        return profile.flatMap(Profile::http).isPresent();
+    }
+
     /** Returns the user's settings: the file plus command-line overrides. */
     private Map<String, String> userSettings() {
         Map<String, String> given =

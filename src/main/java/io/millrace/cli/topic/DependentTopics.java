@@ -53,7 +53,7 @@ final class DependentTopics {
         }
     }
 
-    private static Optional<String> value(Config config, String key) {
+    static Optional<String> value(Config config, String key) {
         return Optional.ofNullable(config.get(key))
                 .map(ConfigEntry::value)
                 .map(String::strip)

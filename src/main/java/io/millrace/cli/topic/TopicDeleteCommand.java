@@ -28,6 +28,9 @@ final class TopicDeleteCommand implements Callable<Integer> {
     @Mixin
     private ClientOptions client = new ClientOptions();
 
+    @Mixin
+    private BrokerDependents brokerDependents = new BrokerDependents();
+
     @Parameters(arity = "1..*", paramLabel = "topic", description = "Name of the topic.")
     private List<String> names = List.of();
 
@@ -58,6 +61,7 @@ final class TopicDeleteCommand implements Callable<Integer> {
             List<String> plan = new ArrayList<>(withLogs.isEmpty() ? List.of() : plan(withLogs, counts, stored));
             plan.addAll(dependents.viewPlan(described.keySet()));
             plan.addAll(dependents.schedulePlan(described.keySet()));
+            plan.addAll(brokerDependents.plan(client, topics.admin(), described.values()));
             Confirmation.require(console, plan, yes);
             topics.admin().deleteTopics(described.keySet()).all().get();
             described.keySet().forEach(name -> console.printlnAndFlush("Deleted topic " + name + "."));

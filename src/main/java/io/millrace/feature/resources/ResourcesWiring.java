@@ -75,7 +75,8 @@ final class ResourcesWiring implements BrokerFeature {
                 thread,
                 () -> new Controller(broker.config(), new SecureRandom(), broker.heap()),
                 registry,
-                context.extensions().find(ViewValidator.class).orElse(ViewValidator.UNAVAILABLE));
+                context.extensions().find(ViewValidator.class).orElse(ViewValidator.UNAVAILABLE),
+                http.dependents());
         new ApplyResource(http, broker.clock(), thread, planner, registry).addTo(routes);
         startup = declaration.map(declared -> new StartupApply(
                 broker,

@@ -8,6 +8,7 @@ import io.millrace.feature.FeatureContext;
 import io.millrace.feature.HttpContext;
 import io.millrace.feature.ReadServices;
 import io.millrace.feature.schedules.http.LeaderRequests;
+import io.millrace.feature.schedules.http.ScheduleDependents;
 import io.millrace.feature.schedules.http.ScheduleResource;
 import io.millrace.feature.schedules.runtime.RecordValidation;
 import io.millrace.feature.schedules.runtime.ScheduleMonitor;
@@ -77,7 +78,9 @@ final class SchedulesWiring implements BrokerFeature {
                         context.extensions().find(PayloadCodec.class).orElse(PayloadCodec.plain()),
                         http.scanWorkers())
                 .registerWith(http.brokers());
-        new ScheduleResource(context.controller(), http.forwarded(), http.brokers()).addTo(routes);
+        ScheduleResource resource = new ScheduleResource(context.controller(), http.forwarded(), http.brokers());
+        resource.addTo(routes);
+        http.dependents().add(new ScheduleDependents(resource));
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.millrace.feature.SubjectRegistry;
 import io.millrace.feature.schemas.coordinator.SchemaEvent;
 import io.millrace.feature.schemas.coordinator.SchemaEventCodec;
 import io.millrace.feature.schemas.coordinator.SchemaRegistry;
+import io.millrace.feature.schemas.http.SchemaDependents;
 import io.millrace.feature.schemas.http.SchemaResource;
 import io.millrace.feature.schemas.payload.RegistryCodec;
 import io.millrace.feature.schemas.service.SchemaLog;
@@ -116,6 +117,7 @@ final class SchemasWiring implements BrokerFeature {
                 http.services().cluster().image().clusterId(),
                 BuildVersion.text());
         resource.addTo(routes);
+        http.dependents().add(new SchemaDependents(module.service()));
         context.extensions().provide(SubjectRegistry.class, resource.subjects());
         WorkerExecutor encoders = broker.vertx().createSharedWorkerExecutor("millrace-encoding", 1);
         context.extensions()

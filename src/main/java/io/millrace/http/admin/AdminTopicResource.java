@@ -24,6 +24,10 @@ import io.millrace.http.RouteTable;
 import io.millrace.http.admin.TopicStats.TopicMetrics;
 import io.millrace.http.admin.TopicUsage.TopicUse;
 import io.millrace.http.cluster.ReportedState;
+import io.millrace.http.dependents.TopicDependent;
+import io.millrace.http.dependents.TopicDependents;
+import io.millrace.http.dependents.TopicDependents.TopicDependentList;
+import io.millrace.http.json.Doc;
 import io.millrace.http.json.Range;
 import io.millrace.http.proxy.TopicViews;
 import io.millrace.http.spec.Param;
@@ -90,7 +94,8 @@ public final class AdminTopicResource {
     record TopicConfigPlan(
             String topic,
             @JsonUnwrapped ConfigPlan plan,
-            @JsonInclude(NON_NULL) @Nullable TopicUse use, @JsonInclude(NON_EMPTY) List<String> warnings) {}
+            @JsonInclude(NON_NULL) @Nullable TopicUse use,
+            @JsonInclude(NON_EMPTY) List<String> warnings) {}
 
     record PartitionCount(@Range(min = 1, max = 100_000) int count) {}
 
@@ -102,7 +107,10 @@ public final class AdminTopicResource {
             int partitions,
             @JsonInclude(NON_EMPTY) List<String> views,
             @JsonInclude(NON_EMPTY) List<String> scheduleTopics,
-            @JsonInclude(NON_NULL) @Nullable TopicUse use) {}
+            @JsonInclude(NON_NULL) @Nullable TopicUse use,
+
+            @Doc("Only in a dry run") @JsonInclude(NON_EMPTY)
+            List<TopicDependent> dependents) {}
 
     private final ClusterView cluster;
     private final Supplier<QuorumStatus> quorum;
@@ -112,6 +120,7 @@ public final class AdminTopicResource {
     private final ConfigService configs;
     private final TopicStats topicStats;
     private final TopicUsage topicUsage;
+    private final TopicDependents dependents;
     private final RetentionEffects effects;
 
     /**
@@ -127,9 +136,11 @@ public final class AdminTopicResource {
             ConfigService configs,
             TopicStats topicStats,
             TopicUsage topicUsage,
+            TopicDependents dependents,
             RetentionEffects effects) {
         this.topicStats = topicStats;
         this.topicUsage = topicUsage;
+        this.dependents = dependents;
         this.effects = effects;
         this.cluster = cluster;
         this.quorum = quorum;
@@ -152,6 +163,11 @@ public final class AdminTopicResource {
         routes.delete("/admin/topics/{topic}", onTopic(DELETE), "Deletes a topic and its records")
                 .destructive()
                 .handle(TopicDeletion.class, this::delete);
+        routes.get(
+                        "/admin/topics/{topic}/dependents",
+                        onTopic(DESCRIBE),
+                        "Lists the views and their groups, tables, subjects and pending deliveries that depend on a topic")
+                .handle(TopicDependentList.class, this::dependents);
         routes.get(
                         "/admin/topics/{topic}/configs",
                         onTopic(DESCRIBE_CONFIGS),
@@ -260,12 +276,14 @@ public final class AdminTopicResource {
         List<ConfigValue> before = configs.effective(topic).describe();
         return configs.alter(List.of(command), dryRun).compose(outcomes -> {
             MetadataChange change = Problems.valueOf(outcomes.get(0));
-            ConfigPlan plan = ConfigPlan.of(command, before); List<String> warnings = configs.warnings(topic, change);
+            ConfigPlan plan = ConfigPlan.of(command, before);
+            List<String> warnings = configs.warnings(topic, change);
             return dryRun
                     ? topicUsage
                             .of(topic, request.permissions())
                             .compose(use -> effects.of(change)
-                                    .map(losses -> new TopicConfigPlan(topic.name(), plan.asDryRun(losses), use, warnings)))
+                                    .map(losses ->
+                                            new TopicConfigPlan(topic.name(), plan.asDryRun(losses), use, warnings)))
                     : Future.succeededFuture(new TopicConfigPlan(topic.name(), plan, null, warnings));
         });
     }
@@ -294,9 +312,26 @@ public final class AdminTopicResource {
                     TopicRegistration deleted = Problems.valueOf(outcomes.get(0));
                     Future<TopicUse> usage =
                             dryRun ? topicUsage.of(topic, request.permissions()) : Future.succeededFuture();
-                    return usage.map(use -> new TopicDeletion(
-                            dryRun, deleted.name(), deleted.partitions().size(), itsViews, itsSchedules, use));
+                    Future<List<TopicDependent>> affected = dryRun
+                            ? dependents.of(List.of(topic), request.permissions())
+                            : Future.succeededFuture(List.of());
+                    return Future.all(usage, affected)
+                            .map(both -> new TopicDeletion(
+                                    dryRun,
+                                    deleted.name(),
+                                    deleted.partitions().size(),
+                                    itsViews,
+                                    itsSchedules,
+                                    usage.result(),
+                                    affected.result()));
                 });
+    }
+
+    private Future<TopicDependentList> dependents(ApiRequest request) {
+        TopicRegistration topic = views.topic(request);
+        return dependents
+                .of(List.of(topic), request.permissions())
+                .map(found -> new TopicDependentList(topic.id().toString(), found));
     }
 
     private record PartitionEntry(String topic, PartitionRegistration partition) {}

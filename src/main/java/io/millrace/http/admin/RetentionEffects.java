@@ -126,7 +126,7 @@ public final class RetentionEffects {
             if (now.tier().enabled() && then.tier().deletesRemoteData()) {
                 losses.add(Future.succeededFuture(loss(topic, "store", replicas.remoteOnlyData(topic))));
             }
-            if (deletesMore(now, then)) {
+            if (then.expiresMoreThan(now)) {
                 Future<RecordAmount> expiring = readSource
                         .filter(stored -> now.tier().enabled())
                         .map(stored -> stored.expiring(topic, now, then))
@@ -138,18 +138,6 @@ public final class RetentionEffects {
                 .map(all -> all.<DataLoss>list().stream()
                         .filter(loss -> loss.records() > 0)
                         .toList());
-    }
-
-    /** Returns whether the change can delete more data. Most config changes cannot. */
-    static boolean deletesMore(TopicConfig now, TopicConfig then) {
-        return then.cleanupDelete()
-                && (!now.cleanupDelete()
-                        || isLower(then.retentionMs(), now.retentionMs())
-                        || isLower(then.retentionBytes(), now.retentionBytes()));
-    }
-
-    private static boolean isLower(long then, long now) {
-        return then >= 0 && (now < 0 || then < now);
     }
 
     private static DataLoss loss(TopicRegistration topic, String how, RecordAmount amount) {

@@ -1,5 +1,6 @@
 package io.millrace.http.admin;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 import static io.millrace.http.RequiredPermissions.onTopic;
 import static io.millrace.security.access.Operation.DELETE;
@@ -7,15 +8,20 @@ import static io.millrace.security.access.Operation.DELETE;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
+import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.admin.PartitionPurge.PurgedPartition;
 import io.millrace.http.admin.TopicUsage.TopicUse;
 import io.millrace.http.cluster.ScatterGather;
+import io.millrace.http.dependents.TopicDependent;
+import io.millrace.http.dependents.TopicDependents;
+import io.millrace.http.json.Doc;
 import io.millrace.http.proxy.TopicViews;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopicDefinition;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.controller.protection.DeletionProtection;
 import io.millrace.partition.service.OffsetService;
 import io.millrace.partition.service.PartitionRef;
 import io.vertx.core.Future;
@@ -36,13 +42,17 @@ public final class TopicPurge {
             long records,
             List<PurgedPartition> partitions,
             int missingPartitions,
-            @JsonInclude(NON_NULL) @Nullable TopicUse use) {}
+            @JsonInclude(NON_NULL) @Nullable TopicUse use,
+
+            @Doc("Only in a dry run") @JsonInclude(NON_EMPTY)
+            List<TopicDependent> dependents) {}
 
     private final ClusterView cluster;
     private final TopicViews views;
     private final PartitionPurge partitions;
     private final ScatterGather nodes;
     private final TopicUsage topicUsage;
+    private final TopicDependents dependents;
     private final int nodeId;
 
     /**
@@ -51,12 +61,18 @@ public final class TopicPurge {
      * @param offsets rejects deletions if the broker's HTTP API is read-only
      */
     public TopicPurge(
-            ClusterView cluster, OffsetService offsets, ScatterGather nodes, TopicUsage topicUsage, int nodeId) {
+            ClusterView cluster,
+            OffsetService offsets,
+            ScatterGather nodes,
+            TopicUsage topicUsage,
+            TopicDependents dependents,
+            int nodeId) {
         this.cluster = cluster;
         this.views = new TopicViews(cluster);
         this.partitions = new PartitionPurge(offsets);
         this.nodes = nodes;
         this.topicUsage = topicUsage;
+        this.dependents = dependents;
         this.nodeId = nodeId;
     }
 
@@ -75,6 +91,7 @@ public final class TopicPurge {
         if (topic.isView()) {
             throw new RequestRejectedException(ProblemCode.NOT_ALLOWED, topic.viewMessage("delete records from"));
         }
+        Problems.throwIfPresent(DeletionProtection.recordDeletionError(topic));
         InternalTopicDefinition.of(topic.name()).ifPresent(definition -> {
             throw new RequestRejectedException(
                     ProblemCode.NOT_ALLOWED,
@@ -83,13 +100,17 @@ public final class TopicPurge {
         });
         boolean dryRun = request.dryRun();
         Future<TopicUse> usage = dryRun ? topicUsage.of(topic, request.permissions()) : Future.succeededFuture();
+        Future<List<TopicDependent>> affected =
+                dryRun ? dependents.of(List.of(topic), request.permissions()) : Future.succeededFuture(List.of());
         return nodes.queryLeadersOf(EMPTY_HERE, request, topic).compose(responses -> {
             List<PurgedPartition> purged = responses.as(PurgedPartition.class).stream()
                     .sorted(Comparator.comparingInt(PurgedPartition::partition))
                     .toList();
             long records = purged.stream().mapToLong(PurgedPartition::records).sum();
             int missing = topic.partitions().size() - purged.size();
-            return usage.map(use -> new PurgePlan(dryRun, topic.name(), records, purged, missing, use));
+            return Future.all(usage, affected)
+                    .map(both -> new PurgePlan(
+                            dryRun, topic.name(), records, purged, missing, usage.result(), affected.result()));
         });
     }
 

@@ -26,6 +26,13 @@ class SchedulePagesIT {
         browser.open("/console/topics/reminders");
         browser.press("Delete");
         browser.await("dialog .loss", "reminders-later has 1 pending record for reminders");
+        browser.screenshot("topic-dependents");
+        browser.open("/console/topics/reminders");
+        browser.press("Protect");
+        browser.await("dialog .plan", "rejected");
+        browser.press("Enable protection");
+        browser.await("button", "Unprotect");
+        assertThat(http.delete("/admin/topics/reminders").body()).contains("deletion protection");
 
         browser.open("/console/schedules");
         browser.click("td a", "reminders-later");

@@ -493,6 +493,7 @@ class SchedulesTest {
         Answer plan = broker.http().delete("/admin/topics/planned?dry_run=true");
 
         assertThat(plan.json().getJsonArray("schedule_topics")).containsExactly("planned-later");
+        assertThat(plan.json().getJsonArray("dependents").encode()).contains("Schedule topic planned-later has");
         assertThat(deleteOnCommandLine("planned")).contains("planned-later: rejects new records", "planned-later.dlq");
         assertThat(deleteOnCommandLine("planned-later")).contains("planned-later: its pending records are deleted");
     }

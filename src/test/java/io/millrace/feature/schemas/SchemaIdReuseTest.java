@@ -33,6 +33,10 @@ class SchemaIdReuseTest {
                             "application/json",
                             "{\"configs\":{\"state.protection.enable\":\"false\"}}");
 
+            assertThat(broker.http()
+                            .delete("/admin/topics/_schemas?dry_run=true")
+                            .body())
+                    .contains("3 schema versions in 3 subjects");
             assertThat(broker.http().delete("/admin/topics/_schemas").status()).isEqualTo(200);
         }
 

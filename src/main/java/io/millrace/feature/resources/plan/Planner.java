@@ -3,8 +3,12 @@ package io.millrace.feature.resources.plan;
 import io.millrace.common.Outcome;
 import io.millrace.feature.BrokerServices;
 import io.millrace.feature.SubjectRegistry;
+import io.millrace.http.CallerPermissions;
 import io.millrace.http.Problems;
+import io.millrace.http.dependents.TopicDependent;
+import io.millrace.http.dependents.TopicDependents;
 import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.Controller;
 import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.service.ViewValidator;
@@ -25,6 +29,7 @@ public final class Planner {
     private final Supplier<Controller> controllers;
     private final Optional<SubjectRegistry> registry;
     private final ViewChecks views;
+    private final TopicDependents dependents;
     private final PasswordChecks passwords = new PasswordChecks();
 
     /**
@@ -38,7 +43,9 @@ public final class Planner {
             ResourceWorker worker,
             Supplier<Controller> controllers,
             Optional<SubjectRegistry> registry,
-            ViewValidator views) {
+            ViewValidator views,
+            TopicDependents dependents) {
+        this.dependents = dependents;
         this.services = services;
         this.worker = worker;
         this.controllers = controllers;
@@ -60,11 +67,26 @@ public final class Planner {
         new ConfigPlanner(draft, services.config()).plan();
         SchemaPlanner.plan(draft, registry, worker);
         QuotaPlanner.plan(draft);
-        TopicPruner.plan(draft);
+        noteDependents(draft, TopicPruner.plan(draft));
         Optional<Change> ownUser = users.planOthers();
         new AclPlanner(draft, services.access()).plan();
         ownUser.ifPresent(draft::add);
         return preview(draft.toPlan(), state, request.isOverdue());
+    }
+
+    /** Views are omitted, because the plan deletes them explicitly. */
+    private void noteDependents(Draft draft, List<TopicRegistration> deleted) {
+        if (deleted.isEmpty()) {
+            return;
+        }
+        CallerPermissions caller = draft.request().isUnrestricted()
+                ? CallerPermissions.INTERNAL
+                : CallerPermissions.of(draft.request().caller(), services.access());
+        worker.await(() -> dependents.of(deleted, caller)).stream()
+                .filter(dependent -> dependent.kind() != TopicDependent.Kind.VIEW)
+                .map(TopicDependent::planLine)
+                .distinct()
+                .forEach(draft::notice);
     }
 
     private Plan preview(Plan plan, ClusterState initial, BooleanSupplier isOverdue) {

@@ -29,10 +29,13 @@ final class TopicPruner {
         this.draft = draft;
     }
 
-    static void plan(Draft draft) {
+    /** Returns the topics and views that the plan deletes. */
+    static List<TopicRegistration> plan(Draft draft) {
+        TopicPruner pruner = new TopicPruner(draft);
         if (draft.request().prune()) {
-            draft.file().topics().ifPresent(listed -> new TopicPruner(draft).prune(listed));
+            draft.file().topics().ifPresent(pruner::prune);
         }
+        return List.copyOf(pruner.unlisted.values());
     }
 
     /** Deletes a topic before those that it refers to. */

@@ -104,7 +104,7 @@ public final class LeaderRequests {
                 .orElse(topic);
         RecordMask mask = RecordMask.of(request.permissions(), cluster, topic);
         return codec.visibleTo(request.permissions())
-                .displayDecoder(target.overrides())
+                .displayDecoder(target.name(), target.overrides())
                 .map(decoder -> new PendingPreviews(request, decoder, mask, workers))
                 .compose(previews -> new PendingScan(
                                 queries, topic.id(), partitions(request), selection(request), previews, clock)

@@ -1,0 +1,94 @@
+package io.millrace.cli.topic;
+
+import io.millrace.cli.client.BrokerHttpClient;
+import io.millrace.cli.client.ClientOptions;
+import io.millrace.cli.terminal.CommandFailure;
+import io.millrace.http.dependents.TopicDependent;
+import io.millrace.http.dependents.TopicDependents.TopicDependentList;
+import io.millrace.metadata.InternalTopicDefinition;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.DescribeConfigsOptions;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.config.ConfigResource;
+import picocli.CommandLine.Option;
+
+/** The part of a deletion plan that only the HTTP API reports. A deletion does not require that API. Confined to its command. */
+final class BrokerDependents {
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+    private static final int DISCOVERY_TIMEOUT_MS = 2_000;
+
+    @Option(
+            names = "--http",
+            paramLabel = "host:port",
+            description =
+                    "HTTP address of any broker, to list what depends on the topics. Default: that of the profile, or the broker's own if it needs no authentication.")
+    private Optional<String> address = Optional.empty();
+
+    List<String> plan(ClientOptions client, Admin admin, Collection<TopicDescription> topics)
+            throws InterruptedException {
+        List<String> plan = new ArrayList<>();
+        try {
+            BrokerHttpClient http = (address.isPresent() || client.hasHttpAddress()
+                            ? client.http(address)
+                            : discover(admin))
+                    .withTimeout(TIMEOUT);
+            for (TopicDescription topic : topics) {
+                plan.addAll(linesOf(http, topic));
+            }
+        } catch (CommandFailure | ExecutionException unavailable) {
+            topics.forEach(topic -> InternalTopicDefinition.of(topic.name())
+                    .ifPresent(internal ->
+                            plan.add(topic.name() + " holds " + internal.contents() + ". This state will be lost.")));
+            plan.add("Schemas, tables, the groups of views and pending deliveries were not checked. "
+                    + (address.isPresent() ? unavailable.getMessage() : "To list them, specify --http."));
+        }
+        return plan;
+    }
+
+    /** {@link DependentTopics} lists the views, and the effect on schedule topics. */
+    private static List<String> linesOf(BrokerHttpClient http, TopicDescription topic) throws InterruptedException {
+        TopicDependentList found = http.get(
+                "/admin/topics/" + BrokerHttpClient.urlEncode(topic.name()) + "/dependents", TopicDependentList.class);
+        if (!topic.topicId().toString().equals(found.topicId())) {
+            throw CommandFailure.failed("The HTTP address belongs to another cluster.");
+        }
+        return found.dependents().stream()
+                .filter(dependent -> dependent.kind() != TopicDependent.Kind.VIEW)
+                .map(dependent -> dependent.kind() == TopicDependent.Kind.SCHEDULE
+                        ? dependent.description()
+                        : dependent.planLine())
+                .toList();
+    }
+
+    /** The user has not chosen this address, so it gets no credentials. */
+    private static BrokerHttpClient discover(Admin admin) throws InterruptedException, ExecutionException {
+        Node broker = admin.describeCluster().nodes().get().iterator().next();
+        ConfigResource resource = new ConfigResource(ConfigResource.Type.BROKER, broker.idString());
+        Config config = admin.describeConfigs(
+                        List.of(resource), new DescribeConfigsOptions().timeoutMs(DISCOVERY_TIMEOUT_MS))
+                .all()
+                .get()
+                .values()
+                .iterator()
+                .next();
+        int port = DependentTopics.value(config, "http.port")
+                .map(Integer::parseInt)
+                .orElse(-1);
+        if (port <= 0
+                || DependentTopics.value(config, "http.login")
+                        .filter(Boolean::parseBoolean)
+                        .isPresent()) {
+            throw CommandFailure.failed("The broker has no known HTTP port without authentication.");
+        }
+        return BrokerHttpClient.anonymous(
+                (broker.host().contains(":") ? "[" + broker.host() + "]" : broker.host()) + ":" + port);
+    }
+}

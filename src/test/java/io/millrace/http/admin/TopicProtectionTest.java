@@ -1,0 +1,62 @@
+package io.millrace.http.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.millrace.testkit.Await;
+import io.millrace.testkit.Clients;
+import io.millrace.testkit.HttpNode;
+import io.millrace.testkit.HttpProbe;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.PolicyViolationException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Deletion protection and its audit event on a whole broker. */
+class TopicProtectionTest {
+    @Test
+    void rejectsDeletionsOnEveryApiUntilAnAuditedChange(@TempDir Path home) throws Exception {
+        Path audit = home.resolve("audit.json");
+        try (HttpNode broker =
+                        HttpNode.start(home.resolve("data"), "audit.to", "file", "audit.file", audit.toString());
+                Admin admin = Clients.admin(broker.bootstrap())) {
+            HttpProbe http = broker.http();
+            admin.createTopics(List.of(
+                            new NewTopic("orders", 1, (short) 1).configs(Map.of("deletion.protection.enable", "true"))))
+                    .all()
+                    .get();
+
+            assertThat(Await.completed(admin.deleteTopics(List.of("orders")).all()))
+                    .isInstanceOf(PolicyViolationException.class);
+            assertThat(Await.completed(admin.deleteRecords(
+                                    Map.of(new TopicPartition("orders", 0), RecordsToDelete.beforeOffset(-1)))
+                            .all()))
+                    .isInstanceOf(PolicyViolationException.class);
+            assertThat(List.of(
+                            http.delete("/admin/topics/orders"),
+                            http.post("/admin/topics/orders/empty?dry_run=true", "")))
+                    .allMatch(response ->
+                            response.status() >= 400 && response.body().contains("deletion.protection.enable=false"));
+            for (String query : List.of("?dry_run=true", "")) {
+                http.send(
+                        "PATCH",
+                        "/admin/topics/orders/configs" + query,
+                        "application/json",
+                        "{\"configs\":{\"deletion.protection.enable\":null}}");
+            }
+            admin.deleteTopics(List.of("orders")).all().get();
+        }
+
+        assertThat(Files.readAllLines(audit))
+                .filteredOn(line -> line.contains("RemoveProtection"))
+                .singleElement()
+                .asString()
+                .contains("orders", "deletion.protection.enable=true", "deletion.protection.enable=false");
+    }
+}
