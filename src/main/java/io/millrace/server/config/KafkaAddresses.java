@@ -15,8 +15,8 @@ record KafkaAddresses(Settings settings, ProcessEnvironment process) {
         if (settings.text("node.id").equals(Optional.of("-1")) && settings.has("zookeeper.connect")) {
             settings.sources().remove("node.id"); // ZooKeeper would have generated one.
         }
-        if (!settings.has(LISTENERS)
-                && settings.list(ADVERTISED).stream().allMatch(listener -> listener.startsWith(PLAINTEXT))) {
+        boolean followsAdvertised = settings.has(ADVERTISED) && KafkaCompatibility.isEnabled(settings);
+        if (!settings.has(LISTENERS) && !followsAdvertised) {
             combine(LISTENERS, "host.name", defaultHost, "port", DEFAULT_PORT);
         }
         if (!settings.has(ADVERTISED)) {

@@ -294,4 +294,11 @@ class ApplyTest {
                     .contains("No changes");
         }
     }
+
+    @Test
+    void warnsThatACapitalMIsMinutes() throws IOException {
+        assertThat(apply("root", "topics: [{name: brief, configs: {retention.ms: 6M}}]", "--dry-run")
+                        .err())
+                .contains("Line 1", "6 minutes");
+    }
 }

@@ -157,6 +157,7 @@ class ContainerConfigTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
     KAFKA_ADVERTISED_HOST_NAME=kafka KAFKA_ADVERTISED_PORT=1 KAFKA_BROKER_ID=-1 KAFKA_ZOOKEEPER_CONNECT=zk | 9092
+    KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://kafka:1 KAFKA_PORT=2                                           | 1
     KAFKA_ADVERTISED_HOST_NAME=kafka KAFKA_PORT=1                                                         | 1
     KAFKA_CFG_LISTENERS=PLAINTEXT://:2 KAFKA_CFG_ADVERTISED_LISTENERS=PLAINTEXT://kafka:1                 | 2
     KAFKA_CFG_LISTENERS=PLAINTEXT://:2 KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://kafka:1 KAFKA_CLUSTER_ID=a  | 1

@@ -21,7 +21,8 @@ public record Declaration(
         Optional<List<Acl>> acls,
         Optional<List<Quota>> quotas,
         Optional<List<Subject>> schemas,
-        List<RegistryScope> registry) {
+        List<RegistryScope> registry,
+        List<String> warnings) {
     /** The settings of a subject or a context, or of the schema registry if the name is empty. They are never pruned. */
     public record RegistryScope(int line, String name, Map<String, String> settings) {}
 

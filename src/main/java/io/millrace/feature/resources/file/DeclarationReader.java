@@ -75,7 +75,8 @@ final class DeclarationReader {
                 section(file, "registry")
                         .map(node -> each(
                                 node instanceof Mapping ? List.of(node) : node.items("registry"), this::registryScope))
-                        .orElse(List.of()));
+                        .orElse(List.of()),
+                values.warnings());
     }
 
     private Declaration.RegistryScope registryScope(YamlNode node) {

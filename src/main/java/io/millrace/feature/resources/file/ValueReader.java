@@ -11,13 +11,14 @@ import io.millrace.feature.resources.yaml.YamlNode.Mapping;
 import io.millrace.feature.resources.yaml.YamlNode.Scalar;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Reads config values, secrets and the files that a resource file refers to. As thread-safe as its inputs. */
+/** Reads config values, secrets and the files that a resource file refers to. Confined to the reader of one file. */
 final class ValueReader {
     private static final List<String> SECRET_SOURCES = List.of("file", "env");
     private static final Pattern LEADING_ZERO = Pattern.compile("[-+]?0[0-9]+");
@@ -26,6 +27,7 @@ final class ValueReader {
     private static final Pattern EXPONENT = Pattern.compile("[0-9](\\.[0-9]{1,15})?e\\+[01][0-9]");
 
     private final Inputs inputs;
+    private final List<String> warnings = new ArrayList<>();
 
     ValueReader(Inputs inputs) {
         this.inputs = inputs;
@@ -44,8 +46,17 @@ final class ValueReader {
                         .error(name + " cannot be updated dynamically. Set it in the configuration of each broker.");
             }
             configs.put(name, value(key, entry.value()));
+            if (entry.value() instanceof Scalar scalar) {
+                Quantity.warning(name, scalar.text())
+                        .ifPresent(warning -> warnings.add("Line " + scalar.line() + ": " + warning));
+            }
         }
         return configs;
+    }
+
+    /** Returns warnings about the configs that were read. */
+    List<String> warnings() {
+        return List.copyOf(warnings);
     }
 
     private String value(ConfigKey key, YamlNode node) {

@@ -62,6 +62,7 @@ public final class Planner {
         ClusterState state =
                 Problems.valueOf(worker.await(() -> services.metadata().submit(now -> new Decision<>(List.of(), now))));
         Draft draft = new Draft(request, state.image());
+        draft.file().warnings().forEach(draft::notice);
         UserPlanner users = new UserPlanner(draft, passwords, services, worker);
         new TopicPlanner(draft).createAndGrow();
         new ConfigPlanner(draft, services.config()).plan();

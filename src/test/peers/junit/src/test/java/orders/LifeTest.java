@@ -23,6 +23,7 @@ class LifeTest {
     void aRestartKeepsAddressesAndRecordsAndTheEndLeavesNothing() throws Exception {
         ProcessHandle process;
         Path folder;
+        List<ProcessHandle> shared = ProcessHandle.current().children().toList();
         try (Millrace node = Millrace.start()) {
             String address = node.bootstrapServers();
             String url = node.httpUrl();
@@ -34,7 +35,11 @@ class LifeTest {
             assertEquals(address, node.bootstrapServers());
             assertEquals(url, node.httpUrl());
             assertEquals(List.of("one"), Client.receive(address, "orders", 1));
-            process = ProcessHandle.current().children().findFirst().orElseThrow();
+            process = ProcessHandle.current()
+                    .children()
+                    .filter(child -> !shared.contains(child))
+                    .findFirst()
+                    .orElseThrow();
             folder = Path.of(process.info().commandLine().orElseThrow().replaceFirst(".* --on-leash (\\S+).*", "$1"));
             assertTrue(Files.isDirectory(folder), folder.toString());
         }
