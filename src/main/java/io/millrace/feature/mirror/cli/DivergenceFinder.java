@@ -24,12 +24,14 @@ import org.apache.kafka.common.TopicPartition;
  * Finds where the logs of two clusters diverge. Local records after that point are missing from the other cluster.
  *
  * @param here a consumer of this cluster with the partitions assigned
+ * @param clusterId the ID of this cluster
  * @param there the other cluster
  * @param readersHere creates more consumers of this cluster
  * @param readersThere creates consumers of the other cluster
  */
 record DivergenceFinder(
         KafkaConsumer<byte[], byte[]> here,
+        String clusterId,
         Admin there,
         Supplier<KafkaConsumer<byte[], byte[]>> readersHere,
         Supplier<KafkaConsumer<byte[], byte[]>> readersThere) {
@@ -55,6 +57,8 @@ record DivergenceFinder(
         partitions.forEach(partition -> here.seek(partition, 0));
         Map<TopicPartition, ListOffsetsResultInfo> settled = ends(partitions, IsolationLevel.READ_COMMITTED);
         Map<TopicPartition, Long> starts = here.beginningOffsets(partitions, FailbackReplicator.TIMEOUT);
+        Map<TopicPartition, Long> startsThere =
+                FailbackVerifier.offsets(there, partitions, OffsetSpec.earliest(), IsolationLevel.READ_UNCOMMITTED);
         Set<TopicPartition> unclear = new HashSet<>();
         for (Map.Entry<TopicPartition, ListOffsetsResultInfo> found : ends.entrySet()) {
             TopicPartition partition = found.getKey();
@@ -66,6 +70,12 @@ record DivergenceFinder(
                         partition); // Deleting records moves the end of their leader epoch up to the log start offset.
             }
             OffsetAndMetadata known = before.get(partition);
+            if (known != null
+                    && shared == start
+                    && startsThere.getOrDefault(partition, 0L) == start
+                    && FailbackProgressGroup.predatesMigration(known.offset(), known.metadata(), start, clusterId)) {
+                known = null;
+            }
             OffsetAndMetadata next = known != null
                             && (unclear.contains(partition)
                                     || FailbackOffsetTranslator.sharedEnd(known.metadata()) == shared)

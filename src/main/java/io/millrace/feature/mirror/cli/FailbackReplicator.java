@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -68,6 +69,7 @@ final class FailbackReplicator implements AutoCloseable {
     private final FailbackOffsetTranslator offsets = new FailbackOffsetTranslator();
     private final ForeignWrites foreign;
     private final Map<TopicPartition, Long> deleted = new HashMap<>();
+    private String clusterId = "";
 
     /** A sent record, with the next local offset. */
     private record Sent(TopicPartition partition, long next, Future<RecordMetadata> there) {}
@@ -115,8 +117,12 @@ final class FailbackReplicator implements AutoCloseable {
     void begin(Set<TopicPartition> partitions) throws ExecutionException, InterruptedException {
         writer.initTransactions(); // This fences any other instance and aborts its open transaction.
         reader.assign(partitions);
+        try (Admin adminHere = Admin.create(here)) {
+            clusterId = adminHere.describeCluster().clusterId().get();
+        }
         new DivergenceFinder(
                         reader,
+                        clusterId,
                         adminThere,
                         () -> rangeReader(here, IsolationLevel.READ_COMMITTED),
                         () -> rangeReader(there, IsolationLevel.READ_COMMITTED))
@@ -165,8 +171,12 @@ final class FailbackReplicator implements AutoCloseable {
                     partition,
                     new OffsetAndMetadata(
                             reader.position(partition),
-                            FailbackProgressGroup.with(
-                                    offsets.checkpoint(partition), written, deleted.getOrDefault(partition, 0L))));
+                            FailbackProgressGroup.ownedBy(
+                                    FailbackProgressGroup.with(
+                                            offsets.checkpoint(partition),
+                                            written,
+                                            deleted.getOrDefault(partition, 0L)),
+                                    clusterId)));
         }
         writer.sendOffsetsToTransaction(positions, reader.groupMetadata());
         writer.commitTransaction();
@@ -202,6 +212,23 @@ final class FailbackReplicator implements AutoCloseable {
                 deleted.merge(partition.getKey(), start - partition.getValue(), Long::sum);
             }
             return ConsumerRecords.empty();
+        }
+    }
+
+    /** Records that the rollback is complete, so that one after a later migration does not mistake this progress for its own. */
+    void finish() throws ExecutionException, InterruptedException {
+        Map<TopicPartition, OffsetAndMetadata> progress = new HashMap<>(adminThere
+                .listConsumerGroupOffsets(GROUP, new ListConsumerGroupOffsetsOptions().requireStable(true))
+                .partitionsToOffsetAndMetadata()
+                .get());
+        progress.keySet().retainAll(reader.assignment());
+        progress.values().removeIf(Objects::isNull);
+        progress.replaceAll((partition, stored) ->
+                new OffsetAndMetadata(stored.offset(), FailbackProgressGroup.finished(stored.metadata())));
+        if (!progress.isEmpty()) {
+            writer.beginTransaction();
+            writer.sendOffsetsToTransaction(progress, reader.groupMetadata());
+            writer.commitTransaction();
         }
     }
 

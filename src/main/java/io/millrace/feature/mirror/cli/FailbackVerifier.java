@@ -218,7 +218,7 @@ record FailbackVerifier(FailbackTopics topics, Map<String, Object> settingsHere,
         return ranges;
     }
 
-    private static Map<TopicPartition, Long> offsets(
+    static Map<TopicPartition, Long> offsets(
             Admin admin, Set<TopicPartition> partitions, OffsetSpec spec, IsolationLevel isolation)
             throws ExecutionException, InterruptedException {
         Map<TopicPartition, OffsetSpec> wanted =

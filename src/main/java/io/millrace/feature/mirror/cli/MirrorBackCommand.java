@@ -225,6 +225,7 @@ final class MirrorBackCommand implements Callable<Integer> {
             if (!done) {
                 unmoved.forEach(difference -> console.printErr(difference.message()));
             } else if (isVerified(back, verifier, found, committed, unmoved, skipped)) {
+                back.finish();
                 console.printErr("Applications can resume on " + to + ".");
                 return true;
             }

@@ -4,11 +4,13 @@ import java.util.Optional;
 
 /**
  * The group in which {@code mirror back} stores its progress at the cluster that it writes to. The metadata of a committed offset is the
- * cut-over offset, followed by pairs {@code here:there}. The last pair repeats the first with three more fields, {@code
- * here:there:end:foreign:deleted}, which older versions ignore. Stateless.
+ * cut-over offset, followed by pairs {@code here:there}. The last pair repeats the first with four more fields, {@code
+ * here:there:end:foreign:deleted:owner}, which older versions ignore. Stateless.
  */
 public final class FailbackProgressGroup {
     public static final String ID = "millrace-way-back";
+
+    private static final String FINISHED = "finished";
 
     private FailbackProgressGroup() {}
 
@@ -35,6 +37,35 @@ public final class FailbackProgressGroup {
     public static long deletedOffsets(String metadata) {
         String[] fields = lastFields(metadata);
         return fields.length < 5 ? 0 : Long.parseLong(fields[4]);
+    }
+
+    /** Adds the cluster that the records come from to a result of {@link #with}. */
+    public static String ownedBy(String metadata, String clusterId) {
+        return metadata + ":" + owner(clusterId);
+    }
+
+    /** Marks the progress as that of a completed rollback. Metadata of an older version is unchanged. */
+    public static String finished(String metadata) {
+        return lastFields(metadata).length < 6
+                ? metadata
+                : metadata.substring(0, metadata.lastIndexOf(':') + 1) + FINISHED;
+    }
+
+    /**
+     * Whether the progress is from before a migration of an empty partition, given that both logs now start at the same offset.
+     * Leader epochs cannot show that without records. Retention can lead to the same offsets while a rollback is in progress, so
+     * it also takes a sign that the rollback is over: it finished, ran on another cluster, or was followed by other writes.
+     */
+    public static boolean predatesMigration(long committedOffset, String metadata, long logStart, String clusterId) {
+        long afterMarker = writtenAtMost(committedOffset, metadata).end() + 1;
+        String[] fields = lastFields(metadata);
+        return logStart > afterMarker
+                || (logStart == afterMarker && fields.length >= 6 && !fields[5].equals(owner(clusterId)));
+    }
+
+    /** A hash, because a cluster ID can contain the separators. */
+    private static String owner(String clusterId) {
+        return Integer.toHexString(clusterId.hashCode());
     }
 
     private static String[] lastFields(String metadata) {

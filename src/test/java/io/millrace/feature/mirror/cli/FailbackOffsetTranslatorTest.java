@@ -69,4 +69,26 @@ class FailbackOffsetTranslatorTest {
         assertThat(FailbackProgressGroup.deletedOffsets(older)).isZero();
         assertThat(FailbackProgressGroup.writtenAtMost(130, older)).isEqualTo(new Written(134, 0));
     }
+
+    @Test
+    void discardsProgressOnlyWithASignThatItsRollbackIsOver() {
+        String older = FailbackProgressGroup.with("10 10:10", new Written(20, 0), 3);
+        String running = FailbackProgressGroup.ownedBy(older, "west: 1");
+        String finished = FailbackProgressGroup.finished(running);
+
+        assertThat(FailbackProgressGroup.predatesMigration(20, running, 21, "west: 1"))
+                .isFalse();
+        assertThat(FailbackProgressGroup.predatesMigration(20, older, 21, "north"))
+                .isFalse();
+        assertThat(FailbackProgressGroup.predatesMigration(20, finished, 15, "north"))
+                .isFalse();
+        assertThat(FailbackProgressGroup.predatesMigration(20, running, 21, "north"))
+                .isTrue();
+        assertThat(FailbackProgressGroup.predatesMigration(20, finished, 21, "west: 1"))
+                .isTrue();
+        assertThat(FailbackProgressGroup.predatesMigration(20, older, 31, "west: 1"))
+                .isTrue();
+        assertThat(FailbackProgressGroup.deletedOffsets(finished)).isEqualTo(3);
+        assertThat(FailbackProgressGroup.written(finished)).contains(new Written(20, 0));
+    }
 }

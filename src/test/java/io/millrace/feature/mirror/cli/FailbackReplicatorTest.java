@@ -149,6 +149,36 @@ class FailbackReplicatorTest {
         }
     }
 
+    @Test
+    void reportsNoLossAfterASecondMigrationOfAnEmptyPartition() throws Exception {
+        try (HttpNode old = HttpNode.start(dir.resolve("old"));
+                HttpNode here = HttpNode.start(dir.resolve("here"));
+                Admin there = Clients.admin(old.bootstrap())) {
+            leadOver(old, here);
+            here.http().produceNumbers("orders", 10, 20);
+            try (FailbackReplicator back = wayBack(old, here)) {
+                writeAll(back);
+                back.finish();
+            }
+            expect(old, 20);
+            there.deleteRecords(Map.of(ORDERS, RecordsToDelete.beforeOffset(-1)))
+                    .all()
+                    .get();
+            for (String path : List.of("topics/orders", "topics/quiet", "mirrors/migration")) {
+                assertThat(here.http().delete("/admin/" + path).status()).isEqualTo(200);
+            }
+            copy(old, here);
+            here.http().produceNumbers("orders", 20, 22);
+
+            try (FailbackReplicator back = wayBack(old, here)) {
+                writeAll(back);
+
+                assertThat(back.deleted()).isZero();
+            }
+            assertThat(CommittedReader.read(old.bootstrap(), "orders", 1)).containsExactly("20", "21");
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {13, 18})
     void skipsRecordsThatWereDeletedHereAndRepeatsNoneInALaterRun(int logStart) throws Exception {
