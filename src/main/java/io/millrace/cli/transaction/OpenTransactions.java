@@ -12,10 +12,12 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeProducersResult;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.ListTransactionsOptions;
 import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** Queries partitions and coordinators for open transactions. Confined to its command. */
@@ -45,13 +47,19 @@ final class OpenTransactions {
     /** Returns all open transactions on these partitions. */
     List<OpenTransaction> find(Collection<TopicPartition> partitions) throws InterruptedException, ExecutionException {
         List<OpenTransaction> open = new ArrayList<>();
-        admin.describeProducers(partitions)
-                .all()
-                .get()
-                .forEach((partition, state) -> state.activeProducers().stream()
+        DescribeProducersResult producers = admin.describeProducers(partitions);
+        for (TopicPartition partition : partitions) {
+            try {
+                producers.partitionResult(partition).get().activeProducers().stream()
                         .filter(producer ->
                                 producer.currentTransactionStartOffset().isPresent())
-                        .forEach(producer -> open.add(new OpenTransaction(partition, producer))));
+                        .forEach(producer -> open.add(new OpenTransaction(partition, producer)));
+            } catch (ExecutionException failed) {
+                if (!(failed.getCause() instanceof InvalidTopicException)) { // A view has no producers.
+                    throw failed;
+                }
+            }
+        }
         return open;
     }
 
