@@ -66,6 +66,7 @@ class ContractTest {
                             "brokers",
                             "security",
                             "commands",
+                            "json-output",
                             "deletions");
         }
     }

@@ -2,6 +2,7 @@ package io.millrace.contract;
 
 import io.millrace.cli.terminal.CapturedConsole;
 import io.millrace.testkit.HttpProbe;
+import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.Json;
 import java.io.IOException;
 import java.util.Arrays;
@@ -64,7 +65,11 @@ final class StepRunner {
         } else if (words[0].equals("lines")) {
             console.out().lines().forEach(facts::add);
         } else if (Arrays.asList(words).contains("--json")) {
-            console.out().lines().forEach(line -> facts.addJson("$", Json.decodeValue(line)));
+            try {
+                console.out().lines().forEach(line -> facts.addJson("$", Json.decodeValue(line)));
+            } catch (DecodeException invalid) {
+                return new Observation(new Facts(), "invalid JSON: " + console.out(), false);
+            }
         }
         return new Observation(facts, "exit " + exitCode + " " + console.out() + console.err(), false);
     }

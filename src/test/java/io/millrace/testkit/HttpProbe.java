@@ -27,7 +27,10 @@ public final class HttpProbe {
 
     /** A client of the server at {@code base}, such as {@code http://127.0.0.1:8080}. */
     public HttpProbe(String base) {
-        this(base, HttpClient.Version.HTTP_1_1, true);
+        this(
+                base,
+                HttpClient.Version.HTTP_1_1,
+                !Boolean.getBoolean("contract.record")); // Recording may run an older version.
     }
 
     private HttpProbe(String base, HttpClient.Version version, boolean validates) {

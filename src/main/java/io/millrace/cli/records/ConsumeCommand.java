@@ -9,6 +9,7 @@ import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.common.Clock;
+import io.millrace.common.text.Durations;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -139,6 +140,7 @@ public final class ConsumeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         StartPosition position = position();
+        from.flatMap(Durations::warning).ifPresent(warning -> console.printErr("millrace: " + warning));
         client.requireReachable();
         if (group.isPresent()) {
             new GroupReader(client, console.records(), topic, group.get(), readCommitted)

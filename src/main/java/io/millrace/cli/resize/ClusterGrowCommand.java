@@ -46,7 +46,7 @@ public final class ClusterGrowCommand implements Callable<Integer> {
                 "Give every topic " + goal + ", then elect the preferred leaders.",
                 "/admin/cluster/grow",
                 new JsonObject().put("replicas", replicas))) {
-            console.printlnAndFlush("Every partition has " + goal
+            run.report("Every partition has " + goal
                     + ". Run 'millrace balance' to check how evenly the brokers are loaded.");
         }
         return ExitCode.OK;

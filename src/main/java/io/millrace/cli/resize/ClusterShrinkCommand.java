@@ -69,7 +69,10 @@ public final class ClusterShrinkCommand implements Callable<Integer> {
                 .forEach(id -> console.printErr(
                         "Warning: broker " + id + " is not registered. It has been removed, or the ID is wrong."));
         if (leaving.isEmpty()) {
-            console.printlnAndFlush("Nothing to remove. The cluster has brokers " + registered + ".");
+            options.json.print(
+                    console,
+                    Map.of("finished", true),
+                    result -> console.println("Nothing to remove. The cluster has brokers " + registered + "."));
             return ExitCode.OK;
         }
         if (!noRemove) {
@@ -82,7 +85,7 @@ public final class ClusterShrinkCommand implements Callable<Integer> {
             for (int broker : leaving) {
                 awaitDrained(run, broker);
             }
-            console.printlnAndFlush("Brokers " + leaving + " are drained.");
+            run.report("Brokers " + leaving + " are drained.");
             if (!noRemove) {
                 removeWhenStopped(run, leaving);
             }
@@ -126,7 +129,7 @@ public final class ClusterShrinkCommand implements Callable<Integer> {
                             : stopInstruction(states, leaving));
             states = states(cluster());
         }
-        console.printlnAndFlush("The cluster now has brokers " + states.keySet()
+        run.report("The cluster now has brokers " + states.keySet()
                 + ". Remove the other addresses from their 'cluster' config.");
     }
 

@@ -1,7 +1,9 @@
 package io.millrace.cli.resize;
 
+import io.millrace.cli.terminal.JsonOption;
 import java.time.Duration;
 import java.util.Optional;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options that all resize commands share. Confined to its command. */
@@ -26,4 +28,7 @@ final class ResizeOptions {
             names = {"-y", "--yes"},
             description = "Skip the confirmation prompt.")
     boolean yes;
+
+    @Mixin
+    JsonOption json = new JsonOption();
 }

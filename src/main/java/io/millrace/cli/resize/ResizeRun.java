@@ -43,12 +43,15 @@ final class ResizeRun {
         options.maxMoves.ifPresent(limit -> body.put("max_moves", limit));
         JsonObject plan = http.post(path + "?dry_run=true", body);
         if (options.dryRun) {
-            describe(title, plan).forEach(console::println);
+            options.json.print(console, plan, result -> describe(title, plan).forEach(console::println));
             return false;
         }
         Confirmation.require(console, describe(title, plan), options.yes);
         startedMs = clock.monotonicMs();
         complete(path, body);
+        if (options.json.enabled()) {
+            console.printJson(plan);
+        }
         return true;
     }
 
@@ -87,6 +90,11 @@ final class ResizeRun {
         }
     }
 
+    /** Prints a line that is not part of the JSON output. */
+    void report(String line) {
+        options.json.messages(console).printlnAndFlush(line);
+    }
+
     boolean isStalledSince(long progressAtMs) {
         return clock.monotonicMs() - progressAtMs > STALL_TIMEOUT_MS;
     }
@@ -99,7 +107,7 @@ final class ResizeRun {
             throw incomplete("Timed out.", progress);
         }
         if (!progress.equals(lastProgress)) {
-            console.printlnAndFlush(progress);
+            report(progress);
             lastProgress = progress;
             pollMs = MIN_POLL_MS;
         }

@@ -53,7 +53,7 @@ public final class TopicReplicateCommand implements Callable<Integer> {
                 "Change the replication factor to " + replicas + ".",
                 "/admin/reassignments/replication-factor",
                 body)) {
-            console.printlnAndFlush("Every partition of " + DisplayFormat.names(topics) + " has "
+            run.report("Every partition of " + DisplayFormat.names(topics) + " has "
                     + DisplayFormat.count(replicas, "replica") + ".");
         }
         return ExitCode.OK;

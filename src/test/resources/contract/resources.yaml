@@ -1,0 +1,3 @@
+topics:
+  - name: declared
+    partitions: 1
