@@ -8,6 +8,7 @@ import io.millrace.log.segment.Retention;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,12 +29,32 @@ final class LogTrimmer {
     /** As {@link PartitionLog#advanceLogStart}. */
     long advanceLogStart(long offset) throws IOException {
         if (offset > state.logStartOffset()) {
+            preserveProducers(offset);
             state.advanceLogStart(offset);
             state.epochs().truncateFromStart(offset);
             state.producers().onLogStart(offset);
             state.refreshFirstUnstable(reader);
         }
         return state.logStartOffset();
+    }
+
+    /** Recovery does not replay deleted batches. Without a snapshot, it would forget their producers and accept a retry again. */
+    private void preserveProducers(long newLogStart) {
+        try {
+            if (state.producers().dependsOnBatchesBelow(newLogStart)) {
+                state.takeProducerSnapshot();
+                state.producers()
+                        .snapshots()
+                        .deleteStrays(state.segments().list().stream()
+                                .map(LogSegment::baseOffset)
+                                .collect(Collectors.toSet()));
+            }
+        } catch (IOException failed) { // Deleting records must work on a full disk.
+            LOG.warn(
+                    "{}: cannot write a producer snapshot before deleting records: {}",
+                    state.topicPartition(),
+                    failed.toString());
+        }
     }
 
     /** As {@link PartitionLog#applyRetention}. */

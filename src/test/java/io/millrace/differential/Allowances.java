@@ -4,12 +4,18 @@ import static io.millrace.differential.Allowance.Scope.FIELD;
 import static io.millrace.differential.Allowance.Scope.SEQUENCE;
 import static io.millrace.differential.Allowance.Scope.STEP;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
 /** The rows of the manual that a sequence can run into. {@code AllowancesTest} checks that each row exists. */
 final class Allowances {
     static final List<Allowance> ALL = List.of(
+            Allowance.of(
+                    "whose last batch has no timestamp",
+                    SEQUENCE,
+                    "restart.*; describe-producers",
+                    ".*lastTimestamp: absent / -1"),
             Allowance.of(
                     "may name a policy twice",
                     STEP,
@@ -176,6 +182,6 @@ final class Allowances {
     static Optional<Allowance> find(List<Step> sequence, Difference.Field field) {
         return ALL.stream()
                 .filter(allowance -> allowance.covers(sequence, field))
-                .findFirst();
+                .max(Comparator.comparing(Allowance::scope));
     }
 }

@@ -92,11 +92,12 @@ final class Brokers implements AutoCloseable {
     }
 
     /**
-     * Restarts both brokers. Kafka always shuts down cleanly, because a crash can undo its DeleteRecords. Millrace is
-     * killed every other time, and must still have the same state.
+     * Restarts both brokers. Kafka always shuts down cleanly, because a crash can undo its DeleteRecords. Millrace must
+     * have the same state even if it is killed.
      */
-    void restart() throws IOException, InterruptedException {
-        if (restarts++ % 2 == 0) {
+    void restart(boolean kill) throws IOException, InterruptedException {
+        restarts++;
+        if (kill) {
             millrace.kill();
         } else {
             millrace.terminate(STOP_TIMEOUT);

@@ -33,6 +33,9 @@ public final class DifferentialSearch {
     private final List<String> unrepeated = new ArrayList<>();
     private int sequences;
 
+    /** Alternates between rounds. The replays of a round restart Millrace in the same way as its sequences. */
+    private boolean kill = true;
+
     DifferentialSearch(Brokers brokers) {
         this.brokers = brokers;
     }
@@ -45,6 +48,10 @@ public final class DifferentialSearch {
             DifferentialSearch search = new DifferentialSearch(brokers);
             if (args.length == 2) {
                 Optional<Difference> difference = search.replay(Step.parseAll(args[1]));
+                if (difference.isEmpty() && brokers.restarts() > 0) {
+                    search.kill = false;
+                    difference = search.replay(Step.parseAll(args[1]));
+                }
                 System.out.println(
                         difference.map(found -> "DIFFERENCE\n" + found).orElse("No unlisted difference."));
                 passed = difference.isEmpty();
@@ -96,6 +103,7 @@ public final class DifferentialSearch {
         confirm(comparisons.stream()
                 .flatMap(comparison -> comparison.difference().stream())
                 .toList());
+        kill = !kill;
         System.out.printf(
                 "Seeds from %d: %d sequences, %d steps and %d restarts so far; %d unlisted differences, %d that did not repeat%n",
                 firstSeed, sequences, coverage.steps(), brokers.restarts(), confirmed.size(), unrepeated.size());
@@ -135,7 +143,7 @@ public final class DifferentialSearch {
     private void finish(List<Comparison> comparisons) {
         for (List<Comparison> waiting = comparisons; !waiting.isEmpty(); waiting = advance(waiting)) {
             try {
-                brokers.restart();
+                brokers.restart(kill);
             } catch (IOException | InterruptedException e) {
                 throw new IllegalStateException("The brokers did not restart", e);
             }

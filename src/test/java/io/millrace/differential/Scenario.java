@@ -67,6 +67,15 @@ enum Scenario {
         this.mix = mix;
     }
 
+    /** Compares recovered state at once, so that a listed difference is recognized before it has other effects. */
+    private String checksAfterRestart() {
+        return switch (this) {
+            case CLASSIC_GROUPS -> "; describe-group";
+            case RECORDS, TRANSACTIONS, RETENTION, COMPACTION -> "; describe-producers; describe-producers topic=b";
+            default -> "";
+        };
+    }
+
     static Scenario of(long seed) {
         return SELECTED.get(Math.floorMod(seed, SELECTED.size()));
     }
@@ -81,9 +90,7 @@ enum Scenario {
         int restartAt = random.nextInt(4) == 0 ? random.nextInt(count / 2, count) : -1;
         for (int i = 0; i < count; i++) {
             if (i == restartAt) {
-                // Only Kafka stores a classic group that has never had an assignment, which the next step detects.
-                steps.addAll(
-                        Step.parseAll(Comparison.RESTART + (scenario == CLASSIC_GROUPS ? "; describe-group" : "")));
+                steps.addAll(Step.parseAll(Comparison.RESTART + scenario.checksAfterRestart()));
             }
             steps.add(Step.parse(mix.get(random.nextInt(mix.size())), random.nextLong()));
         }

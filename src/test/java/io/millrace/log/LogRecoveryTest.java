@@ -19,6 +19,8 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LogRecoveryTest {
     private static final String FIRST_SEGMENT = "00000000000000000000.log";
@@ -286,6 +288,28 @@ class LogRecoveryTest {
             assertThat(fixture.log().logEnd().offset()).isEqualTo(90);
             assertThat(fixture.append(2).baseOffset()).isEqualTo(90);
             assertThat(fixture.batchesFrom(85)).containsExactly("85-89", "90-91");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4})
+    void remembersAProducerWithOnlyDeletedRecordsAfterAKill(int logStart, @TempDir Path directory) throws IOException {
+        try (LogFixture fixture = new LogFixture(directory.resolve("first"), TopicConfig.defaults())) {
+            fixture.append(fixture.producerBatch(7, 0, 0, 3));
+            fixture.append(1);
+            fixture.log().advanceLogStart(logStart);
+            fixture.append(1);
+            fixture.flush();
+
+            fixture.crash(
+                    directory.resolve("second"),
+                    partition -> Files.writeString(
+                            partition.resolveSibling("log-start-offset-checkpoint"),
+                            "0\n1\norders 0 " + logStart + "\n"));
+
+            assertThat(fixture.log().logStartOffset()).isEqualTo(logStart);
+            assertThat(fixture.log().append(fixture.producerBatch(7, 0, 0, 3), 0, AppendOrigin.CLIENT))
+                    .isInstanceOf(AppendOutcome.Duplicate.class);
         }
     }
 

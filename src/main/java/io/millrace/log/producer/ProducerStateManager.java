@@ -210,11 +210,11 @@ public final class ProducerStateManager {
     }
 
     /**
-     * Drops snapshots outside {@code logStartOffset} (exclusive) to {@code logEndOffset} (inclusive) and, unless the state
+     * Drops snapshots outside {@code logStartOffset} to {@code logEndOffset}, or all if the log is empty, and, unless the state
      * already ends there, loads the newest valid one; the caller then appends the batches from {@link #endOffset} on.
      */
     public void truncateAndReload(long logStartOffset, long logEndOffset, long nowMs) throws IOException {
-        snapshots.deleteOutside(logStartOffset, logEndOffset);
+        snapshots.deleteOutside(logStartOffset < logEndOffset ? logStartOffset - 1 : logStartOffset, logEndOffset);
         if (logEndOffset == endOffset && lastSnapshotOffset != NEVER && !needsReload()) {
             onLogStart(logStartOffset);
             return;
@@ -305,6 +305,11 @@ public final class ProducerStateManager {
         dropDeletedTransactions(logStartOffset);
         endOffset = Math.max(endOffset, logStartOffset);
         lastSnapshotOffset = snapshots.newest().orElse(logStartOffset);
+    }
+
+    /** Returns whether recovery would need batches below this offset to rebuild the state. */
+    public boolean dependsOnBatchesBelow(long offset) throws IOException {
+        return highestProducerId() >= 0 && snapshots.newest().orElse(NEVER) < offset;
     }
 
     /** Writes a snapshot at {@link #endOffset} unless there is one. */

@@ -272,7 +272,10 @@ public final class RecordBatchValidator {
                 maxTimestampMs = Math.max(maxTimestampMs, reader.timestampMs());
                 // Checked incrementally, because a small batch can decompress to any size.
                 if (copy != null && copy.append(reader).sizeBytes() > rules.maxBatchBytes) {
-                    return new Outcome.Refused<>(tooLarge(copy.sizeBytes(), rules));
+                    if (faults.error().isEmpty()) {
+                        return new Outcome.Refused<>(tooLarge(copy.sizeBytes(), rules));
+                    }
+                    copy = null; // Splitting the batch would not help, so the invalid records are reported.
                 }
             }
         } catch (CorruptRecordException badRecords) {
