@@ -155,6 +155,17 @@ final class LogAppender {
                     ? admitAsFollower(leaderEpoch)
                     : admitAsLeader(leaderEpoch, origin);
             if (early != null) {
+                // As in Kafka, a segment that is due rolls even for a duplicate or a batch that is out of sequence.
+                if (origin.isFromProducer()
+                        && RollPolicy.shouldRoll(
+                                state.segments().active(),
+                                state.config(),
+                                bytes.remaining(),
+                                nextOffset,
+                                batch.maxTimestampMs(),
+                                state.nowMs())) {
+                    roller.roll(nextOffset, nextOffset);
+                }
                 return early;
             }
             nextOffset = batch.nextOffset();

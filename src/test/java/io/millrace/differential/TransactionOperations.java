@@ -3,6 +3,7 @@ package io.millrace.differential;
 import io.millrace.testkit.Await;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BiConsumer;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTopic;
@@ -23,8 +24,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 final class TransactionOperations {
     static final List<Operation> ALL = List.of(
             Operation.write("init-transactions", TransactionOperations::init),
-            Operation.write("transact", TransactionOperations::produce),
-            Operation.write("transact-offsets", TransactionOperations::commitOffsets),
+            Operation.write("transact", oneAtATime(TransactionOperations::produce)),
+            Operation.write("transact-offsets", oneAtATime(TransactionOperations::commitOffsets)),
             Operation.write("end-transaction", TransactionOperations::end),
             Operation.read("describe-transactions", TransactionOperations::describe),
             Operation.read("list-transactions", TransactionOperations::list));
@@ -32,6 +33,15 @@ final class TransactionOperations {
     private static final int TIMEOUT_MS = 900_000;
 
     private TransactionOperations() {}
+
+    /** Kafka verifies concurrent requests together, and chooses all their error codes by the API version of the first. */
+    private static BiConsumer<Session, Step> oneAtATime(BiConsumer<Session, Step> action) {
+        return (session, step) -> {
+            synchronized (session.isKafka ? TransactionOperations.class : session) {
+                action.accept(session, step);
+            }
+        };
+    }
 
     private static String name(Step step) {
         return step.any("producer", "x0", "x1");

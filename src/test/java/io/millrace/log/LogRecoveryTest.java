@@ -314,6 +314,20 @@ class LogRecoveryTest {
     }
 
     @Test
+    void keepsASegmentThatARejectedBatchRolled(@TempDir Path directory) throws IOException {
+        try (LogFixture fixture = new LogFixture(directory, TopicConfig.defaults())) {
+            fixture.append(fixture.producerBatch(7, 0, 0, 3));
+            fixture.clock.advanceMs(TopicConfig.defaults().segmentMs() + 1);
+            assertThat(fixture.log().append(fixture.producerBatch(7, 0, 9, 1), 0, AppendOrigin.CLIENT))
+                    .isInstanceOf(AppendOutcome.Rejected.class);
+
+            fixture.restart();
+
+            assertThat(fixture.log().logEnd().segmentBaseOffset()).isEqualTo(3);
+        }
+    }
+
+    @Test
     void remembersProducersAfterAKill(@TempDir Path directory) throws IOException {
         try (LogFixture fixture = new LogFixture(directory.resolve("first"), TopicConfig.defaults())) {
             fixture.append(fixture.producerBatch(7, 0, 0, 3));
