@@ -10,6 +10,7 @@ import io.millrace.kafka.protocol.EncodedResponse;
 import io.millrace.kafka.protocol.RequestDecoder;
 import io.millrace.kafka.protocol.ResponseEncoder;
 import io.millrace.kafka.protocol.ResponseErrors;
+import io.millrace.monitoring.clients.ClientActivity;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.Future;
 import java.util.Optional;
@@ -89,10 +90,13 @@ final class RequestDispatch {
     private void countErrors(Exchange exchange, ApiMessage response) {
         Request request = exchange.request();
         try {
-            ResponseErrors.count(
-                    response,
-                    request.version(),
-                    (error, count) -> meters.recordErrors(request.key().id, error.name(), count));
+            ResponseErrors.count(response, request.version(), (error, count) -> {
+                meters.recordErrors(exchange.request().key().id, error.name(), count);
+                ClientActivity client = exchange.activity();
+                if (client != null && error != Errors.NONE) {
+                    client.onError(exchange.request().key().name, error.name(), count);
+                }
+            });
         } catch (RuntimeException unexpected) { // The response must be sent regardless.
             log.warn("{}: failed to count the errors of {}", exchange.clientAddress(), exchange.describe(), unexpected);
         }

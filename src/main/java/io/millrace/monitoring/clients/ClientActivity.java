@@ -98,10 +98,10 @@ public final class ClientActivity {
         }
     }
 
-    public void onError(String api, String error) {
+    public void onError(String api, String error, int count) {
         ErrorCounter counter = errorCounter(api, error);
         if (counter != null) {
-            counter.count++;
+            counter.count += count;
             counter.lastMs = lastSeenMs;
         }
     }

@@ -1,6 +1,7 @@
 package io.millrace.http.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.http.json.ApiJson;
 import io.millrace.server.ThreeHttpNodes;
@@ -18,6 +19,7 @@ import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
@@ -101,6 +103,17 @@ class ClientRoutesTest {
         assertThat(clients("search=invoices"))
                 .singleElement()
                 .satisfies(client -> assertThat(client.consumedBytes()).isPositive());
+    }
+
+    @Test
+    void countsErrors() {
+        assertThatThrownBy(() -> producer.send(new ProducerRecord<>("orders", "v".repeat(30_000)))
+                        .get())
+                .hasCauseInstanceOf(RecordTooLargeException.class);
+
+        assertThat(clients("search=shop").get(0).errors())
+                .extracting(error -> error.api() + " " + error.error() + " " + error.count())
+                .contains("Produce MESSAGE_TOO_LARGE 1");
     }
 
     @Test
