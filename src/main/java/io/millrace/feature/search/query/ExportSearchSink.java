@@ -2,8 +2,9 @@ package io.millrace.feature.search.query;
 
 import io.millrace.feature.search.output.CsvLine;
 import io.millrace.http.MediaTypes;
+import io.millrace.http.json.ApiJson;
 import io.vertx.core.http.HttpServerResponse;
-import io.vertx.core.json.JsonObject;
+import java.util.Objects;
 
 /**
  * Sends matches as the lines of a file download. An incomplete export says so in its last line. Owned by the
@@ -15,6 +16,9 @@ final class ExportSearchSink extends ResponseSink {
 
     private final boolean isCsv;
     private int quietReports;
+
+    /** The last line of an incomplete export. */
+    record ExportFailure(String error) {}
 
     private ExportSearchSink(HttpServerResponse response, String mediaType, String name, boolean isCsv) {
         super(response, mediaType);
@@ -44,7 +48,7 @@ final class ExportSearchSink extends ResponseSink {
     }
 
     @Override
-    public void progress(JsonObject progress, String id) {
+    public void progress(SearchStatus progress, String id) {
         if (++quietReports >= QUIET_REPORTS) {
             quietReports = 0;
             pending().appendString(isCsv ? "\r\n" : "\n");
@@ -53,14 +57,14 @@ final class ExportSearchSink extends ResponseSink {
     }
 
     @Override
-    void writeTrailer(JsonObject done, String id) {
-        if (done.getString("reason").equals(SearchProgress.FAILED)) {
-            String message = done.getString("message");
+    void writeTrailer(SearchStatus done, String id) {
+        if (SearchProgress.FAILED.equals(done.reason())) {
+            String message = Objects.requireNonNull(done.message());
             pending()
                     .appendString(
                             isCsv
                                     ? "error," + CsvLine.cell(message) + "\r\n"
-                                    : new JsonObject().put("error", message).encode() + "\n");
+                                    : ApiJson.text(new ExportFailure(message)) + "\n");
         }
     }
 }

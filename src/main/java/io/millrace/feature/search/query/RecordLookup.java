@@ -3,6 +3,7 @@ package io.millrace.feature.search.query;
 import static io.millrace.http.RequiredPermissions.toViewTopic;
 
 import io.millrace.common.Clock;
+import io.millrace.feature.search.output.DisplayedRecord;
 import io.millrace.feature.search.output.InternalRecordDecoder;
 import io.millrace.feature.search.output.MatchWriter;
 import io.millrace.feature.search.output.RecordView;
@@ -59,11 +60,12 @@ public final class RecordLookup {
 
     public void addTo(RouteTable.Builder routes) {
         routes.get(
-                "/topics/{topic}/partitions/{partition}/records/{offset}",
-                toViewTopic(),
-                this::show,
-                "max_bytes",
-                "decode");
+                        "/topics/{topic}/partitions/{partition}/records/{offset}",
+                        toViewTopic(),
+                        "Returns one record with all of its metadata")
+                .query(SearchRequest.MAX_BYTES, SearchRequest.DECODE)
+                .returns(DisplayedRecord.class)
+                .handleRaw(this::show);
     }
 
     private Future<ApiReply> show(ApiRequest request) {

@@ -2,7 +2,6 @@ package io.millrace.feature.search.query;
 
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
-import io.vertx.core.json.JsonObject;
 
 /**
  * The base class of both search response formats, which are written incrementally. Owned by the connection's event
@@ -34,10 +33,10 @@ abstract class ResponseSink implements SearchSink {
     }
 
     /** Appends the trailer, if there is one. */
-    abstract void writeTrailer(JsonObject done, String id);
+    abstract void writeTrailer(SearchStatus done, String id);
 
     @Override
-    public final void done(JsonObject done, String id) {
+    public final void done(SearchStatus done, String id) {
         writeTrailer(done, id);
         flush();
         if (isOpen()) {

@@ -16,7 +16,6 @@ import io.millrace.http.decoding.PayloadDecoder;
 import io.millrace.log.record.SchemaTag;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
-import io.vertx.core.json.JsonObject;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -316,12 +315,12 @@ final class Search {
 
     private void reportProgress() {
         changed = false;
-        sink.progress(progressJson(), id());
+        sink.progress(new SearchStatus(counters(), null, null), id());
     }
 
-    private JsonObject progressJson() {
+    private SearchStatus.Counters counters() {
         long elapsedMs = (dependencies.clock().nowNanos() - startNanos) / 1_000_000;
-        return progress.toJson(merge.scans(), emittedMatches, elapsedMs);
+        return progress.report(merge.scans(), emittedMatches, elapsedMs);
     }
 
     /** Ends the search because the client is no longer authorized. */
@@ -333,7 +332,7 @@ final class Search {
         if (ended) {
             return;
         }
-        sink.done(progressJson().put("reason", reason).put("message", message), id());
+        sink.done(new SearchStatus(counters(), reason, message), id());
         end();
     }
 }

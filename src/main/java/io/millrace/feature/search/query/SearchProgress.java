@@ -1,8 +1,7 @@
 package io.millrace.feature.search.query;
 
 import io.millrace.filter.RecordFilter;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,35 +53,27 @@ final class SearchProgress {
     }
 
     /** Returns the counters, and the partitions that have advanced since the last report. */
-    JsonObject toJson(List<PartitionScan> walks, long matches, long elapsedMs) {
-        JsonArray moved = new JsonArray();
+    SearchStatus.Counters report(List<PartitionScan> walks, long matches, long elapsedMs) {
+        List<SearchStatus.Position> moved = new ArrayList<>();
         for (int index = 0; index < walks.size(); index++) {
             SearchPlan plan = plans.get(index);
             long position = walks.get(index).position();
             Long before = reportedPositions.put(plan.partition(), position);
             if (before == null || before != position) {
-                moved.add(new JsonObject()
-                        .put("partition", plan.partition())
-                        .put("begin", plan.begin())
-                        .put("end", plan.end())
-                        .put("position", position));
+                moved.add(new SearchStatus.Position(plan.partition(), plan.begin(), plan.end(), position));
             }
         }
-        JsonObject progress = new JsonObject()
-                .put("records", records)
-                .put("bytes", bytes)
-                .put("matches", matches)
-                .put("failed", failed)
-                .put("unreadable_batches", unreadableBatches)
-                .put("offline_partitions", new JsonArray(skippedPartitions))
-                .put("elapsed_ms", elapsedMs)
-                .put("partitions", moved);
-        if (!firstFailure.isEmpty()) {
-            progress.put("first_failure", firstFailure);
-        }
-        if (!missingField.isEmpty()) {
-            progress.put("missing_field", missingField);
-        }
-        return notice.isEmpty() ? progress : progress.put("notice", notice);
+        return new SearchStatus.Counters(
+                records,
+                bytes,
+                matches,
+                failed,
+                unreadableBatches,
+                skippedPartitions,
+                elapsedMs,
+                moved,
+                firstFailure,
+                missingField,
+                notice);
     }
 }

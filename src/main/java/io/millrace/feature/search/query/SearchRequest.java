@@ -6,6 +6,7 @@ import io.millrace.http.ProblemCode;
 import io.millrace.http.QueryParameters;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.OffsetSelector;
+import io.millrace.http.spec.Param;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
@@ -46,25 +47,40 @@ record SearchRequest(
         List<FieldPath> fields,
         boolean decode,
         Optional<SearchPosition> resumed) {
-    static final String[] PARAMETERS = {
-        "from",
-        "to",
-        "partitions",
-        "limit",
-        "order",
-        "key",
-        "value",
-        "header",
-        "text",
-        "filter",
-        "follow",
-        "isolation",
-        "export",
-        "format",
-        "fields",
-        "max_bytes",
-        "decode"
-    };
+    static final Param DECODE = Param.flag(
+            "decode",
+            "Whether to decode keys and values to JSON with their registered schemas. Filters then apply to the decoded fields");
+    static final Param MAX_BYTES = Param.number(
+            "max_bytes", "Size at which values are truncated. Keys and headers are truncated at a quarter of it");
+
+    /** The parameters that select records. */
+    static final List<Param> SELECTION = List.of(
+            Param.text("from", "Start of the range: earliest, latest, offset:N or timestamp:MS"),
+            Param.text("to", "End of the range: latest, offset:N or timestamp:MS"),
+            Param.text("partitions", "Comma-separated partitions to search. Defaults to all partitions"),
+            Param.oneOf("order", "Which records come first", "newest", "oldest"),
+            Param.text("key", "Substring to match in the key"),
+            Param.text("value", "Substring to match in the value"),
+            Param.text("header", "Substring to match in any header, or NAME=SUBSTRING"),
+            Param.text("text", "Substring to match in the key, the value or a header"),
+            Param.text(
+                    "filter",
+                    "CEL expression over key, value, key_text, value_text, headers, partition, offset, timestamp and size"),
+            Param.oneOf(
+                    "isolation",
+                    "Isolation level. read_committed excludes the records of open and aborted transactions",
+                    "read_uncommitted",
+                    "read_committed"),
+            DECODE);
+
+    /** The parameters that determine how matches are returned. */
+    static final List<Param> OUTPUT = List.of(
+            Param.number("limit", "Maximum number of matches"),
+            Param.flag("follow", "Whether to continue with new records as they arrive"),
+            Param.flag("export", "Whether to return all matches as a download"),
+            Param.oneOf("format", "File format of an export", "ndjson", "csv"),
+            Param.text("fields", "Comma-separated fields of the key or value to return"),
+            MAX_BYTES);
 
     private static final int DEFAULT_PAYLOAD_BYTES = 4_096;
     private static final int MAX_PAYLOAD_BYTES = 64 << 10;

@@ -6,7 +6,9 @@ import static io.millrace.security.access.Operation.READ;
 
 import io.millrace.common.Clock;
 import io.millrace.feature.search.output.CsvLine;
+import io.millrace.feature.search.output.DisplayedRecord;
 import io.millrace.feature.search.output.ExportLine;
+import io.millrace.feature.search.output.ExportedRecord;
 import io.millrace.feature.search.output.InternalRecordDecoder;
 import io.millrace.feature.search.output.MatchWriter;
 import io.millrace.feature.search.output.RecordBytes;
@@ -18,6 +20,7 @@ import io.millrace.filter.cel.CelFilters;
 import io.millrace.http.ApiReply;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.HttpMemory;
+import io.millrace.http.MediaTypes;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
@@ -36,7 +39,6 @@ import io.millrace.security.access.Operation;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
@@ -95,14 +97,43 @@ public final class SearchResource {
     }
 
     public void addTo(RouteTable.Builder routes) {
-        routes.stream(HttpMethod.GET, "/topics/{topic}/search", toViewTopic(), this::search, SearchRequest.PARAMETERS)
-                .stream(
-                        HttpMethod.GET,
+        routes
+                .get(
+                        "/topics/{topic}/search",
+                        toViewTopic(),
+                        "Searches all partitions by text or filter expression, and returns Server-Sent Events, NDJSON or CSV")
+                .query(SearchRequest.SELECTION)
+                .query(SearchRequest.OUTPUT)
+                .produces(MediaTypes.EVENT_STREAM)
+                .returns(DisplayedRecord.class)
+                .returns(SearchStatus.class)
+                .produces(MediaTypes.NDJSON)
+                .returns(ExportedRecord.class)
+                .returns(ExportSearchSink.ExportFailure.class)
+                .produces(MediaTypes.CSV)
+                .returns(String.class)
+                .stream(this::search);
+        routes
+                .get(
                         "/topics/{topic}/analysis",
                         toViewTopic(),
-                        this::analyse,
-                        SearchRequest.PARAMETERS)
-                .stream(HttpMethod.POST, "/topics/{topic}/send", onTopic(READ), this::send, SendRequest.PARAMETERS);
+                        "Streams statistics for the matching records: sizes, distinct keys, tombstones and partitions")
+                .query(SearchRequest.SELECTION)
+                .query(SearchRequest.OUTPUT)
+                .produces(MediaTypes.EVENT_STREAM)
+                .returns(AnalysisStatus.class)
+                .stream(this::analyze);
+        routes
+                .post(
+                        "/topics/{topic}/send",
+                        onTopic(READ),
+                        "Copies the records that match a search to another topic, byte for byte")
+                .query(SendRequest.PARAMETERS)
+                .query(SearchRequest.SELECTION)
+                .dryRun()
+                .produces(MediaTypes.EVENT_STREAM)
+                .returns(SendSink.CopyStatus.class)
+                .stream(this::send);
     }
 
     private TopicRegistration topic(String name, CallerPermissions callerPermissions) {
@@ -135,7 +166,7 @@ public final class SearchResource {
     }
 
     /** Runs a search and returns statistics instead of the matches. */
-    private void analyse(RoutingContext context) {
+    private void analyze(RoutingContext context) {
         context.queryParams().set("order", "oldest").remove("follow").remove("export");
         SearchRequest request = SearchRequest.of(
                 context.queryParams(), null, topic(context.pathParam("topic"), StreamRoute.permissions(context)));
@@ -146,7 +177,10 @@ public final class SearchResource {
                 List.of(),
                 List.of(tally),
                 context,
-                () -> new Output(new RecordBytes(), new TallySink(tally, context.response()), true));
+                () -> new Output(
+                        new RecordBytes(),
+                        new SseSearchSink(context.response(), status -> AnalysisStatus.of(status, tally)),
+                        true));
     }
 
     /**
@@ -168,7 +202,7 @@ public final class SearchResource {
                         RecordView.truncatedTo(request.maxPayloadBytes())
                                 .forTopic(name, internalRecords)
                                 .withFields(request.fields()),
-                        new SseSearchSink(response),
+                        new SseSearchSink(response, status -> status),
                         true);
     }
 

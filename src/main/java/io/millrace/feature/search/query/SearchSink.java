@@ -1,7 +1,5 @@
 package io.millrace.feature.search.query;
 
-import io.vertx.core.json.JsonObject;
-
 /** The destination of a search's results. Owned by the connection's event loop. */
 interface SearchSink {
     /**
@@ -15,10 +13,10 @@ interface SearchSink {
     void flush();
 
     /** Reports the search's progress. */
-    void progress(JsonObject progress, String id);
+    void progress(SearchStatus progress, String id);
 
     /** Ends the response. */
-    void done(JsonObject done, String id);
+    void done(SearchStatus done, String id);
 
     /** Whether the client has to catch up first. */
     boolean isFull();

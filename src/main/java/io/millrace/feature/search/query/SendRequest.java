@@ -3,8 +3,10 @@ package io.millrace.feature.search.query;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.QueryParameters;
 import io.millrace.http.RequestRejectedException;
+import io.millrace.http.spec.Param;
 import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.MultiMap;
+import java.util.List;
 import java.util.function.Function;
 
 /**
@@ -14,25 +16,14 @@ import java.util.function.Function;
  * @param selection the explicitly selected records; empty to copy all matches
  */
 record SendRequest(SearchRequest search, RecordSelection selection, SendSink.CopyOptions options) {
-    static final String[] PARAMETERS = {
-        "target",
-        "records",
-        "rate",
-        "keep_partition",
-        "keep_time",
-        "dry_run",
-        "from",
-        "to",
-        "partitions",
-        "order",
-        "key",
-        "value",
-        "header",
-        "text",
-        "filter",
-        "isolation",
-        "decode"
-    };
+    static final List<Param> PARAMETERS = List.of(
+            Param.text("target", "Destination topic"),
+            Param.text("records", "Records to select, as a comma-separated list of PARTITION:OFFSET"),
+            Param.number("rate", "Maximum records per second"),
+            Param.flag(
+                    "keep_partition",
+                    "Whether to write each record to the same partition number as in the source topic"),
+            Param.flag("keep_time", "Whether to preserve record timestamps"));
 
     private static final long MAX_RATE = 1_000_000;
 

@@ -1,5 +1,6 @@
 package io.millrace.feature.search.query;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.millrace.common.Clock;
 import io.millrace.common.Outcome;
 import io.millrace.feature.search.output.RecordBytes;
@@ -10,7 +11,6 @@ import io.millrace.http.records.RecordProducer.RecordLocation;
 import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerResponse;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +35,9 @@ final class SendSink implements SearchSink {
     record CopyOptions(
             TopicRegistration target, long rate, boolean keepsPartition, boolean keepsTimestamp, boolean writes) {}
 
+    /** The data of the events of a copy. */
+    record CopyStatus(@JsonUnwrapped SearchStatus search, long sent, long sentBytes) {}
+
     private record PendingRecord(Match match, IncomingRecord record) {}
 
     private final Vertx vertx;
@@ -50,14 +53,14 @@ final class SendSink implements SearchSink {
     private boolean sending;
     private boolean disconnected;
     private Runnable drained = () -> {};
-    private Optional<JsonObject> last = Optional.empty();
+    private Optional<SearchStatus> last = Optional.empty();
 
     SendSink(Vertx vertx, Clock clock, RecordProducer producer, CopyOptions options, HttpServerResponse response) {
         this.vertx = vertx;
         this.clock = clock;
         this.producer = producer;
         this.options = options;
-        this.responseSink = new SseSearchSink(response);
+        this.responseSink = new SseSearchSink(response, status -> new CopyStatus(status, sent, sentBytes));
         this.startNanos = clock.nowNanos();
     }
 
@@ -119,7 +122,7 @@ final class SendSink implements SearchSink {
         sending = false;
         flush();
         if (!sending && last.isPresent()) {
-            responseSink.done(withCounts(last.get()), "");
+            responseSink.done(last.get(), "");
         } else if (!sending) {
             drained.run();
         }
@@ -129,25 +132,20 @@ final class SendSink implements SearchSink {
     private void stop(PendingRecord at, String why) {
         String message = "Stopped at partition " + at.match().partition() + ", offset "
                 + at.match().offset() + ": " + why;
-        responseSink.done(
-                withCounts(new JsonObject().put("reason", SearchProgress.FAILED).put("message", message)), "");
-    }
-
-    private JsonObject withCounts(JsonObject progress) {
-        return progress.copy().put("sent", sent).put("sent_bytes", sentBytes);
+        responseSink.done(new SearchStatus(null, SearchProgress.FAILED, message), "");
     }
 
     @Override
-    public void progress(JsonObject progress, String id) {
-        responseSink.progress(withCounts(progress), id);
+    public void progress(SearchStatus progress, String id) {
+        responseSink.progress(progress, id);
     }
 
     @Override
-    public void done(JsonObject done, String id) {
+    public void done(SearchStatus done, String id) {
         last = Optional.of(done);
         flush();
         if (!sending) {
-            responseSink.done(withCounts(done), id);
+            responseSink.done(done, id);
         }
     }
 

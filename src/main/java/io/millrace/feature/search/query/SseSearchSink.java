@@ -2,14 +2,19 @@ package io.millrace.feature.search.query;
 
 import io.millrace.http.MediaTypes;
 import io.millrace.http.ServerSentEvent;
+import io.millrace.http.json.ApiJson;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
-import io.vertx.core.json.JsonObject;
+import java.util.function.Function;
 
 /** Sends matches and progress as Server-Sent Events. Owned by the connection's event loop. */
 final class SseSearchSink extends ResponseSink {
-    SseSearchSink(HttpServerResponse response) {
+    private final Function<SearchStatus, Record> eventData;
+
+    /** @param eventData adds what the route reports besides the status */
+    SseSearchSink(HttpServerResponse response, Function<SearchStatus, Record> eventData) {
         super(response, MediaTypes.EVENT_STREAM);
+        this.eventData = eventData;
     }
 
     @Override
@@ -18,14 +23,14 @@ final class SseSearchSink extends ResponseSink {
     }
 
     @Override
-    public void progress(JsonObject progress, String id) {
-        append("progress", progress.toBuffer(), id);
+    public void progress(SearchStatus progress, String id) {
+        append("progress", ApiJson.write(eventData.apply(progress)), id);
         flush();
     }
 
     @Override
-    void writeTrailer(JsonObject done, String id) {
-        append("done", done.toBuffer(), id);
+    void writeTrailer(SearchStatus done, String id) {
+        append("done", ApiJson.write(eventData.apply(done)), id);
     }
 
     private void append(String name, Buffer fields, String id) {
