@@ -17,6 +17,9 @@ export function Losses({ losses = [], unanswered = [] }) {
     ${unanswered.length > 0 && html`<p class="loss"><${Icon} name="warning" /><span>Broker ${list(unanswered)} did not report which records will be deleted.</span></p>`}`;
 }
 
+/** Warnings about a change that is valid. */
+export const Warnings = ({ warnings = [] }) => warnings.map((warning) => html`<p class="loss" key=${warning}><${Icon} name="warning" /><span>${warning}</span></p>`);
+
 /** The current consumers and producers of a topic. */
 export function Use({ use }) {
   if (!use) return null;

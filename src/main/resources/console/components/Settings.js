@@ -4,7 +4,7 @@ import { html } from '../lib/html.js';
 import { inWords } from '../lib/amounts.js';
 import { usePhone } from '../lib/phone.js';
 import { useQuery } from '../lib/router.js';
-import { Losses, Use } from './Consequences.js';
+import { Losses, Use, Warnings } from './Consequences.js';
 import { Field } from './Field.js';
 import { PlanDialog } from './PlanDialog.js';
 import { SearchBox } from './SearchBox.js';
@@ -82,6 +82,7 @@ function EditDialog({ config, of, own, save, onDone, onClose }) {
       plan=${(plan) => html`${plan.changes.map((change) => html`<p key=${change.name}>
         <code>${change.name}</code> of ${of} will change from <strong><${Amount} name=${change.name} value=${change.before ?? config.value} none="unset" /></strong> to${' '}
         <strong><${Amount} name=${change.name} value=${change.value ?? below?.value ?? config.default} none="unset" /></strong>${change.value === null && ', the inherited value'}. The change takes effect immediately.</p>`)}
+        <${Warnings} warnings=${plan.warnings} />
         <${Losses} losses=${plan.losses} unanswered=${plan.unanswered} />
         ${plan.losses?.length > 0 && html`<${Use} use=${plan.use} />`}`}>
     <p>${documentation} ${allowed && html`<span class="quiet">Valid values: ${allowed}.</span>`}</p>

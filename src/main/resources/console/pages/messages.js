@@ -5,7 +5,7 @@ import { also } from '../lib/json-fields.js';
 import { useKey } from '../lib/keys.js';
 import { useLoad } from '../lib/load.js';
 import { MessageSearch, searchUrl } from '../lib/message-search.js';
-import { useLack } from '../lib/rights.js';
+import { useLack, useNoCreation } from '../lib/rights.js';
 import { Link, setQuery, useQuery } from '../lib/router.js';
 import { useStore } from '../lib/store.js';
 import { count, plural } from '../lib/format.js';
@@ -23,6 +23,7 @@ import { ProduceDialog } from './message-produce.js';
 import { ProtobufDialog } from './message-schema.js';
 import { SendDialog } from './message-send.js';
 import { Standing } from './message-standing.js';
+import { SaveViewDialog } from './message-view.js';
 
 const FIRST = 500;
 const FILTERS = ['text', 'key', 'value', 'header', 'filter'];
@@ -50,6 +51,8 @@ export default function MessagesPage({ params: { topic } }) {
   const [form, setForm] = useState(null);
   const [sending, setSending] = useState(null);
   const [schema, setSchema] = useState(null);
+  const [saving, setSaving] = useState(false);
+  const noCreation = useNoCreation();
   const [chosen, setChosen] = useState(new Map());
   const lack = useLack({ topic: 'READ', of: topic });
   const described = useLoad((signal) => get(path`/admin/topics/${topic}`, {}, signal), [topic]);
@@ -91,6 +94,7 @@ export default function MessagesPage({ params: { topic } }) {
   if (described.error?.status === 404) return html`<${Page}><${PageHead} title=${topic} /><${Failed} error=${described.error} about=${{ list: 'topics', name: topic, href: messagesHref }} /><//>`;
   const masked = lack && state.status !== 'failed';
   const partitions = described.value?.partitions.length;
+  const noView = described.value?.view_of ? `This is already a view. Save a search of ${described.value.view_of}.` : described.value?.internal ? 'An internal topic cannot have views.' : noCreation;
   const whole = { ...wanted, follow: '', limit: '', from: wanted.follow ? 'earliest' : wanted.from, export: true };
   const matches = chosen.size ? plural(chosen.size, 'selected message') : 'all matching messages';
   return html`<${Page} fills>
@@ -98,6 +102,7 @@ export default function MessagesPage({ params: { topic } }) {
       <${Menu} label="Export" icon="download" title="Export all matching messages in full">${(close) => html`
         <a href=${searchUrl(topic, { ...whole, fields: '' })} download onClick=${close}>JSON Lines<small>.ndjson</small></a>
         <a href=${searchUrl(topic, { ...whole, format: 'csv' })} download onClick=${close}>CSV<small>.csv</small></a>`}<//>
+      <${ChangeButton} needs=${{ topic: 'READ', of: topic }} reason=${noView} onClick=${() => setSaving(true)}>Save search as view<//>
       <${ChangeButton} needs=${{ topic: 'READ', of: topic }} onClick=${() => setSending({ records: [...chosen.values()] })} title="Send ${matches} to another topic"><${Icon} name="send" />Send${chosen.size > 0 && ` ${count(chosen.size)}`}<//>
       <${ChangeButton} needs=${{ topic: 'WRITE', of: topic }} class="primary" onClick=${() => setForm({})}><${Icon} name="plus" />Produce<//>
     <//>
@@ -112,6 +117,7 @@ export default function MessagesPage({ params: { topic } }) {
     </div>
     ${form && html`<${ProduceDialog} topic=${topic} from=${form} partitions=${partitions} onDone=${written} onClose=${() => setForm(null)} />`}
     ${schema && html`<${ProtobufDialog} topic=${topic} part=${schema} onDone=${() => { open(null); begin(); }} onClose=${() => setSchema(null)} />`}
+    ${saving && html`<${SaveViewDialog} topic=${topic} query=${wanted} onClose=${() => setSaving(false)} />`}
     ${sending && html`<${SendDialog} topic=${topic} query=${whole} records=${sending.records} onClose=${() => setSending(null)} />`}
   <//>`;
 }

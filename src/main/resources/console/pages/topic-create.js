@@ -3,6 +3,7 @@ import { html } from '../lib/html.js';
 import { get, post } from '../lib/api.js';
 import { useLoad } from '../lib/load.js';
 import { plural } from '../lib/format.js';
+import { Warnings } from '../components/Consequences.js';
 import { Icon } from '../components/Icon.js';
 import { Field } from '../components/Field.js';
 import { PlanDialog } from '../components/PlanDialog.js';
@@ -36,7 +37,7 @@ export function CreateTopicDialog({ from = EMPTY, title = 'Create topic', childr
   const body = request(form);
   return html`<${PlanDialog} title=${title} action="Create topic" inputs=${body} ready=${form.name !== ''}
       run=${(dryRun) => post('/admin/topics', body, { dry_run: dryRun })} done="Created topic ${form.name}."
-      plan=${(plan) => html`<h3>Replica assignment for ${plural(plan.partitions_count, 'partition')}</h3><${Placement} partitions=${plan.partitions} />`}
+      plan=${(plan) => html`<${Warnings} warnings=${plan.warnings} /><h3>Replica assignment for ${plural(plan.partitions_count, 'partition')}</h3><${Placement} partitions=${plan.partitions} />`}
       onClose=${onClose} onDone=${onDone}>
     <div class="fields">
       <${Field} class="wide" label="Name" value=${form.name} onInput=${set('name')}

@@ -52,7 +52,7 @@ export default function TopicPage({ params: { topic: name } }) {
     <//>
     <${Problem} error=${topic.error} />
     ${topic.value.view_of
-      ? html`<${ViewFigures} topic=${topic.value} configs=${configs.value?.configs} />`
+      ? html`<${ViewFigures} topic=${topic.value} figures=${figures.value?.topics[0]} configs=${configs.value?.configs} />`
       : html`<${Figures} topic=${topic.value} figures=${figures.value?.topics[0]} configs=${configs.value?.configs} />`}
     <${Tabs} current=${tab} href=${(each) => path`/console/topics/${name}` + (each === 'partitions' ? '' : `?tab=${each}`)}
       tabs=${[['partitions', 'Partitions', count(partitions.length)], ['groups', 'Groups'], ['clients', 'Clients'], ['settings', 'Configuration', overrides(configs.value)], ['analysis', 'Analysis']]} />
@@ -107,11 +107,12 @@ function replicas(partitions) {
   return least === most ? `${plural(most, 'replica')} each` : `${least} to ${most} replicas each`;
 }
 
-/** A view stores nothing, so its definition takes the place of sizes and rates. */
-function ViewFigures({ topic, configs }) {
+/** A view stores nothing, so its definition takes the place of sizes and incoming rates. */
+function ViewFigures({ topic, figures, configs }) {
   const setting = (key) => (configs ? value(configs, key) || 'none' : '–');
   return html`<dl class="figures">
     <${Figure} name="Partitions" note="shared with the topic">${count(topic.partitions.length)}<//>
+    <${Figure} name="Out" note="to consumers of the view">${orUnknown(bytesPerSecond, figures?.bytes_out_per_s)}<//>
     <${Figure} name="Filter" note="view.filter"><code>${setting('view.filter')}</code><//>
     <${Figure} name="Masked fields" note="view.mask"><code>${setting('view.mask')}</code><//>
   </dl>`;

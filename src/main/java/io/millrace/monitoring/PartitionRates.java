@@ -84,6 +84,11 @@ public final class PartitionRates {
                 byTopic.merge(rate.topic(), rate, Rate::plus);
             }
         });
+        partitions.drainViewBytes((view, bytes) -> {
+            if (hasSample) {
+                byTopic.put(view, new Rate(view, Rate.ALL, 0, 0, bytes / seconds));
+            }
+        });
         rates.sort(Comparator.comparingDouble(Rate::bytes).reversed());
         hottest = List.copyOf(rates.subList(0, Math.min(MAX_PARTITIONS, rates.size())));
         topics = Map.copyOf(byTopic);
@@ -106,7 +111,7 @@ public final class PartitionRates {
         return hottest;
     }
 
-    /** Topics with traffic, by name. */
+    /** Topics and views with traffic, by name. A topic's traffic includes that of its views. */
     public Map<String, Rate> topics() {
         return topics;
     }

@@ -5,11 +5,14 @@ import io.millrace.partition.waiting.ChangeFeed;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +25,8 @@ public final class HostedPartitions {
     private final ConcurrentHashMap<TopicId, @Nullable HostedPartition[]> byTopic = new ConcurrentHashMap<>();
     private final ChangeFeed<HostedPartition> changes = new ChangeFeed<>();
     private final Set<HostedPartition> faulty = ConcurrentHashMap.newKeySet();
+
+    private final Map<String, Long> viewBytes = new ConcurrentHashMap<>();
 
     private final AtomicLong version = new AtomicLong();
 
@@ -127,5 +132,17 @@ public final class HostedPartitions {
     void remove(TopicId topicId) {
         byTopic.remove(topicId);
         version.incrementAndGet();
+    }
+
+    /** Counts bytes of these partitions that were sent through a view. */
+    public void onViewFetched(String view, long bytes) {
+        viewBytes.merge(view, bytes, Long::sum);
+    }
+
+    /** Reports the bytes that each view has sent since the last call. */
+    public void drainViewBytes(ObjLongConsumer<String> sent) {
+        for (String view : Set.copyOf(viewBytes.keySet())) {
+            sent.accept(view, Objects.requireNonNullElse(viewBytes.remove(view), 0L));
+        }
     }
 }

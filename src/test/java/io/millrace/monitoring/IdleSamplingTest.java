@@ -97,4 +97,18 @@ class IdleSamplingTest {
         }
         return new PartitionRates.Totals(traffic, logBytes);
     }
+
+    @Test
+    void reportsTheTrafficOfViewUntilItIsIdle() {
+        rates.sample(node.directory, 0);
+        node.directory.onViewFetched("orders-eu", 300);
+        node.directory.onViewFetched("orders-eu", 700);
+
+        rates.sample(node.directory, 2_000_000_000L);
+
+        assertThat(rates.topics().values())
+                .containsExactly(new PartitionRates.Rate("orders-eu", PartitionRates.Rate.ALL, 0, 0, 500));
+        rates.sample(node.directory, 4_000_000_000L);
+        assertThat(rates.topics()).isEmpty();
+    }
 }

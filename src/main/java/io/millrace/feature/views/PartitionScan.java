@@ -305,6 +305,7 @@ final class PartitionScan {
                 diverged ? RecordSlice.EMPTY : output.toSlice(request.command().purpose());
         if (records.sizeBytes() > 0 && request.command().purpose() != FetchPurpose.VIEW) {
             view.counters().sentBytes().addAndGet(records.sizeBytes());
+            runtime.partitions().onViewFetched(view.name(), records.sizeBytes());
             runtime.partitions()
                     .find(view.topicId(), read.partition())
                     .ifPresent(hosted -> hosted.onFetched(records.sizeBytes()));

@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -106,7 +107,22 @@ public final class TopicStats {
                         "topics", String.join(",", names), ReportedState.MAX_AGE.name(), Long.toString(maxAgeMs)));
     }
 
+    /** Reports cover only replicas, so the brokers are always queried for the views that a query names. */
     private Future<Map<String, TopicMetrics>> gather(Map<String, String> query) {
+        Set<String> allViews = cluster.image().views().byName().keySet();
+        List<String> views = requestedTopics(query).orElse(List.of()).stream()
+                .filter(allViews::contains)
+                .toList();
+        Future<Map<String, TopicMetrics>> ofViews =
+                views.isEmpty() ? Future.succeededFuture(Map.of()) : sum(Map.of("topics", String.join(",", views)));
+        return sum(query)
+                .compose(topics -> ofViews.map(found -> {
+                    topics.putAll(found);
+                    return topics;
+                }));
+    }
+
+    private Future<Map<String, TopicMetrics>> sum(Map<String, String> query) {
         ApiRequest request =
                 new ApiRequest(HttpMethod.GET, "/admin/topic-figures", Map.of(), query, Map.of(), Buffer.buffer());
         Collection<TopicRegistration> chosen = chosen(request);

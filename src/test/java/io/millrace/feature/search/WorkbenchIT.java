@@ -286,4 +286,27 @@ class WorkbenchIT {
 
         browser.await(".detail pre.json", "\"groupId\": \"benchers\"");
     }
+
+    @Test
+    @RequiresFeature("views")
+    void savesSearchAsView() {
+        browser.open(PAGE + "?q=oslo&filter=value.n%3C7");
+        browser.await(".standing", "3 matches");
+        browser.press("Save search as view");
+        browser.type("dialog [name=mask]", "value.who.ctiy");
+        browser.await("dialog", "Did you mean city");
+        browser.type("dialog [name=mask]", "value.who.city");
+        browser.await("dialog .plan", "masked JSON");
+        browser.await("dialog tbody code", "k6");
+        browser.screenshot("save-view");
+        assertThat(browser.obstacles()).isEmpty();
+
+        browser.press("Create view");
+
+        browser.await(".figures", "value.who.city");
+        browser.screenshot("view");
+        assertThat(http.get("/topics/bench-view/search?export=true").body().lines())
+                .hasSize(3)
+                .allMatch(line -> line.contains("***"));
+    }
 }
