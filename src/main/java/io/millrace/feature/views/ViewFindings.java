@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * of an alert may not be allowed to see. Confined like its {@link ViewProgram}, but any thread may call {@link #alerts}.
  */
 final class ViewFindings {
-    static final long FAILURE_ALERT_NANOS = TimeUnit.HOURS.toNanos(24);
+    private static final long FAILURE_ALERT_NANOS = TimeUnit.HOURS.toNanos(24);
 
     /** A masked field is reported after this many records without it. From then on, one in this many is checked. */
     private static final int RECORDS_PER_MASK_CHECK = 100;

@@ -448,6 +448,7 @@ class ViewsTest {
         assertThat(client.values("sparse-view")).containsExactly("a");
         client.produce(List.of(record("sparse", 0, "us", "c"), record("sparse", 0, "eu", "d")), Map.of());
 
+        client.alter("sparse", "retention.ms", "86400000");
         client.deleteBefore("sparse", 3);
 
         assertThat(client.read("sparse-view", 0, 1, noReset))
