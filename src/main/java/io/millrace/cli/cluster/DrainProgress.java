@@ -5,8 +5,9 @@ import io.millrace.cli.client.Topics;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
+import io.millrace.http.admin.AdminNodeResource.DrainStatus;
+import io.millrace.http.admin.ClusterOverview;
 import io.millrace.metadata.PartitionRegistration;
-import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -36,18 +37,12 @@ final class DrainProgress {
 
     /** Returns one message for each thing that has yet to move. */
     List<String> remaining() throws InterruptedException {
-        return remaining(status());
-    }
-
-    private static List<String> remaining(JsonObject status) {
-        return status.getJsonArray("remaining").stream().map(String::valueOf).toList();
+        return status().remaining();
     }
 
     /** Returns one message for each reason why the broker's files outside of partitions are still needed. */
     List<String> remainingFiles() throws InterruptedException {
-        return status().getJsonArray("remaining_files").stream()
-                .map(String::valueOf)
-                .toList();
+        return status().remainingFiles();
     }
 
     /**
@@ -59,14 +54,14 @@ final class DrainProgress {
     Map<TopicPartition, PartitionRegistration> allReplicas(Topics topics)
             throws InterruptedException, ExecutionException {
         String clusterId = topics.admin().describeCluster().clusterId().get();
-        if (!clusterId.equals(http.get("/admin/cluster").getString("cluster_id"))) {
+        if (!clusterId.equals(http.get("/admin/cluster", ClusterOverview.class).clusterId())) {
             throw CommandFailure.failed(
                     "The HTTP address belongs to another cluster. Set --http to a broker of cluster " + clusterId
                             + ".");
         }
         for (int attempt = 1; ; attempt++) {
             Map<TopicPartition, PartitionRegistration> visible = DescribedPartitions.hostedBy(topics, nodeId);
-            int hosted = status().getInteger("replicas");
+            long hosted = status().replicas();
             if (visible.size() >= hosted) {
                 return visible;
             }
@@ -79,8 +74,8 @@ final class DrainProgress {
         }
     }
 
-    private JsonObject status() throws InterruptedException {
-        return http.get("/admin/brokers/" + nodeId + "/drain");
+    private DrainStatus status() throws InterruptedException {
+        return http.get("/admin/brokers/" + nodeId + "/drain", DrainStatus.class);
     }
 
     /**
@@ -91,9 +86,9 @@ final class DrainProgress {
     void await(Console console) throws InterruptedException {
         List<String> shown = List.of();
         int blockedPolls = 0;
-        for (JsonObject status = status(); !status.getBoolean("finished"); status = status()) {
-            if (!remaining(status).equals(shown)) {
-                shown = remaining(status);
+        for (DrainStatus status = status(); !status.finished(); status = status()) {
+            if (!status.remaining().equals(shown)) {
+                shown = status.remaining();
                 shown.forEach(console::printErr);
                 blockedPolls = 0;
             }
@@ -107,14 +102,14 @@ final class DrainProgress {
         }
     }
 
-    private static Optional<String> blocker(JsonObject status) {
-        long replicas = status.getLong("replicas");
-        if (replicas > 0 && status.getLong("stuck_partitions") >= replicas) {
+    private static Optional<String> blocker(DrainStatus status) {
+        long replicas = status.replicas();
+        if (replicas > 0 && status.stuckPartitions() >= replicas) {
             return Optional.of(
                     "its remaining replicas cannot be moved. Start or add a broker, or lower the replication factor.");
         }
-        if (status.getBoolean("running")) {
-            return status.getBoolean("draining") ? Optional.empty() : Optional.of("it was canceled.");
+        if (status.running()) {
+            return status.draining() ? Optional.empty() : Optional.of("it was canceled.");
         }
         return replicas > 0
                 ? Optional.empty()

@@ -6,11 +6,12 @@ import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
-import io.vertx.core.json.JsonObject;
+import io.millrace.http.admin.BrokerRetirementResource.RetirementPlan;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -50,13 +51,13 @@ final class NodeRetireCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException, IOException {
         BrokerHttpClient http = connection.httpClient().withTimeout(TIMEOUT);
         String path = "/admin/brokers/" + node + "/retire";
-        List<String> plan = describe(http.post(path + "?dry_run=true", new JsonObject()));
+        List<String> plan = describe(http.post(path + "?dry_run=true", Map.of(), RetirementPlan.class));
         if (dryRun) {
             plan.forEach(console::printlnAndFlush);
             return ExitCode.OK;
         }
         Confirmation.require(console, plan, yes);
-        int rebuilding = http.post(path, new JsonObject()).getInteger("replaced_partitions");
+        int rebuilding = http.post(path, Map.of(), RetirementPlan.class).replacedPartitions();
         console.printlnAndFlush("Retired broker " + node + ".");
         if (rebuilding > 0) {
             console.printlnAndFlush("Rebuilding " + DisplayFormat.count(rebuilding, "replica")
@@ -65,10 +66,14 @@ final class NodeRetireCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    private List<String> describe(JsonObject plan) {
+    private List<String> describe(RetirementPlan plan) {
         List<String> lines = new ArrayList<>(List.of("Broker " + node + " will be removed from all partitions."));
-        describe(plan, "replaced", "will get a new replica on another broker").ifPresent(lines::add);
-        describe(plan, "reduced", "will have one replica fewer, because no other broker can take it")
+        describe(plan.replacedPartitions(), plan.replaced(), "will get a new replica on another broker")
+                .ifPresent(lines::add);
+        describe(
+                        plan.reducedPartitions(),
+                        plan.reduced(),
+                        "will have one replica fewer, because no other broker can take it")
                 .ifPresent(line -> {
                     lines.add(line);
                     lines.add(
@@ -77,10 +82,7 @@ final class NodeRetireCommand implements Callable<Integer> {
         return lines;
     }
 
-    private static Optional<String> describe(JsonObject plan, String field, String effect) {
-        int count = plan.getInteger(field + "_partitions");
-        List<String> names =
-                plan.getJsonArray(field).stream().map(String::valueOf).toList();
+    private static Optional<String> describe(int count, List<String> names, String effect) {
         return count == 0
                 ? Optional.empty()
                 : Optional.of("  " + DisplayFormat.count(count, "partition") + " " + effect + ": "

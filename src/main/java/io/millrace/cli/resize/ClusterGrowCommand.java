@@ -5,8 +5,8 @@ import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.common.Clock;
+import io.millrace.http.admin.ResizeResource;
 import io.millrace.metadata.controller.DefaultReplication;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -45,7 +45,7 @@ public final class ClusterGrowCommand implements Callable<Integer> {
         if (run.execute(
                 "Give every topic " + goal + ", then elect the preferred leaders.",
                 "/admin/cluster/grow",
-                new JsonObject().put("replicas", replicas))) {
+                new ResizeResource.Grow(replicas, options.maxMoves.orElse(null)))) {
             run.report("Every partition has " + goal
                     + ". Run 'millrace balance' to check how evenly the brokers are loaded.");
         }

@@ -6,8 +6,9 @@ import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.common.Clock;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import io.millrace.http.admin.AdminNodeResource.DrainStatus;
+import io.millrace.http.admin.ClusterOverview;
+import io.millrace.http.admin.ResizeResource;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,7 +19,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -61,7 +61,7 @@ public final class ClusterShrinkCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException, IOException {
         ResizeRun run = new ResizeRun(console, clock, node.httpClient(), options);
-        JsonObject cluster = cluster();
+        ClusterOverview cluster = cluster();
         Set<Integer> registered = states(cluster).keySet();
         List<Integer> leaving = registered.stream().filter(brokers::contains).toList();
         brokers.stream()
@@ -76,11 +76,10 @@ public final class ClusterShrinkCommand implements Callable<Integer> {
             return ExitCode.OK;
         }
         if (!noRemove) {
-            requireRemovable(leaving, cluster.getInteger("answered_by"));
+            requireRemovable(leaving, cluster.answeredBy());
         }
         String title = "Drain brokers " + leaving + (noRemove ? "." : ", and remove them once they are stopped.");
-        JsonObject body =
-                new JsonObject().put("brokers", new JsonArray(leaving)).put("reduce_replicas", reduceReplicas);
+        var body = new ResizeResource.Shrink(leaving, reduceReplicas, options.maxMoves.orElse(null));
         if (run.execute(title, "/admin/cluster/shrink", body)) {
             for (int broker : leaving) {
                 awaitDrained(run, broker);
@@ -104,14 +103,12 @@ public final class ClusterShrinkCommand implements Callable<Integer> {
     private void awaitDrained(ResizeRun run, int broker) throws InterruptedException {
         long sinceMs = clock.monotonicMs();
         while (true) {
-            JsonObject drain = drainStatus(broker);
-            if (drain.getBoolean("finished")) {
+            DrainStatus drain = drainStatus(broker);
+            if (drain.finished()) {
                 return;
             }
-            String remaining = drain.getJsonArray("remaining").stream()
-                    .map(String::valueOf)
-                    .collect(Collectors.joining(" "));
-            if (!drain.getBoolean("running") && run.isStalledSince(sinceMs)) {
+            String remaining = String.join(" ", drain.remaining());
+            if (!drain.running() && run.isStalledSince(sinceMs)) {
                 throw CommandFailure.failed("Broker " + broker + " is down and still holds data. " + remaining
                         + " Start it, and run the command again.");
             }
@@ -124,7 +121,7 @@ public final class ClusterShrinkCommand implements Callable<Integer> {
         while (!Collections.disjoint(states.keySet(), leaving)) {
             Optional<Integer> stopped = nextToRemove(states, leaving);
             run.pause(
-                    stopped.isPresent() && !drainStatus(stopped.get()).getBoolean("running")
+                    stopped.isPresent() && !drainStatus(stopped.get()).running()
                             ? remove(stopped.get())
                             : stopInstruction(states, leaving));
             states = states(cluster());
@@ -140,8 +137,10 @@ public final class ClusterShrinkCommand implements Callable<Integer> {
                 .findFirst();
     }
 
-    private JsonObject drainStatus(int broker) throws InterruptedException {
-        return node.httpClient().withTimeout(Duration.ofMinutes(1)).get("/admin/brokers/" + broker + "/drain");
+    private DrainStatus drainStatus(int broker) throws InterruptedException {
+        return node.httpClient()
+                .withTimeout(Duration.ofMinutes(1))
+                .get("/admin/brokers/" + broker + "/drain", DrainStatus.class);
     }
 
     private String remove(int broker) throws InterruptedException {
@@ -179,14 +178,13 @@ public final class ClusterShrinkCommand implements Callable<Integer> {
                 .sorted();
     }
 
-    private JsonObject cluster() throws InterruptedException {
-        return node.httpClient().get("/admin/cluster");
+    private ClusterOverview cluster() throws InterruptedException {
+        return node.httpClient().get("/admin/cluster", ClusterOverview.class);
     }
 
-    private static Map<Integer, String> states(JsonObject cluster) {
+    private static Map<Integer, String> states(ClusterOverview cluster) {
         Map<Integer, String> states = new TreeMap<>();
-        ResizeRun.objects(cluster, "brokers")
-                .forEach(broker -> states.put(broker.getInteger("id"), broker.getString("state")));
+        cluster.brokers().forEach(broker -> states.put(broker.id(), broker.state()));
         return states;
     }
 }

@@ -6,7 +6,9 @@ import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.common.Clock;
-import io.vertx.core.json.JsonObject;
+import io.millrace.http.admin.ResizeResource.ResizeStep;
+import io.millrace.http.json.ApiJson;
+import io.millrace.http.proxy.NamedPartition;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,9 +41,8 @@ final class ResizeRun {
     }
 
     /** Returns true once the resize is complete, and false after a dry run. */
-    boolean execute(String title, String path, JsonObject body) throws InterruptedException, IOException {
-        options.maxMoves.ifPresent(limit -> body.put("max_moves", limit));
-        JsonObject plan = http.post(path + "?dry_run=true", body);
+    boolean execute(String title, String path, Record body) throws InterruptedException, IOException {
+        ResizeStep plan = http.post(path + "?dry_run=true", body, ResizeStep.class);
         if (options.dryRun) {
             options.json.print(console, plan, result -> describe(title, plan).forEach(console::println));
             return false;
@@ -56,26 +57,26 @@ final class ResizeRun {
     }
 
     /** Polls with dry runs, so that only the requests that change something are audited as changes. */
-    private void complete(String path, JsonObject body) throws InterruptedException {
+    private void complete(String path, Record body) throws InterruptedException {
         boolean apply = true;
         long movingAtMs = clock.monotonicMs();
         while (true) {
-            BrokerHttpClient.Response response = http.send("POST", path + "?dry_run=" + !apply, body.encode());
+            BrokerHttpClient.Response response = http.send("POST", path + "?dry_run=" + !apply, ApiJson.text(body));
             boolean stalled = isStalledSince(movingAtMs);
             if (response.status() >= SERVER_ERROR && !stalled) {
                 pause("The broker returned HTTP status " + response.status() + ". Retrying.");
                 continue;
             }
-            JsonObject step = (JsonObject) http.requireSuccess(response);
-            boolean finished = step.getBoolean("finished");
+            ResizeStep step = http.read(response, ResizeStep.class);
+            boolean finished = step.finished();
             if (finished && apply) {
                 return;
             }
-            int started = step.getInteger("started_partitions");
-            int moving = started + step.getInteger("reassigning_partitions");
+            int started = step.startedPartitions();
+            int moving = started + step.reassigningPartitions();
             String progress = Stream.concat(
-                            Stream.of(DisplayFormat.count(step.getInteger("remaining_partitions"), "partition")
-                                    + " left, " + moving + " being reassigned."),
+                            Stream.of(DisplayFormat.count(step.remainingPartitions(), "partition") + " left, " + moving
+                                    + " being reassigned."),
                             blocked(step))
                     .collect(Collectors.joining(" "));
             if (finished || moving > 0) {
@@ -120,42 +121,37 @@ final class ResizeRun {
                 why + " " + progress + " Reassignments in progress continue. Run the command again to resume.");
     }
 
-    private static List<String> describe(String title, JsonObject plan) {
+    private static List<String> describe(String title, ResizeStep plan) {
         List<String> lines = new ArrayList<>(List.of(title));
-        objects(plan, "topics")
+        plan.topics().stream()
                 .limit(MAX_SHOWN)
-                .forEach(topic -> lines.add("  %s: replication factor %d to %d"
-                        .formatted(topic.getString("topic"), topic.getInteger("from"), topic.getInteger("to"))));
-        int moreTopics = plan.getInteger("changing_topics") - MAX_SHOWN;
+                .forEach(topic -> lines.add(
+                        "  %s: replication factor %d to %d".formatted(topic.topic(), topic.from(), topic.to())));
+        int moreTopics = plan.changingTopics() - MAX_SHOWN;
         if (moreTopics > 0) {
             lines.add("  and " + DisplayFormat.count(moreTopics, "more topic"));
         }
-        lines.add(DisplayFormat.count(plan.getInteger("remaining_partitions"), "partition") + " to reassign"
-                + (plan.getJsonArray("moves").isEmpty() ? "." : ", starting with:"));
-        objects(plan, "moves")
+        lines.add(DisplayFormat.count(plan.remainingPartitions(), "partition") + " to reassign"
+                + (plan.moves().isEmpty() ? "." : ", starting with:"));
+        plan.moves().stream()
                 .limit(MAX_SHOWN)
                 .forEach(move -> lines.add(
-                        "  " + name(move) + " from " + move.getJsonArray("from").getList() + " to "
-                                + move.getJsonArray("to").getList()));
+                        "  " + move.topic() + "-" + move.partition() + " from " + move.from() + " to " + move.to()));
         blocked(plan).forEach(lines::add);
-        plan.getJsonArray("notes").forEach(note -> lines.add(note.toString()));
+        lines.addAll(plan.notes());
         return lines;
     }
 
-    private static Stream<String> blocked(JsonObject step) {
-        return objects(step, "blocked")
+    private static Stream<String> blocked(ResizeStep step) {
+        return step.blocked().stream()
                 .map(blocked -> "%s cannot be moved now, such as %s. %s"
                         .formatted(
-                                DisplayFormat.count(blocked.getInteger("count"), "partition"),
-                                name(blocked.getJsonArray("partitions").getJsonObject(0)),
-                                blocked.getString("reason")));
+                                DisplayFormat.count(blocked.count(), "partition"),
+                                name(blocked.partitions().get(0)),
+                                blocked.reason()));
     }
 
-    private static String name(JsonObject partition) {
-        return partition.getString("topic") + "-" + partition.getInteger("partition");
-    }
-
-    static Stream<JsonObject> objects(JsonObject parent, String field) {
-        return parent.getJsonArray(field).stream().map(JsonObject.class::cast);
+    private static String name(NamedPartition partition) {
+        return partition.topic() + "-" + partition.partition();
     }
 }

@@ -5,8 +5,7 @@ import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.common.Clock;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import io.millrace.http.admin.ResizeResource;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +47,7 @@ public final class TopicReplicateCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException, IOException {
         ResizeRun run = new ResizeRun(console, clock, node.httpClient(), options);
-        JsonObject body = new JsonObject().put("topics", new JsonArray(topics)).put("replicas", replicas);
+        var body = new ResizeResource.Replicate(topics, replicas, options.maxMoves.orElse(null));
         if (run.execute(
                 "Change the replication factor to " + replicas + ".",
                 "/admin/reassignments/replication-factor",

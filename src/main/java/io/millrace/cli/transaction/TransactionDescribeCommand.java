@@ -8,7 +8,8 @@ import io.millrace.cli.terminal.JsonOption;
 import io.millrace.cli.terminal.Table;
 import io.millrace.common.Clock;
 import io.millrace.common.text.Amounts;
-import io.vertx.core.json.JsonObject;
+import io.millrace.http.admin.AdminTransactionResource.TransactionDetails;
+import io.millrace.http.admin.AdminTransactionResource.TransactionRow;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -93,9 +94,11 @@ final class TransactionDescribeCommand implements Callable<Integer> {
 
     private Transaction describe(String id, TransactionDescription transaction, Optional<BrokerHttpClient> node)
             throws InterruptedException {
-        JsonObject owner = node.isEmpty()
-                ? new JsonObject()
-                : node.get().get("/admin/transactions/" + BrokerHttpClient.urlEncode(id));
+        Optional<TransactionRow> owner = node.isEmpty()
+                ? Optional.empty()
+                : Optional.of(node.get()
+                        .get("/admin/transactions/" + BrokerHttpClient.urlEncode(id), TransactionDetails.class)
+                        .row());
         OptionalLong startMs = transaction.transactionStartTimeMs();
         List<Partition> partitions = transaction.topicPartitions().stream()
                 .sorted(Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition))
@@ -110,8 +113,8 @@ final class TransactionDescribeCommand implements Callable<Integer> {
                 transaction.transactionTimeoutMs(),
                 startMs.isPresent() ? clock.nowMs() - startMs.getAsLong() : null,
                 partitions,
-                owner.getString("client_id"),
-                owner.getString("client_host"));
+                owner.map(TransactionRow::clientId).orElse(null),
+                owner.map(TransactionRow::clientHost).orElse(null));
     }
 
     private void print(List<Transaction> transactions) {

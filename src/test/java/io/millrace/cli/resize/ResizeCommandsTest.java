@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.cli.terminal.CapturedConsole;
 import io.millrace.server.ThreeHttpNodes;
+import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +55,8 @@ class ResizeCommandsTest {
     }
 
     private static List<Integer> replicas(ThreeHttpNodes nodes) {
-        return ResizeRun.objects(nodes.http(0).get("/admin/brokers").json(), "brokers")
+        return nodes.http(0).get("/admin/brokers").json().getJsonArray("brokers").stream()
+                .map(JsonObject.class::cast)
                 .map(broker -> broker.getInteger("replicas"))
                 .toList();
     }
