@@ -1,21 +1,16 @@
 package io.millrace.feature.queues.http.share;
 
-import static io.millrace.http.BodySchema.listOf;
-import static io.millrace.http.BodySchema.number;
-import static io.millrace.http.BodySchema.object;
-import static io.millrace.http.BodySchema.oneOf;
-import static io.millrace.http.BodySchema.text;
-
 import io.millrace.common.PartitionId;
 import io.millrace.feature.queues.coordinator.Acknowledgement;
 import io.millrace.feature.queues.coordinator.Acknowledgement.AcknowledgeType;
 import io.millrace.feature.queues.coordinator.DeliveryFailure;
-import io.millrace.http.BodySchema;
 import io.millrace.http.CallerPermissions;
-import io.millrace.http.JsonFields;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RoutePermission;
+import io.millrace.http.json.Doc;
+import io.millrace.http.json.OneOf;
+import io.millrace.http.json.Range;
 import io.millrace.metadata.ClusterView;
 import io.millrace.security.access.Operation;
 import java.util.ArrayList;
@@ -23,58 +18,70 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Parses a client's share acknowledgements. Stateless. */
 final class AcknowledgementParser {
     private static final long MAX_DELAY_MS = 24 * 3_600_000L;
     private static final int MAX_ACKNOWLEDGEMENTS = 10_000;
 
-    static final BodySchema BODY = object().with(
-                    "acknowledgements",
-                    listOf(object().withRequired("topic", text())
-                            .withRequired("partition", number())
-                            .withRequired("offset", number())
-                            .with("last_offset", number())
-                            .withRequired("type", oneOf("accept", "release", "reject", "renew"))
-                            .with("delay_ms", number())
-                            .with("reason", text())));
+    record AcknowledgeRequest(List<AcknowledgedRange> acknowledgements) {}
+
+    record AcknowledgedRange(
+            String topic,
+            @Range(min = 0) int partition,
+            @Range(min = 0) long offset,
+
+            @Doc("The last offset of a range, inclusive") @Nullable
+            Long lastOffset,
+
+            @OneOf({"accept", "release", "reject", "renew"}) String type,
+
+            @Doc("The backoff of a release") @Range(min = 0, max = MAX_DELAY_MS) @Nullable
+            Long delayMs,
+
+            @Doc("The error that a rejection writes to the DLQ") @Nullable
+            String reason) {}
 
     private AcknowledgementParser() {}
 
     static Map<PartitionId, List<Acknowledgement>> read(
-            JsonFields body, ClusterView cluster, CallerPermissions callerPermissions) {
-        List<JsonFields> all = body.objects("acknowledgements");
-        body.rejectUnknownFields();
+            AcknowledgeRequest body, ClusterView cluster, CallerPermissions callerPermissions) {
+        List<AcknowledgedRange> all = body.acknowledgements();
         if (all.isEmpty() || all.size() > MAX_ACKNOWLEDGEMENTS) {
             throw unprocessable(
                     "Specify 1 to " + MAX_ACKNOWLEDGEMENTS + " acknowledgements, for example"
                             + " {\"acknowledgements\":[{\"topic\":\"orders\",\"partition\":0,\"offset\":7,\"type\":\"accept\"}]}.");
         }
-        Map<PartitionId, List<Acknowledgement>> said = new LinkedHashMap<>();
-        for (JsonFields one : all) {
-            String topic = one.requiredText("topic");
+        Map<PartitionId, List<Acknowledgement>> acknowledgements = new LinkedHashMap<>();
+        for (AcknowledgedRange range : all) {
+            String topic = range.topic();
             callerPermissions.require(RoutePermission.onTopic(
                     Operation.READ,
                     topic)); // Authorize first, so that the response does not reveal whether the topic exists.
-            int partition = (int) one.requiredNumber("partition", 0, Integer.MAX_VALUE);
             PartitionId place = cluster.image()
                     .topic(topic)
-                    .map(known -> new PartitionId(known.id(), partition))
+                    .map(known -> new PartitionId(known.id(), range.partition()))
                     .orElseThrow(() -> new RequestRejectedException(
                             ProblemCode.TOPIC_NOT_FOUND, "Topic '" + topic + "' does not exist."));
-            said.computeIfAbsent(place, unknown -> new ArrayList<>()).add(one(one));
-            one.rejectUnknownFields();
+            acknowledgements
+                    .computeIfAbsent(place, unknown -> new ArrayList<>())
+                    .add(validate(range));
         }
-        said.values().forEach(AcknowledgementParser::order);
-        return said;
+        acknowledgements.values().forEach(AcknowledgementParser::order);
+        return acknowledgements;
     }
 
-    private static Acknowledgement one(JsonFields fields) {
-        long first = fields.requiredNumber("offset", 0, Long.MAX_VALUE);
-        long last = fields.number("last_offset", first, Long.MAX_VALUE).orElse(first);
-        String type = fields.requiredText("type");
-        long delayMs = fields.number("delay_ms", 0, MAX_DELAY_MS).orElse(Acknowledgement.AS_CONFIGURED);
-        String reason = fields.text("reason").orElse("");
+    private static Acknowledgement validate(AcknowledgedRange range) {
+        long first = range.offset();
+        long last = Objects.requireNonNullElse(range.lastOffset(), first);
+        if (last < first) {
+            throw unprocessable("last_offset " + last + " must not be less than offset " + first + ".");
+        }
+        String type = range.type();
+        long delayMs = Objects.requireNonNullElse(range.delayMs(), Acknowledgement.AS_CONFIGURED);
+        String reason = Objects.requireNonNullElse(range.reason(), "");
         AcknowledgeType verdict = switch (type) {
             case "accept" -> AcknowledgeType.ACCEPT;
             case "release" -> AcknowledgeType.RELEASE;
@@ -96,16 +103,17 @@ final class AcknowledgementParser {
         return new Acknowledgement(first, last, verdict, delayMs, reason);
     }
 
-    private static void order(List<Acknowledgement> said) {
-        said.sort(Comparator.comparingLong(Acknowledgement::first));
-        for (int i = 1; i < said.size(); i++) {
-            if (said.get(i).first() <= said.get(i - 1).last()) {
-                throw unprocessable("Offset " + said.get(i).first() + " is acknowledged twice in one request.");
+    private static void order(List<Acknowledgement> acknowledgements) {
+        acknowledgements.sort(Comparator.comparingLong(Acknowledgement::first));
+        for (int i = 1; i < acknowledgements.size(); i++) {
+            if (acknowledgements.get(i).first() <= acknowledgements.get(i - 1).last()) {
+                throw unprocessable(
+                        "Offset " + acknowledgements.get(i).first() + " is acknowledged twice in one request.");
             }
         }
     }
 
-    private static RequestRejectedException unprocessable(String sentence) {
-        return new RequestRejectedException(ProblemCode.UNPROCESSABLE, sentence);
+    private static RequestRejectedException unprocessable(String message) {
+        return new RequestRejectedException(ProblemCode.UNPROCESSABLE, message);
     }
 }

@@ -11,7 +11,6 @@ import io.millrace.feature.queues.partition.ShareFetchParams;
 import io.millrace.http.AsyncLoop;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.HttpMemory;
-import io.millrace.http.JsonFields;
 import io.millrace.http.PollDeadline;
 import io.millrace.http.PollSequencer;
 import io.millrace.http.ProblemCode;
@@ -82,7 +81,7 @@ final class ShareConsumer {
         this.groupId = groupId;
         this.name = name;
         this.wanted = wanted;
-        this.settings = ShareSettings.read(JsonFields.read(wanted.toBuffer()));
+        this.settings = ShareSettings.read(wanted);
         this.converter = new RecordFormatConverter(
                 codec.restrictedTo(topic -> lastReader.canSeeTopic(topic)), settings.format());
         this.membership = membership;

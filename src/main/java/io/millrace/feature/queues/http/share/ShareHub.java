@@ -1,10 +1,10 @@
 package io.millrace.feature.queues.http.share;
 
 import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.feature.queues.http.share.AcknowledgementParser.AcknowledgeRequest;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.HttpMemory;
-import io.millrace.http.JsonFields;
 import io.millrace.http.MediaTypes;
 import io.millrace.http.PollDeadline;
 import io.millrace.http.ProblemCode;
@@ -12,19 +12,22 @@ import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RequiredPermissions;
 import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
+import io.millrace.http.consumers.ConsumerMessages.Subscribe;
+import io.millrace.http.consumers.ConsumerMessages.Subscription;
 import io.millrace.http.consumers.ConsumerResource;
 import io.millrace.http.consumers.ConsumerType;
 import io.millrace.http.consumers.SnapshotStore;
 import io.millrace.http.decoding.PayloadCodec;
+import io.millrace.http.json.Doc;
 import io.millrace.metadata.ClusterView;
 import io.millrace.security.access.Operation;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.LongFunction;
 import java.util.function.ToIntFunction;
 import org.slf4j.Logger;
@@ -57,6 +60,9 @@ public final class ShareHub implements ConsumerType {
 
     private record Key(String groupId, String name) {}
 
+    record AcknowledgeResult(
+            @Doc("The duration of an acquisition lock") int lockMs) {}
+
     /**
      * Creates an empty hub.
      *
@@ -87,14 +93,18 @@ public final class ShareHub implements ConsumerType {
         routes.post(
                         ConsumerResource.INSTANCE + "/acknowledgements",
                         RequiredPermissions.onGroup(Operation.READ),
+                        "Accepts, releases, rejects or renews the records that a share consumer has acquired")
+                .operationId("acknowledge")
+                .accepts(AcknowledgeRequest.class)
+                .produces(MediaTypes.KAFKA_V2)
+                .returns(AcknowledgeResult.class)
+                .handleRaw(
                         resource.onlyFor(
                                 this,
                                 "consumer-acknowledge",
                                 this::acknowledge,
                                 name -> "Consumer '" + name
-                                        + "' commits offsets. Only consumers created with \"type\":\"share\" can acknowledge records."))
-                .body(AcknowledgementParser.BODY)
-                .operationId("acknowledge");
+                                        + "' commits offsets. Only consumers created with \"type\":\"share\" can acknowledge records."));
     }
 
     @Override
@@ -118,8 +128,7 @@ public final class ShareHub implements ConsumerType {
 
     @Override
     public String create(String groupId, JsonObject settings, String memberId, long nowMs) {
-        String name =
-                ShareSettings.read(JsonFields.read(settings.toBuffer())).name().orElse("consumer-" + memberId);
+        String name = ShareSettings.read(settings).name().orElse("consumer-" + memberId);
         ShareConsumer consumer = make(groupId, name, memberId, settings, nowMs);
         snapshots.write(consumer.snapshot());
         return name;
@@ -182,14 +191,13 @@ public final class ShareHub implements ConsumerType {
     @Override
     public Future<ApiReply> subscribe(ApiRequest request, long nowMs) {
         ShareConsumer consumer = find(request, nowMs);
-        JsonFields body = request.json();
-        List<String> topics = body.texts("topics");
-        if (body.text("topic_pattern").isPresent()) {
+        Subscribe body = request.bodyAs(Subscribe.class);
+        List<String> topics = Objects.requireNonNullElse(body.topics(), List.of());
+        if (body.topicPattern() != null) {
             throw new RequestRejectedException(
                     ProblemCode.UNPROCESSABLE,
                     "Share consumers do not support pattern subscriptions. Subscribe to topics by name.");
         }
-        body.rejectUnknownFields();
         topics.forEach(topic -> request.permissions().require(RoutePermission.onTopic(Operation.READ, topic)));
         if (topics.isEmpty()) {
             return unsubscribe(request, nowMs);
@@ -211,20 +219,16 @@ public final class ShareHub implements ConsumerType {
     @Override
     public Future<ApiReply> subscription(ApiRequest request, long nowMs) {
         ShareMembership membership = find(request, nowMs).membership;
-        Map<String, JsonArray> byTopic = new HashMap<>();
+        Map<String, List<Integer>> byTopic = new HashMap<>();
         membership.assignment().stream()
                 .filter(place -> request.permissions().canSeeTopic(membership.topic(place)))
-                .forEach(place -> byTopic.computeIfAbsent(membership.topic(place), topic -> new JsonArray())
+                .forEach(place -> byTopic.computeIfAbsent(membership.topic(place), topic -> new ArrayList<>())
                         .add(place.partition()));
-        JsonArray partitions = new JsonArray();
-        byTopic.forEach((topic, numbers) -> partitions.add(new JsonObject().put(topic, numbers)));
-        return reply(new JsonObject()
-                .put(
-                        "topics",
-                        new JsonArray(membership.topics().stream()
-                                .filter(request.permissions()::canSeeTopic)
-                                .toList()))
-                .put("partitions", partitions));
+        return reply(Subscription.of(
+                membership.topics().stream()
+                        .filter(request.permissions()::canSeeTopic)
+                        .toList(),
+                byTopic));
     }
 
     /** Returns records with their delivery counts. The client must acknowledge them. */
@@ -252,8 +256,9 @@ public final class ShareHub implements ConsumerType {
         ShareConsumer consumer = find(request, nowMs);
         return consumer.acknowledge(
                         request.permissions(),
-                        AcknowledgementParser.read(request.json(), cluster, request.permissions()))
-                .compose(lockMs -> reply(new JsonObject().put("lock_ms", lockMs)));
+                        AcknowledgementParser.read(
+                                request.bodyAs(AcknowledgeRequest.class), cluster, request.permissions()))
+                .compose(lockMs -> reply(new AcknowledgeResult(lockMs)));
     }
 
     @Override
@@ -284,8 +289,8 @@ public final class ShareHub implements ConsumerType {
         }
     }
 
-    private static Future<ApiReply> reply(JsonObject body) {
-        return Future.succeededFuture(ApiReply.of(200, MediaTypes.KAFKA_V2, body.toBuffer()));
+    private static Future<ApiReply> reply(Object body) {
+        return Future.succeededFuture(ConsumerResource.reply(body));
     }
 
     @Override
