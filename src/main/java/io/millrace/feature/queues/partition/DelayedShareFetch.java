@@ -109,6 +109,18 @@ final class DelayedShareFetch {
         }
     }
 
+    /** Waits for new records again, which is impossible while another fetch reads their partition. */
+    void resumeWatching() {
+        if (attempting) {
+            return;
+        }
+        if (!enough) {
+            await(params.minBytes(), params.maxBytes());
+        } else if (!promise.future().isComplete()) {
+            await(1, 1);
+        }
+    }
+
     /**
      * Acquires records from the partitions starting at {@code index}. Loops instead of recursing while reads complete
      * synchronously.
@@ -122,6 +134,7 @@ final class DelayedShareFetch {
                 taken.onComplete(done -> {
                     done(done.succeeded() ? done.result() : Optional.empty());
                     next(following);
+                    host.resumeWatching();
                 });
                 return;
             }

@@ -220,6 +220,11 @@ final class HostedShareGroup {
         List.copyOf(waiting).forEach(DelayedShareFetch::tryComplete);
     }
 
+    /** See {@link DelayedShareFetch#resumeWatching}. */
+    void resumeWatching() {
+        List.copyOf(waiting).forEach(DelayedShareFetch::resumeWatching);
+    }
+
     void park(DelayedShareFetch fetching) {
         waiting.add(fetching);
     }

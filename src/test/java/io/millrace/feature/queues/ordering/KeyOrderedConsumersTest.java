@@ -11,10 +11,13 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.common.acl.AccessControlEntry;
@@ -217,6 +220,31 @@ class KeyOrderedConsumersTest {
         assertThat(poll("hot")).containsExactly(0);
 
         assertThat(http.get("/metrics").body()).contains("bytesout_total{topic=\"hot\"} 70.0");
+    }
+
+    @Test
+    void aLongPollSeesNewKeysAfterAnotherPollHasReadOnlyBlockedRecords() throws Exception {
+        produce("polled", "a");
+        subscribe("polled", Map.of());
+        assertThat(poll("polled")).containsExactly(0);
+        post("/consumers/polled", JsonObject.of("type", "share", "name", "two", "format", "text"));
+        post("/consumers/polled/instances/two/subscription", JsonObject.of("topics", JsonArray.of("polled")));
+        var shortPoll = pollInBackground("/consumers/polled/instances/one/records?timeout=500");
+        var longPoll = pollInBackground("/consumers/polled/instances/two/records?timeout=28000");
+        http.postKafka("/topics/polled", "text", "{\"records\":[{\"key\":\"a\",\"value\":\"v\"}]}");
+        assertThat(shortPoll.get()).isEmpty();
+
+        http.postKafka("/topics/polled", "text", "{\"records\":[{\"key\":\"b\",\"value\":\"v\"}]}");
+
+        assertThat(longPoll.get(20, TimeUnit.SECONDS).getJsonObject(0).getString("key"))
+                .isEqualTo("b");
+    }
+
+    /** Gives the request time to arrive. If it is late, the test covers another interleaving. */
+    private CompletableFuture<JsonArray> pollInBackground(String path) {
+        var records = CompletableFuture.supplyAsync(() -> http.get(path).array(), task -> new Thread(task).start());
+        Await.passing(Duration.ofMillis(100));
+        return records;
     }
 
     @Test
