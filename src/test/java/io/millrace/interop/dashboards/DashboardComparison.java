@@ -3,7 +3,6 @@ package io.millrace.interop.dashboards;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.millrace.testkit.Await;
 import io.millrace.testkit.ChildProcess;
 import io.millrace.testkit.ClientSession;
 import io.millrace.testkit.Clients;
@@ -13,7 +12,6 @@ import io.millrace.testkit.ReferenceKafka;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -77,12 +75,7 @@ public final class DashboardComparison {
                                     "kafka",
                                     URI.create(millrace.http()).getPort(),
                                     "millrace"))) {
-                Await.slowlyUntil(
-                        "every target has been scraped twice",
-                        Duration.ofMinutes(3),
-                        () -> prometheus
-                                .query("count(sum_over_time(up[5m]) >= 2)")
-                                .containsValue(3.0));
+                prometheus.awaitTwoScrapes();
                 assertThat(queries.stream()
                                 .filter(query -> !check(prometheus, query))
                                 .toList())

@@ -2,6 +2,7 @@ package io.millrace.interop.dashboards;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.millrace.testkit.Await;
 import io.millrace.testkit.ChildProcess;
 import io.millrace.testkit.FreePorts;
 import io.millrace.testkit.HttpProbe;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,9 +26,11 @@ final class Prometheus implements AutoCloseable {
 
     private final ChildProcess process;
     private final HttpProbe http;
+    private final int targetCount;
 
     /** @param namespaces the Kubernetes namespace of each target, by its port on the loopback interface */
     Prometheus(Path home, Map<Integer, String> namespaces) throws IOException {
+        targetCount = namespaces.size();
         JsonArray targets = new JsonArray();
         namespaces.forEach((port, namespace) -> targets.add(JsonObject.of(
                 "targets", JsonArray.of("127.0.0.1:" + port),
@@ -43,7 +47,7 @@ final class Prometheus implements AutoCloseable {
                                 "kubernetes_pod_name",
                                 CLUSTER + "-kafka-0"))));
         JsonObject job = JsonObject.of(
-                "job_name", "brokers", "scrape_interval", "15s", "scrape_timeout", "15s", "static_configs", targets);
+                "job_name", "brokers", "scrape_interval", "30s", "scrape_timeout", "30s", "static_configs", targets);
         Path config = Files.writeString(
                 home.resolve("prometheus.yml"),
                 JsonObject.of("scrape_configs", JsonArray.of(job)).encodePrettily());
@@ -56,6 +60,19 @@ final class Prometheus implements AutoCloseable {
                         "--storage.tsdb.path=" + home.resolve("tsdb"),
                         "--web.listen-address=" + address));
         http = HttpProbe.unvalidated("http://" + address);
+    }
+
+    /** Waits until rates can be computed. A timeout includes the last scrape error of each target. */
+    void awaitTwoScrapes() {
+        try {
+            Await.slowlyUntil(
+                    "every target has been scraped twice",
+                    Duration.ofMinutes(2),
+                    () -> query("count(sum_over_time(up[5m]) >= 2)").containsValue((double) targetCount));
+        } catch (AssertionError timeout) {
+            throw new AssertionError(
+                    "Scrapes are failing: " + http.get("/api/v1/targets").body(), timeout);
+        }
     }
 
     /** Returns the value of each series, by the labels that both brokers must agree on. */
