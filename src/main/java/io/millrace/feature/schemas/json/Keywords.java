@@ -72,8 +72,16 @@ final class Keywords {
 
     /** Returns whether a schema's only constraint is a reference. */
     static boolean isOnlyReference(JsonNode schema) {
-        return schema.path("$ref").isTextual()
-                && constraintKeywords(schema).allMatch("$ref"::equals)
+        return schema.path("$ref").isTextual() && hasOnly(schema, "$ref");
+    }
+
+    /** Returns whether a schema's only constraint is an {@code allOf} with one element. */
+    static boolean isOnlySingleAllOf(JsonNode schema) {
+        return schema.path("allOf").isArray() && schema.path("allOf").size() == 1 && hasOnly(schema, "allOf");
+    }
+
+    private static boolean hasOnly(JsonNode schema, String keyword) {
+        return constraintKeywords(schema).allMatch(keyword::equals)
                 && UNCHECKED.stream().noneMatch(schema::has);
     }
 

@@ -56,10 +56,17 @@ final class SchemaEquivalence {
         return isSame;
     }
 
+    /** Skips the schemas that only wrap another one. */
     private static Subschema dereference(Subschema schema) throws SchemaMismatchException {
         Subschema found = schema;
-        for (int step = 0; step < MAX_STEPS && Keywords.isOnlyReference(found.json()); step++) {
-            found = found.references().get(0);
+        for (int step = 0; step < MAX_STEPS; step++) {
+            if (Keywords.isOnlyReference(found.json())) {
+                found = found.references().get(0);
+            } else if (Keywords.isOnlySingleAllOf(found.json())) {
+                found = found.at(found.json().path("allOf").get(0));
+            } else {
+                break;
+            }
         }
         return found;
     }

@@ -3,6 +3,7 @@ package io.millrace.feature.schemas.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.millrace.feature.schemas.type.JsonTrees;
 import io.millrace.feature.schemas.type.ParsedSchema;
 import io.millrace.feature.schemas.type.ReferenceLookup;
@@ -166,6 +167,22 @@ class JsonSchemaCompatibilityTest {
                         .isEmpty();
             }
         }
+    }
+
+    @Test
+    void ignoresAnAllOfWithOneElementInARecursiveSchema() throws Exception {
+        String schema = """
+                {"$schema": "https://json-schema.org/draft/2020-12/schema",
+                 "$defs": {"node": {"patternProperties": {"^x": {"$ref": "#"}}}},
+                 "properties": {"a": TYPE, "b": {"$ref": "#/$defs/node", "additionalProperties": false}}}""";
+        JsonNode plain = new ObjectMapper().readTree(schema.replace("TYPE", "{\"type\": \"integer\"}"));
+        JsonNode wrapped =
+                new ObjectMapper().readTree(schema.replace("TYPE", "{\"allOf\": [{\"type\": \"integer\"}]}"));
+
+        assertThat(new SchemaEquivalence().areEquivalent(root(wrapped), root(plain)))
+                .isTrue();
+        assertThat(new JsonSchemaCompatibility().problems(root(wrapped), root(plain)))
+                .isEmpty();
     }
 
     /** Most of what is refused can be shown by a document at random; for the rest one would have to be lucky. */
