@@ -8,6 +8,7 @@ import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.common.config.Quantity;
+import io.millrace.common.config.key.ConfigTable;
 import io.millrace.common.config.topic.RetentionChange;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -141,9 +142,12 @@ public final class TopicAlterCommand implements Callable<Integer> {
 
     /** Returns the value that applies once the topic's override is removed. */
     private static Optional<String> fallbackValue(ConfigEntry entry) {
-        return entry.synonyms().stream()
-                .filter(synonym -> synonym.source() != ConfigSource.DYNAMIC_TOPIC_CONFIG)
-                .map(synonym -> String.valueOf(synonym.value()))
-                .findFirst();
+        return ConfigTable.TOPIC
+                .find(entry.name())
+                .flatMap(key -> entry.synonyms().stream()
+                        .filter(synonym -> synonym.source() != ConfigSource.DYNAMIC_TOPIC_CONFIG)
+                        .map(synonym -> key.inOwnUnit(synonym.name(), synonym.value()))
+                        .findFirst()
+                        .or(key::defaultValue));
     }
 }

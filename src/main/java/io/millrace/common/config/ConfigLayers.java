@@ -95,7 +95,7 @@ record ConfigLayers(
             return new ConfigValue(key, key.defaultValue(), ConfigSource.DEFAULT, layers);
         }
         Layer first = layers.get(0);
-        return new ConfigValue(key, Optional.of(inUnitOf(key, first)), first.source(), layers);
+        return new ConfigValue(key, Optional.of(key.inOwnUnit(first.name(), first.value())), first.source(), layers);
     }
 
     /** Prints only counts, because the values may include passwords. */
@@ -111,19 +111,5 @@ record ConfigLayers(
                 layers.add(new Layer(synonym.name(), key.type().canonical(value), source));
             }
         }
-    }
-
-    /** Converts hours or minutes to the key's unit. Negative values mean "unlimited" in every unit. */
-    private static String inUnitOf(ConfigKey key, Layer layer) {
-        long factor = key.synonyms().stream()
-                .filter(synonym -> synonym.name().equals(layer.name()))
-                .mapToLong(Synonym::factor)
-                .findFirst()
-                .orElse(1);
-        if (factor == 1) {
-            return layer.value();
-        }
-        long coarse = Long.parseLong(layer.value());
-        return Long.toString(coarse < 0 ? -1 : Math.multiplyExact(coarse, factor));
     }
 }

@@ -3,9 +3,11 @@ package io.millrace.http.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.testkit.Await;
+import io.millrace.testkit.ChildProcess;
 import io.millrace.testkit.Clients;
 import io.millrace.testkit.HttpNode;
 import io.millrace.testkit.HttpProbe;
+import io.millrace.testkit.InProcessCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,8 +29,12 @@ class TopicProtectionTest {
                         HttpNode.start(home.resolve("data"), "audit.to", "file", "audit.file", audit.toString());
                 Admin admin = Clients.admin(broker.bootstrap())) {
             HttpProbe http = broker.http();
-            admin.createTopics(List.of(
-                            new NewTopic("orders", 1, (short) 1).configs(Map.of("deletion.protection.enable", "true"))))
+            admin.createTopics(List.of(new NewTopic("orders", 1, (short) 1)
+                            .configs(Map.of(
+                                    "deletion.protection.enable",
+                                    "true",
+                                    "retention.ms",
+                                    Long.toString(Long.MAX_VALUE)))))
                     .all()
                     .get();
 
@@ -49,6 +55,11 @@ class TopicProtectionTest {
                         "/admin/topics/orders/configs" + query,
                         "application/json",
                         "{\"configs\":{\"deletion.protection.enable\":null}}");
+            }
+            try (ChildProcess reset = InProcessCommand.run(
+                    "topic", "alter", "orders", "--delete-config", "retention.ms", "--yes", "-b", broker.bootstrap())) {
+                assertThat(reset.awaitExit(Await.PATIENCE)).isZero();
+                assertThat(reset.stdout() + reset.stderr()).contains("from " + Long.MAX_VALUE + " to 604800000");
             }
             admin.deleteTopics(List.of("orders")).all().get();
         }

@@ -132,4 +132,18 @@ public record ConfigKey(
         }
         return Optional.empty();
     }
+
+    /** Converts a synonym's hours or minutes to this key's unit. Negative values mean "unlimited" in every unit. */
+    public String inOwnUnit(String synonymName, String value) {
+        long factor = synonyms.stream()
+                .filter(synonym -> synonym.name().equals(synonymName))
+                .mapToLong(Synonym::factor)
+                .findFirst()
+                .orElse(1);
+        if (factor == 1) {
+            return value;
+        }
+        long coarse = Long.parseLong(value);
+        return Long.toString(coarse < 0 ? -1 : Math.multiplyExact(coarse, factor));
+    }
 }
