@@ -12,6 +12,11 @@ import java.util.Optional;
 final class Allowances {
     static final List<Allowance> ALL = List.of(
             Allowance.of(
+                    "A lookup by timestamp continues in the next segment",
+                    STEP,
+                    "create-topic segments=small.*; delete-records.*; list-offsets[^;]*timestamp=1",
+                    ".*\\.offset: -1 / \\d+"),
+            Allowance.of(
                     "whose last batch has no timestamp",
                     SEQUENCE,
                     "restart.*; describe-producers",

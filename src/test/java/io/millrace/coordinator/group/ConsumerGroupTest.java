@@ -9,6 +9,7 @@ import io.millrace.common.OperationError.Reason;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.CoordinatorDriver.Pending;
+import io.millrace.coordinator.group.assignor.PartitionSet;
 import io.millrace.coordinator.group.command.ConsumerGroupDescribe;
 import io.millrace.coordinator.group.command.DescribeGroup;
 import io.millrace.coordinator.group.command.ListGroups;
@@ -17,7 +18,9 @@ import io.millrace.coordinator.group.command.RebalanceHistory;
 import io.millrace.coordinator.group.common.ConsumerTimings;
 import io.millrace.coordinator.group.common.GroupSettings;
 import io.millrace.coordinator.group.consumer.SubscribedTopics;
+import io.millrace.coordinator.group.event.AssignmentEpochs;
 import io.millrace.coordinator.group.event.CurrentAssignment;
+import io.millrace.coordinator.group.event.ReconciliationState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -96,6 +99,18 @@ class ConsumerGroupTest {
         first.subscribedTo("payments").beat();
 
         assertThat(first.owned.isEmpty()).isTrue();
+    }
+
+    @Test
+    void aPartitionThatIsRevokedAndAssignedAgainGetsANewAssignmentEpoch() {
+        first.beat();
+        CurrentAssignment revoking = CurrentAssignment.NEW
+                .to(2, ReconciliationState.STABLE, first.owned, PartitionSet.EMPTY)
+                .to(2, ReconciliationState.UNREVOKED_PARTITIONS, PartitionSet.EMPTY, first.owned);
+
+        CurrentAssignment again = revoking.to(4, ReconciliationState.STABLE, first.owned, PartitionSet.EMPTY);
+
+        assertThat(again.since()).isEqualTo(AssignmentEpochs.since(4, first.owned));
     }
 
     @Test

@@ -34,7 +34,9 @@ public record CurrentAssignment(
     public CurrentAssignment to(
             int epoch, ReconciliationState next, PartitionSet nextAssigned, PartitionSet nextPending) {
         int previous = epoch == memberEpoch ? previousEpoch : memberEpoch;
-        AssignmentEpochs nextSince = since.next(epoch, nextAssigned.plus(nextPending));
+        // A partition that was revoked and is assigned again starts a new ownership.
+        AssignmentEpochs kept = pendingRevocation.isEmpty() ? since : since.next(epoch, assigned.plus(nextPending));
+        AssignmentEpochs nextSince = kept.next(epoch, nextAssigned.plus(nextPending));
         return new CurrentAssignment(epoch, previous, next, nextAssigned, nextPending, nextSince);
     }
 
