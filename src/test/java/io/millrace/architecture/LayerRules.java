@@ -120,8 +120,7 @@ final class LayerRules {
                     ours("kafka.api..", "http..", "feature.*.kafka..", "feature.*.http..", "feature.search.."))
             .should()
             .dependOnClassesThat(resideInAnyPackage(ours("partition..", "log..", "kafka.net.."))
-                    .and(not(resideInAnyPackage(
-                            ours("partition.[service|transaction|disk|logdir]", "log.[record|filter]..")))));
+                    .and(not(resideInAnyPackage(ours("partition.[service|transaction|disk|logdir]", "log.record..")))));
 
     @ArchTest
     static final ArchRule onlyTheWiringUsesTheSockets = usedOnlyBy("kafka.net..", "server..", "feature.*");
