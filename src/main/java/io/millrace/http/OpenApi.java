@@ -1,53 +1,77 @@
 package io.millrace.http;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.google.common.base.Suppliers;
+import io.millrace.http.json.JsonShape;
 import io.millrace.http.json.SchemaGenerator;
 import io.millrace.http.spec.Param;
 import io.millrace.http.spec.RouteSpec;
 import io.millrace.http.spec.RouteSpec.Content;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
+import org.jspecify.annotations.Nullable;
 
 /** Generates the OpenAPI 3.1 document from the route table, so that the two cannot diverge. Confined to one generation. */
 public final class OpenApi {
     private static final String SUMMARY = "Returns this OpenAPI document";
+
+    record HealthReport(String status, List<HealthCheck.Result> reasons) {}
+
+    /** An error in the format of the REST proxies or the schema registry. */
+    @JsonInclude(NON_NULL)
+    record ErrorMessage(
+            int errorCode,
+            String message,
+            @Nullable String detail,
+            @Nullable List<String> validationErrors) {}
 
     private final SchemaGenerator schemas = new SchemaGenerator();
     private final JsonObject paths = new JsonObject();
 
     private OpenApi() {}
 
-    /** Builds the route table with an added {@code /openapi.json}. The document is generated on its first request. */
-    public static RouteTable buildWithSpec(RouteTable.Builder routes, String version) {
-        Supplier<JsonObject> document = Suppliers.memoize(() -> document(routes.build(), version));
-        Function<ApiRequest, JsonObject> handler = request -> behindGateway(document.get(), request);
-        routes.get("/openapi.json", RequiredPermissions.NONE, SUMMARY).handleSync(JsonObject.class, handler);
+    /** Builds the route table with an added {@code /openapi.json}. A worker generates the document on its first request. */
+    public static RouteTable buildWithSpec(Vertx vertx, RouteTable.Builder routes, String version) {
+        Supplier<Buffer> document =
+                Suppliers.memoize(() -> document(routes.build(), version).toBuffer());
+        ApiHandler handler = request -> vertx.executeBlocking(
+                () -> ApiReply.of(200, ApiReply.JSON, behindGateway(document.get(), request)), false);
+        routes.get("/openapi.json", RequiredPermissions.NONE, SUMMARY)
+                .returns(JsonObject.class)
+                .handleRaw(handler);
         routes.get("/openapi", RequiredPermissions.NONE, SUMMARY)
                 .operationId("openapi")
-                .handleSync(JsonObject.class, handler);
+                .returns(JsonObject.class)
+                .handleRaw(handler);
         routes.get("/openapi/v3", RequiredPermissions.NONE, SUMMARY)
                 .operationId("openapiv3")
-                .handleSync(JsonObject.class, handler);
+                .returns(JsonObject.class)
+                .handleRaw(handler);
         return routes.build();
     }
 
     /** Adds the path under which a reverse proxy exposes this broker, if the proxy reports one. */
-    private static JsonObject behindGateway(JsonObject document, ApiRequest request) {
+    private static Buffer behindGateway(Buffer document, ApiRequest request) {
         String path = request.header("x-forwarded-path").isEmpty()
                 ? request.header("x-forwarded-prefix")
                 : request.header("x-forwarded-path");
         return path.isEmpty()
                 ? document
-                : document.copy()
+                : document.toJsonObject()
                         .put("servers", new JsonArray().add(new JsonObject().put("url", path)))
-                        .put("basePath", path); // The path that the Strimzi bridge uses.
+                        .put("basePath", path) // The field that the Strimzi bridge uses.
+                        .toBuffer();
     }
 
     static JsonObject document(RouteTable table, String version) {
@@ -55,6 +79,12 @@ public final class OpenApi {
         for (Route route : table.routes()) {
             if (!route.isContextAlias()) {
                 JsonObject operation = api.add(route.method(), route.path(), route.operation(), route.spec());
+                if (route.isRegistryRoute() || !route.operation().isEmpty()) {
+                    addContent(
+                            child(child(operation, "responses"), "default"),
+                            route.isRegistryRoute() ? MediaTypes.SCHEMA_REGISTRY : MediaTypes.KAFKA_V2,
+                            api.schemas.response(JsonShape.of(ErrorMessage.class)));
+                }
                 route.body()
                         .ifPresent(body -> body.mediaTypes()
                                 .forEach(type -> addContent(child(operation, "requestBody"), type, body.toJson())));
@@ -68,11 +98,17 @@ public final class OpenApi {
                 }
             }
         }
-        // These are served even before the route table exists.
-        for (String path : List.of(
-                "/healthy", "/ready", "/health/live", "/health/ready", "/health/in-sync", "/health/safe-to-stop")) {
-            api.add(HttpMethod.GET, path, path.substring(1).replace("/", "_"), StreamRoute.PAGE);
-        }
+        api.addHealthCheck("Liveness check. Returns 200 while the broker is running", "/healthy", "/health/live");
+        api.addHealthCheck(
+                "Readiness check. Returns 200 while the broker serves clients, and otherwise 503 with the reasons",
+                "/ready",
+                "/health/ready");
+        api.addHealthCheck(
+                "Returns 200 if the broker is ready and has joined the ISR of all its partitions since it started, and otherwise 503 with the reasons",
+                "/health/in-sync");
+        api.addHealthCheck(
+                "Returns 503 with the reason while under-replicated partitions or the metadata quorum need this broker, and otherwise 200",
+                "/health/safe-to-stop");
         ApiDescriptions.read().addTo(api.paths);
         return JsonObject.of(
                 "openapi",
@@ -83,6 +119,15 @@ public final class OpenApi {
                 api.paths,
                 "components",
                 JsonObject.of("schemas", api.schemas.components().put("Problem", problem())));
+    }
+
+    /** Health checks are not in the route table, because they are served before it exists. */
+    private void addHealthCheck(String summary, String... checkPaths) {
+        List<Content> report = List.of(new Content(ApiReply.JSON, JsonShape.of(HealthReport.class)));
+        RouteSpec spec = new RouteSpec(summary, "", Map.of(), List.of(), Map.of(200, report, 503, report), false, true);
+        for (String path : checkPaths) {
+            add(HttpMethod.GET, path, path.substring(1).replace("/", "_"), spec);
+        }
     }
 
     /** A route and a stream with the same method and path share an operation. */
@@ -108,12 +153,16 @@ public final class OpenApi {
                         .filter(parameter -> !parameters.contains(parameter))
                         .forEach(parameters::add);
         for (Content body : spec.requests()) {
-            addContent(
-                    child(operation, "requestBody"), body.mediaType(), schemas.request(body.shape(), spec.lenient()));
+            JsonObject schema = schemas.request(body.shape(), spec.lenient());
+            addContent(child(operation, "requestBody"), body.mediaType(), schema);
+            if (schema.containsKey("required")) {
+                child(operation, "requestBody").put("required", true);
+            }
         }
         JsonObject responses = child(operation, "responses");
         new TreeMap<>(spec.responses()).forEach((status, bodies) -> {
-            JsonObject response = child(responses, status.toString()).put("description", "Success");
+            JsonObject response =
+                    child(responses, status.toString()).put("description", status < 400 ? "Success" : "Failure");
             bodies.forEach(body -> addContent(response, body.mediaType(), schemas.response(body.shape())));
         });
         if (spec.responses().isEmpty()) {

@@ -147,7 +147,7 @@ final class RouteWiring {
                 "HTTP request forwarding to start",
                 Future.all(appends.serve(), reads.serve(), offsets.serve(), forwarded.serve()));
         features.forEach(BrokerFeature::beforeReady);
-        return OpenApi.buildWithSpec(routes, BuildVersion.text());
+        return OpenApi.buildWithSpec(vertx, routes, BuildVersion.text());
     }
 
     private void addClientRoutes(

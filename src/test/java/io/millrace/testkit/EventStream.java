@@ -1,5 +1,6 @@
 package io.millrace.testkit;
 
+import io.millrace.http.MediaTypes;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -49,6 +50,13 @@ public final class EventStream implements AutoCloseable {
                 } else if (line.startsWith("data: ")) {
                     text.append(line.substring("data: ".length()));
                 } else if (line.isEmpty() && text.length() > 0) {
+                    HttpProbe.validator()
+                            .ifPresent(validator -> validator.check(
+                                    "GET",
+                                    connection.getURL().getPath(),
+                                    200,
+                                    MediaTypes.EVENT_STREAM,
+                                    "data: " + text));
                     return new Event(name, lastId, new JsonObject(text.toString()));
                 }
             }

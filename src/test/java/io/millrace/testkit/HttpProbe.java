@@ -11,6 +11,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -170,9 +171,13 @@ public final class HttpProbe {
                 VALIDATOR.set(new OpenApiValidator(document.body()));
             }
         }
-        OpenApiValidator validator = VALIDATOR.get();
-        if (validator != null) {
-            validator.check(request.method(), path, response.statusCode(), mediaType, response.body());
-        }
+        validator()
+                .ifPresent(known ->
+                        known.check(request.method(), path, response.statusCode(), mediaType, response.body()));
+    }
+
+    /** Returns the validator, once any probe has fetched the document. */
+    public static Optional<OpenApiValidator> validator() {
+        return Optional.ofNullable(VALIDATOR.get());
     }
 }

@@ -63,10 +63,16 @@ public final class OpenApiValidator {
     }
 
     private List<String> violations(JsonNode responses, int status, String mediaType, String body) {
-        if (responses.has("2XX") || status >= 300) {
+        if (responses.has("2XX")) {
             return List.of();
         }
         JsonNode response = responses.path(Integer.toString(status));
+        if (status >= 300 && !response.path("content").has(mediaType)) {
+            response = responses.path("default");
+            if (!response.path("content").has(mediaType)) {
+                return List.of(); // Redirects, and errors whose format Iceberg or S3 specifies.
+            }
+        }
         if (response.isMissingNode()) {
             return List.of("undeclared status " + status);
         }

@@ -66,7 +66,12 @@ public final class TopicResource {
             @Range(min = 1, max = Short.MAX_VALUE) @Nullable Integer replicationFactor,
             Map<String, @Nullable String> configs) {}
 
-    record CreatedTopic(String topicName, int partitionsCount, boolean dryRun, List<PartitionMetadata> partitions, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> warnings) {}
+    record CreatedTopic(
+            String topicName,
+            int partitionsCount,
+            boolean dryRun,
+            List<PartitionMetadata> partitions,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> warnings) {}
 
     private final ClusterView cluster;
     private final TopicViews views;
@@ -187,7 +192,12 @@ public final class TopicResource {
                 .byWriterOf(request.permissions()::mayWrite);
         return topics.create(List.of(command), dryRun).map(outcomes -> {
             TopicRegistration created = Problems.valueOf(outcomes.get(0));
-            return new CreatedTopic(created.name(), created.partitions().size(), dryRun, partitions(created), configs.warnings(created));
+            return new CreatedTopic(
+                    created.name(),
+                    created.partitions().size(),
+                    dryRun,
+                    partitions(created),
+                    configs.warnings(created));
         });
     }
 }

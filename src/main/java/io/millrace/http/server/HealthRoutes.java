@@ -89,6 +89,7 @@ final class HealthRoutes {
                         .put("reasons", reasons(checks)));
     }
 
+    /** Built without {@code ApiJson}, because probes arrive during startup. */
     private JsonArray reasons(List<HealthCheck> checks) {
         JsonArray reasons = new JsonArray();
         for (HealthCheck check : checks) {
