@@ -124,11 +124,6 @@ public record ApiRequest(
         return RequestBodies.bind(body, type, false);
     }
 
-    /** Returns the fields of the body, which must be a single JSON object. */
-    public JsonFields json() {
-        return JsonFields.read(body);
-    }
-
     /** Returns a copy with an additional query parameter, for forwarding to another broker. */
     public ApiRequest withQuery(String name, String value) {
         Map<String, String> more = new HashMap<>(query);

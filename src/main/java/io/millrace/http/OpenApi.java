@@ -85,17 +85,11 @@ public final class OpenApi {
                             route.isRegistryRoute() ? MediaTypes.SCHEMA_REGISTRY : MediaTypes.KAFKA_V2,
                             api.schemas.response(JsonShape.of(ErrorMessage.class)));
                 }
-                route.body()
-                        .ifPresent(body -> body.mediaTypes()
-                                .forEach(type -> addContent(child(operation, "requestBody"), type, body.toJson())));
             }
         }
         for (StreamRoute stream : table.streams()) {
             if (!stream.isPage()) {
-                JsonObject operation = api.add(stream.method(), stream.path(), "", stream.spec());
-                if (!stream.mediaType().isEmpty()) {
-                    child(child(child(operation, "requestBody"), "content"), stream.mediaType());
-                }
+                api.add(stream.method(), stream.path(), "", stream.spec());
             }
         }
         api.addHealthCheck("Liveness check. Returns 200 while the broker is running", "/healthy", "/health/live");
@@ -109,7 +103,7 @@ public final class OpenApi {
         api.addHealthCheck(
                 "Returns 503 with the reason while under-replicated partitions or the metadata quorum need this broker, and otherwise 200",
                 "/health/safe-to-stop");
-        ApiDescriptions.read().addTo(api.paths);
+
         return JsonObject.of(
                 "openapi",
                 "3.1.0",
@@ -165,9 +159,7 @@ public final class OpenApi {
                     child(responses, status.toString()).put("description", status < 400 ? "Success" : "Failure");
             bodies.forEach(body -> addContent(response, body.mediaType(), schemas.response(body.shape())));
         });
-        if (spec.responses().isEmpty()) {
-            child(responses, "2XX").put("description", "Success");
-        }
+
         addContent(
                 child(responses, "default").put("description", "Error response with an error_code"),
                 Problem.MEDIA_TYPE,

@@ -2,11 +2,8 @@ package io.millrace.http;
 
 import io.millrace.http.json.Doc;
 import io.millrace.http.spec.Param;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Function;
 
 /** The page of a list that a client requested. Immutable. */
 public record Page(int number, int size, String search) {
@@ -46,26 +43,5 @@ public record Page(int number, int size, String search) {
     /** The elements of this page. */
     public <T> List<T> of(List<T> all) {
         return all.stream().skip((long) (number - 1) * size).limit(size).toList();
-    }
-
-    /** Returns a response with the elements of this page and the total count. */
-    public <T> ApiReply reply(String field, List<T> all, Function<T, JsonObject> toJson) {
-        return ApiReply.json(json(field, all, toJson));
-    }
-
-    /** Returns the response for a partial list, to which some brokers did not contribute. */
-    public <T> ApiReply reply(String field, List<T> all, Function<T, JsonObject> toJson, List<Integer> unanswered) {
-        return ApiReply.json(json(field, all, toJson).put("unanswered", unanswered));
-    }
-
-    /** Returns the page as JSON, for responses with additional fields. */
-    public <T> JsonObject json(String field, List<T> all, Function<T, JsonObject> toJson) {
-        JsonArray elements = new JsonArray();
-        of(all).forEach(element -> elements.add(toJson.apply(element)));
-        return new JsonObject()
-                .put("total", all.size())
-                .put("page", number)
-                .put("page_size", size)
-                .put(field, elements);
     }
 }

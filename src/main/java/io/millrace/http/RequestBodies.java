@@ -52,6 +52,13 @@ public final class RequestBodies {
         }
     }
 
+    /** Rejects a body with unknown fields as {@link #bind} does, and leaves any other body to its handler. */
+    static void rejectUnknownFields(Buffer body, Class<?> type) {
+        if (!RequestValidator.unknownFields(parse(body), type).isEmpty()) {
+            bind(body, type, false);
+        }
+    }
+
     /** Rejects the matching fields of a body that the route does not read. */
     static void rejectFields(Buffer body, Predicate<String> rejected) {
         JsonObject object = parse(body);

@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param path the path in OpenAPI syntax: {@code /topics/{topic}}
  * @param needs the permissions required by the path and query
- *  @param body the schema of the request body, or empty if there is none
  * @param operation the operation ID in the Strimzi bridge, and therefore in clients generated from its OpenAPI
  *     document; empty if the bridge has no such operation
  * @param readOnly whether the route is read-only despite its method, or rejects changes itself on a read-only broker
@@ -24,7 +23,7 @@ public record Route(
         String path,
         RequiredPermissions needs,
         RouteSpec spec,
-        Optional<BodySchema> body,
+
         String operation,
         boolean readOnly,
         Optional<ErrorFormat> fixedErrorFormat,
@@ -32,47 +31,19 @@ public record Route(
         ApiHandler handler)
         implements Endpoint {
 
-    Route withBody(BodySchema schema) {
-        return new Route(
-                method,
-                path,
-                needs,
-                spec,
-                Optional.of(schema),
-                operation,
-                readOnly,
-                fixedErrorFormat,
-                undelivered,
-                handler);
-    }
-
-    Route withOperation(String name) {
-        return new Route(method, path, needs, spec, body, name, readOnly, fixedErrorFormat, undelivered, handler);
-    }
-
-    Route withErrorFormat(ErrorFormat errorFormat) {
-        return new Route(
-                method, path, needs, spec, body, operation, readOnly, Optional.of(errorFormat), undelivered, handler);
-    }
-
-    Route asReadOnly() {
-        return new Route(method, path, needs, spec, body, operation, true, fixedErrorFormat, undelivered, handler);
-    }
-
-    Route withUndelivered(ApiHandler told) {
-        return new Route(
-                method, path, needs, spec, body, operation, readOnly, fixedErrorFormat, Optional.of(told), handler);
-    }
-
     /** Rejects a request that the handler would otherwise carry out while ignoring a part that limits its effect. */
     public void rejectIgnoredInput(ApiRequest request) {
         if (spec.hasDryRun()) {
-            if (spec.requests().isEmpty() && body.isEmpty()) {
+            if (spec.requests().isEmpty()) {
                 // The Strimzi bridge ignores such a body, and some of its clients send their topics to unsubscribe.
                 boolean ignorable = !spec.destructive() && !operation.isEmpty();
                 RequestBodies.rejectFields(request.body(), name -> !ignorable || name.equals(Param.DRY_RUN.name()));
+            } else if (spec.destructive()) {
+                // The handler may read the body itself, or run on an older broker.
+                RequestBodies.rejectUnknownFields(
+                        request.body(), spec.requests().get(0).shape().type());
             }
-        } else if (isMutating() && request.dryRun()) {
+        } else if (isMutating() && request.query().keySet().stream().anyMatch(Param.DRY_RUN.name()::equalsIgnoreCase)) {
             throw new RequestRejectedException(
                     ProblemCode.BAD_PARAMETER, method + " " + path + " does not support dry_run. Nothing was changed.");
         }
@@ -83,14 +54,9 @@ public record Route(
         return fixedErrorFormat.orElseGet(() -> ErrorFormat.of(accept, !operation.isEmpty()));
     }
 
-    /** Returns whether this is a schema registry route, whose clients may send unknown parameters. */
+    /** Returns whether this is a schema registry route. */
     public boolean isRegistryRoute() {
         return fixedErrorFormat.equals(Optional.of(ErrorFormat.REGISTRY));
-    }
-
-    /** The schema registry and the Iceberg catalog follow external specifications, whose newer clients send optional parameters. */
-    public boolean ignoresUnknownParameters() {
-        return spec.summary().isEmpty() ? fixedErrorFormat.isPresent() : spec.lenient();
     }
 
     /** Returns whether this is the duplicate of a registry route for clients whose base URL selects a context. */

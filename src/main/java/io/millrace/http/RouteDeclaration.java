@@ -228,17 +228,7 @@ public final class RouteDeclaration {
     public void handleRaw(ApiHandler handler) {
         ApiHandler wrapped = wrapper.apply(handler);
         for (String path : paths) {
-            table.add(new Route(
-                    method,
-                    path,
-                    needs,
-                    spec(),
-                    Optional.empty(),
-                    operation,
-                    readOnly,
-                    errorFormat,
-                    undelivered,
-                    wrapped));
+            table.add(new Route(method, path, needs, spec(), operation, readOnly, errorFormat, undelivered, wrapped));
         }
     }
 

@@ -26,9 +26,7 @@ public final class StrimziValidation {
         List<String> complaints = new ArrayList<>();
         request.path().forEach((name, text) -> checkText(name, text, complaints));
         request.query().forEach((name, text) -> checkText(name, text, complaints));
-        route.body()
-                .filter(schema -> !schema.containsRecords() && request.body().length() > 0)
-                .ifPresent(schema -> check(schema.toJson(), decoded(request), complaints));
+
         List<RouteSpec.Content> bodies = route.spec().requests();
         // The body of a route that takes only Kafka media types contains records.
         if (request.body().length() > 0

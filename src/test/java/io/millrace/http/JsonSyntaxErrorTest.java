@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class JsonSyntaxErrorTest {
     private static String complaint(String json) {
         Buffer body = Buffer.buffer(json.getBytes(StandardCharsets.ISO_8859_1));
-        return String.valueOf(catchThrowable(() -> JsonFields.read(body)).getMessage());
+        return String.valueOf(catchThrowable(() -> RequestBodies.parse(body)).getMessage());
     }
 
     @ParameterizedTest

@@ -1,27 +1,25 @@
 package io.millrace.http;
 
-import static io.millrace.http.BodySchema.flag;
-import static io.millrace.http.BodySchema.listOf;
-import static io.millrace.http.BodySchema.number;
-import static io.millrace.http.BodySchema.object;
-import static io.millrace.http.BodySchema.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.millrace.testkit.StubRoutes;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class StrimziValidationTest {
-    private static final Route ROUTE = RouteTable.builder()
-            .post("/things", RequiredPermissions.NONE, request -> Future.succeededFuture(ApiReply.noContent()), "async")
-            .body(object().withRequired("name", text())
-                    .with("count", number())
-                    .with("on", flag())
-                    .with("parts", listOf(object().with("part", number()))))
+    record Part(@Nullable Long part) {}
+
+    record Thing(String name, @Nullable Long count, boolean on, List<Part> parts) {}
+
+    private static final Route ROUTE = new StubRoutes()
+            .with(routes -> routes.post("/things", RequiredPermissions.NONE, "Stub")
+                    .handle(Thing.class, Void.class, (request, thing) -> Future.succeededFuture()))
             .build()
             .routes()
             .get(0);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.http.Endpoint;
 import io.millrace.http.Route;
+import io.millrace.http.json.SchemaGenerator;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.InstalledFeatures;
@@ -208,12 +209,11 @@ class EveryRouteOnEveryNodeTest {
                 .replace("*", "x");
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(node + path + query(endpoint)))
                 .timeout(Await.PATIENCE);
-        if (endpoint instanceof Route route && route.body().isPresent()) {
+        if (endpoint instanceof Route route && !route.spec().requests().isEmpty()) {
+            JsonObject schema =
+                    new SchemaGenerator().request(route.spec().requests().get(0).shape(), false);
             request.header("Content-Type", "application/json")
-                    .method(
-                            route.method().name(),
-                            HttpRequest.BodyPublishers.ofString(
-                                    body(route.body().get().toJson(), group)));
+                    .method(route.method().name(), HttpRequest.BodyPublishers.ofString(body(schema, group)));
         } else {
             request.method(endpoint.method().name(), HttpRequest.BodyPublishers.noBody());
         }
@@ -221,8 +221,11 @@ class EveryRouteOnEveryNodeTest {
         try (InputStream in = response.body()) {
             String body =
                     ENDLESS.contains(endpoint.path()) ? "" : new String(in.readAllBytes(), StandardCharsets.UTF_8);
-            boolean isObject = body.startsWith("{")
-                    && response.headers().firstValue("Content-Type").orElse("").endsWith("json");
+            String mediaType = response.headers().firstValue("Content-Type").orElse("");
+            HttpProbe.validator()
+                    .orElseThrow()
+                    .check(endpoint.method().name(), path, response.statusCode(), mediaType, body);
+            boolean isObject = body.startsWith("{") && mediaType.endsWith("json");
             JsonObject json = isObject ? new JsonObject(body) : new JsonObject();
             Shape shape =
                     new Shape(response.statusCode(), json.getValue("error_code", ""), new TreeSet<>(json.fieldNames()));

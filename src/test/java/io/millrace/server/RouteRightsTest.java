@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.common.SystemClock;
 import io.millrace.common.config.BrokerConfig;
-import io.millrace.http.ApiReply;
 import io.millrace.http.Endpoint;
 import io.millrace.http.RequiredPermissions;
 import io.millrace.http.RouteTable;
@@ -55,10 +54,9 @@ class RouteRightsTest {
     void refusesARouteWhoseNeedIsAboutWhatItsPathDoesNotName() {
         RouteTable.Builder routes = RouteTable.builder();
 
-        assertThatThrownBy(() -> routes.get(
-                        "/admin/things/{thing}",
-                        RequiredPermissions.onTopic(Operation.READ),
-                        request -> Future.succeededFuture(ApiReply.noContent())))
+        assertThatThrownBy(
+                        () -> routes.get("/admin/things/{thing}", RequiredPermissions.onTopic(Operation.READ), "Stub")
+                                .handle(Void.class, request -> Future.succeededFuture()))
                 .hasMessageContaining("GET /admin/things/{thing}")
                 .hasRootCauseMessage("the route has no path parameter {topic}, only [thing]");
     }

@@ -63,9 +63,7 @@ public final class OpenApiValidator {
     }
 
     private List<String> violations(JsonNode responses, int status, String mediaType, String body) {
-        if (responses.has("2XX")) {
-            return List.of();
-        }
+
         JsonNode response = responses.path(Integer.toString(status));
         if (status >= 300 && !response.path("content").has(mediaType)) {
             response = responses.path("default");
@@ -82,6 +80,9 @@ public final class OpenApiValidator {
         JsonNode schema = response.path("content").path(mediaType).path("schema");
         if (schema.isMissingNode()) {
             return List.of("undeclared media type '" + mediaType + "' for status " + status);
+        }
+        if (schema.path("type").asText().equals("string")) {
+            return List.of(); // Text or a file.
         }
         return values(mediaType, body)
                 .flatMap(value -> compiled.computeIfAbsent(schema, this::compile).validate(parse(value)).stream())

@@ -1,6 +1,5 @@
 package io.millrace.http.admin;
 
-import static io.millrace.http.BodySchema.number;
 import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.ALTER;
 import static io.millrace.security.access.Operation.DESCRIBE;

@@ -69,12 +69,6 @@ public final class ScatterGather {
                             .sorted()
                             .toList());
         }
-
-        /** Returns a response with all results in the named field, and the brokers that are missing from them. */
-        public ApiReply reply(String name) {
-            return ApiReply.json(
-                    new JsonObject().put(name, new JsonArray(results)).put("unanswered", unresponsive()));
-        }
     }
 
     /** Registers a synchronous local handler, which returns an array of objects. */

@@ -1,6 +1,5 @@
 package io.millrace.http.consumers;
 
-import static io.millrace.http.BodySchema.text;
 import static java.util.Objects.requireNonNullElse;
 
 import io.millrace.http.ProblemCode;

@@ -27,13 +27,19 @@ public final class RequestValidator {
         new RequestValidator(ignoreUnknown).checkRecord(body, type, ROOT);
     }
 
-    private void checkRecord(JsonObject object, Class<?> type, String where) throws InvalidFieldException {
-        List<RecordField> fields = RecordField.of(type);
+    /** Returns the names in an object that are not fields of the record. */
+    public static Set<String> unknownFields(JsonObject object, Class<?> type) {
         Set<String> unknown = new LinkedHashSet<>(object.fieldNames());
-        for (RecordField field : fields) {
+        for (RecordField field : RecordField.of(type)) {
             unknown.remove(field.name());
             field.legacyName().ifPresent(unknown::remove);
         }
+        return unknown;
+    }
+
+    private void checkRecord(JsonObject object, Class<?> type, String where) throws InvalidFieldException {
+        List<RecordField> fields = RecordField.of(type);
+        Set<String> unknown = unknownFields(object, type);
         for (RecordField field : fields) {
             String name = field.legacyName().filter(object::containsKey).orElse(field.name());
             Object value = object.getValue(name);

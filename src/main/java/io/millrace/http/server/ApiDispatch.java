@@ -6,7 +6,6 @@ import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.Endpoint;
 import io.millrace.http.ErrorFormat;
-import io.millrace.http.FieldAliases;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
@@ -77,10 +76,9 @@ final class ApiDispatch {
         table.streams().stream().filter(stream -> !stream.isPage()).forEach(stream -> paths.add(stream.path()));
         for (Route route : table.routes()) {
             paths.add(route.path());
-            FieldAliases aliases = FieldAliases.of(route);
+
             LatencyHistogram latency = latencyOf(route, histograms);
-            router.route(route.method(), vertxPath(route.path()))
-                    .handler(context -> respond(context, route, aliases, latency));
+            router.route(route.method(), vertxPath(route.path())).handler(context -> respond(context, route, latency));
         }
         for (String path : paths) {
             router.route(vertxPath(path)).handler(context -> Replies.methodNotAllowed(context, path, table));
@@ -168,7 +166,7 @@ final class ApiDispatch {
                                 "The session has expired or ended, or the user's password has changed since the stream started."));
     }
 
-    private void respond(RoutingContext context, Route route, FieldAliases aliases, LatencyHistogram latency) {
+    private void respond(RoutingContext context, Route route, LatencyHistogram latency) {
         long startNanos = SystemClock.INSTANCE.nowNanos();
         HttpServerRequest request = context.request();
         ErrorFormat errorFormat = route.errorFormatFor(request.getHeader("Accept"));
@@ -189,7 +187,6 @@ final class ApiDispatch {
         ResponseDeliveryTracker responseDeliveryTracker = new ResponseDeliveryTracker(context.response());
         reading.read()
                 .compose(body -> call(context, route, errorFormat, body, responseDeliveryTracker))
-                .map(aliases::addTo)
                 .otherwise(failure -> replyTo(failure, request, errorFormat))
                 .andThen(ready -> latency.record(SystemClock.INSTANCE.nowNanos() - startNanos))
                 .onSuccess(reply -> write(context.response(), route, errorFormat, reply)
@@ -203,7 +200,7 @@ final class ApiDispatch {
             ErrorFormat errorFormat,
             Buffer body,
             ResponseDeliveryTracker responseDeliveryTracker) {
-        if (!route.ignoresUnknownParameters()) {
+        if (!route.spec().lenient()) {
             ApiRequestParser.checkQuery(context.queryParams(), route.query());
         }
         ApiRequest read = responseDeliveryTracker.begin(

@@ -14,6 +14,7 @@ import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.access.CallerHeaders;
+import io.millrace.http.json.Required;
 import io.millrace.http.user.AclJson.Acl;
 import io.millrace.metadata.access.AccessService;
 import io.millrace.security.access.AclAuthorizer;
@@ -42,7 +43,7 @@ final class RoleResource {
 
     record RoleList(@JsonUnwrapped Page.Position position, List<Role> roles) {}
 
-    record NewRole(String name, List<String> members) {}
+    record NewRole(String name, @Required List<String> members) {}
 
     record MemberChanges(List<String> add, List<String> remove) {}
 

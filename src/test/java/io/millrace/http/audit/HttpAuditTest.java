@@ -19,6 +19,7 @@ import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RequiredPermissions;
 import io.millrace.http.Route;
+import io.millrace.http.RouteDeclaration;
 import io.millrace.http.RouteTable;
 import io.millrace.security.access.Caller;
 import io.millrace.security.audit.AuditLog;
@@ -82,16 +83,15 @@ class HttpAuditTest {
     private static Route route(
             HttpMethod method, String route, RequiredPermissions requiredPermissions, Future<ApiReply> reply) {
         RouteTable.Builder routes = RouteTable.builder();
-        return (method.equals(HttpMethod.GET)
-                        ? routes.get(route, requiredPermissions, request -> reply)
-                        : method.equals(HttpMethod.DELETE)
-                                ? routes.delete(route, requiredPermissions, request -> reply)
-                                : method.equals(HttpMethod.PATCH)
-                                        ? routes.patch(route, requiredPermissions, request -> reply)
-                                        : routes.post(route, requiredPermissions, request -> reply))
-                .build()
-                .routes()
-                .get(0);
+        RouteDeclaration declared = method.equals(HttpMethod.GET)
+                ? routes.get(route, requiredPermissions, "Stub")
+                : method.equals(HttpMethod.DELETE)
+                        ? routes.delete(route, requiredPermissions, "Stub")
+                        : method.equals(HttpMethod.PATCH)
+                                ? routes.patch(route, requiredPermissions, "Stub")
+                                : routes.post(route, requiredPermissions, "Stub");
+        declared.returns(Object.class).handleRaw(request -> reply);
+        return routes.build().routes().get(0);
     }
 
     /** Kind, activity and what it was about, of each event so far. */

@@ -7,7 +7,6 @@ import io.millrace.common.Secret;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.http.ApiReply;
 import io.millrace.http.HttpMemory;
-import io.millrace.http.RequiredPermissions;
 import io.millrace.http.RouteTable;
 import io.millrace.security.login.ListenerUserDirectory;
 import io.millrace.security.login.ScramCredential;
@@ -18,6 +17,7 @@ import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.HttpProbe.Answer;
 import io.millrace.testkit.ManualClock;
 import io.millrace.testkit.RequiresFeature;
+import io.millrace.testkit.StubRoutes;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -52,15 +52,13 @@ class HttpAuthenticatorTest {
                 gate,
                 new HttpMemory(1 << 20));
         vertx.deployVerticle(verticle).await();
-        RouteTable routes = RouteTable.builder()
+        RouteTable routes = new StubRoutes()
                 .get(
                         "/me",
-                        RequiredPermissions.NONE,
                         request -> Future.succeededFuture(
                                 ApiReply.json(new JsonObject().put("principal", request.header("principal")))))
                 .post(
                         "/echo",
-                        RequiredPermissions.NONE,
                         request -> Future.succeededFuture(ApiReply.json(
                                 new JsonObject().put("size", request.body().length()))))
                 .build();

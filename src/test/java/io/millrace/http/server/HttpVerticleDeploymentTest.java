@@ -7,10 +7,9 @@ import io.millrace.common.ListenException;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.http.ApiReply;
 import io.millrace.http.HttpMemory;
-import io.millrace.http.RequiredPermissions;
-import io.millrace.http.RouteTable;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.FreePorts;
+import io.millrace.testkit.StubRoutes;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -49,11 +48,7 @@ class HttpVerticleDeploymentTest {
     }
 
     private void route(Supplier<Future<ApiReply>> handler) {
-        state.open(
-                RouteTable.builder()
-                        .get("/things", RequiredPermissions.NONE, request -> handler.get())
-                        .build(),
-                List::of);
+        state.open(new StubRoutes().get("/things", request -> handler.get()).build(), List::of);
     }
 
     private Future<HttpClientResponse> get() {

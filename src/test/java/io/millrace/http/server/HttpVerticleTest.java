@@ -9,6 +9,7 @@ import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.HealthCheck;
 import io.millrace.http.HttpMemory;
+import io.millrace.http.MediaTypes;
 import io.millrace.http.RequiredPermissions;
 import io.millrace.http.RouteTable;
 import io.millrace.http.admin.ClusterOverview;
@@ -22,6 +23,7 @@ import io.millrace.testkit.Await;
 import io.millrace.testkit.FreePorts;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.HttpProbe.Answer;
+import io.millrace.testkit.StubRoutes;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -79,14 +81,11 @@ class HttpVerticleTest {
     }
 
     private void open() {
-        RouteTable routes = RouteTable.builder()
-                .get("/things/{thing}", RequiredPermissions.NONE, request -> named(request), "depth")
-                .post("/things", RequiredPermissions.NONE, request -> sized(request))
-                .delete(
-                        "/things/{thing}",
-                        RequiredPermissions.NONE,
-                        request -> Future.succeededFuture(ApiReply.noContent()))
-                .get("/broken", RequiredPermissions.NONE, request -> {
+        RouteTable routes = new StubRoutes()
+                .get("/things/{thing}", request -> named(request), "depth")
+                .post("/things", request -> sized(request))
+                .delete("/things/{thing}", request -> Future.succeededFuture(ApiReply.noContent()))
+                .get("/broken", request -> {
                     throw new IllegalStateException("a bug");
                 })
                 .build();
@@ -100,8 +99,8 @@ class HttpVerticleTest {
     }
 
     private static Future<ApiReply> sized(ApiRequest request) {
-        String name = request.json().requiredText("name");
-        return Future.succeededFuture(ApiReply.json(new JsonObject().put("name", name)));
+        record Thing(String name) {}
+        return Future.succeededFuture(ApiReply.ok(request.bodyAs(Thing.class)));
     }
 
     @Test
@@ -126,7 +125,7 @@ class HttpVerticleTest {
 
         assertThat(http.get("/health/ready").status()).isEqualTo(200);
 
-        gate.open(RouteTable.builder().build(), () -> List.of(HealthCheck.unhealthy("disk", "is gone")));
+        gate.open(new StubRoutes().build(), () -> List.of(HealthCheck.unhealthy("disk", "is gone")));
 
         Answer after = http.get("/health/ready");
         assertThat(after.status()).isEqualTo(503);
@@ -299,11 +298,16 @@ class HttpVerticleTest {
     @Test
     @Timeout(value = 30, threadMode = ThreadMode.SEPARATE_THREAD)
     void takesTheRestOfARequestThatWasAnsweredWhileItWasPaused() throws IOException {
-        RouteTable routes = RouteTable.builder()
-                .streamOf("application/x-ndjson", HttpMethod.POST, "/lines", RequiredPermissions.NONE, context -> {
+        RouteTable routes = new StubRoutes()
+                .with(table -> table
+                        .post("/lines", RequiredPermissions.NONE, "Stub")
+                        .consumes(MediaTypes.NDJSON)
+                        .accepts(Object.class)
+                        .returns(Void.class)
+                        .stream(context -> {
                     context.request().pause();
                     context.response().setStatusCode(404).end("no such topic");
-                })
+                }))
                 .build();
         gate.open(routes, List::of);
         byte[] moreThanSocketsHold = new byte[32 << 20];
@@ -324,10 +328,9 @@ class HttpVerticleTest {
     void countsAnswersThatAClientDoesNotTake() throws IOException {
         int sizeBytes = 64 << 20; // More than the system's buffers of a connection take.
         gate.open(
-                RouteTable.builder()
+                new StubRoutes()
                         .get(
                                 "/large",
-                                RequiredPermissions.NONE,
                                 request -> Future.succeededFuture(
                                         ApiReply.of(200, "text/plain", Buffer.buffer(new byte[sizeBytes]))))
                         .build(),
@@ -352,15 +355,9 @@ class HttpVerticleTest {
                 Map.of(QuotaKind.PRODUCED_BYTES, 10.0));
         gate.enableQuotas(new QuotaMeters(() -> quotas, 1_000, SystemClock.INSTANCE));
         gate.open(
-                RouteTable.builder()
-                        .post(
-                                "/topics/{topic}",
-                                RequiredPermissions.NONE,
-                                request -> Future.succeededFuture(ApiReply.json(new JsonObject())))
-                        .get(
-                                "/topics/{topic}",
-                                RequiredPermissions.NONE,
-                                request -> Future.succeededFuture(ApiReply.json(new JsonObject())))
+                new StubRoutes()
+                        .post("/topics/{topic}", request -> Future.succeededFuture(ApiReply.json(new JsonObject())))
+                        .get("/topics/{topic}", request -> Future.succeededFuture(ApiReply.json(new JsonObject())))
                         .build(),
                 List::of);
 
@@ -384,14 +381,14 @@ class HttpVerticleTest {
                 new QuotaEntity(Map.of(QuotaEntityType.USER, Optional.empty())), Map.of(QuotaKind.FETCHED_BYTES, 10.0));
         gate.enableQuotas(new QuotaMeters(() -> quotas, 1_000, SystemClock.INSTANCE));
         gate.open(
-                RouteTable.builder().stream(
-                                HttpMethod.GET, "/topics/{topic}/stream", RequiredPermissions.NONE, context -> {
+                new StubRoutes()
+                        .stream("/topics/{topic}/stream", context -> {
                                     context.response().endHandler(end -> {});
                                     context.response().end("x".repeat(1_000)).onFailure(failure -> {
                                         throw new AssertionError(failure);
                                     });
                                 })
-                        .build(),
+                                .build(),
                 List::of);
 
         assertThat(http.get("/topics/t/stream").status()).isEqualTo(200);
@@ -409,12 +406,11 @@ class HttpVerticleTest {
     @Test
     void saysWhichMethodsAStreamHas() {
         gate.open(
-                RouteTable.builder().stream(
-                                HttpMethod.GET,
-                                "/things/{thing}/stream",
-                                RequiredPermissions.NONE,
-                                context -> context.response().end())
-                        .build(),
+                new StubRoutes()
+                        .stream(
+                                        "/things/{thing}/stream",
+                                        context -> context.response().end())
+                                .build(),
                 () -> List.of());
 
         assertThat(http.post("/things/a/stream", "{}").errorCode()).isEqualTo(40500);
@@ -467,12 +463,8 @@ class HttpVerticleTest {
     void refusesEveryChangeOfAReadOnlyNodeButNotItsPlan() {
         listenWith("http.read.only", "true");
         gate.open(
-                RouteTable.builder()
-                        .post(
-                                "/things",
-                                RequiredPermissions.NONE,
-                                request -> Future.succeededFuture(ApiReply.noContent()),
-                                "dry_run")
+                new StubRoutes()
+                        .post("/things", request -> Future.succeededFuture(ApiReply.noContent()), "dry_run")
                         .build(),
                 () -> List.of());
 
@@ -482,16 +474,12 @@ class HttpVerticleTest {
 
     @Test
     void movesNoGroupForPagesOfOtherSites() {
-        RouteTable routes = RouteTable.builder()
-                .get("/polled", RequiredPermissions.NONE, request -> Future.succeededFuture(ApiReply.noContent()))
-                .operationId("poll")
-                .stream(
-                        HttpMethod.GET,
-                        "/live",
-                        RequiredPermissions.NONE,
-                        context -> context.response().end("open"),
-                        "group")
-                .build();
+        RouteTable routes = new StubRoutes()
+                        .with(table -> table.get("/polled", RequiredPermissions.NONE, "Stub")
+                                .operationId("poll")
+                                .handle(Void.class, request -> Future.succeededFuture()))
+                        .stream("/live", context -> context.response().end("open"), "group")
+                        .build();
         gate.open(routes, () -> List.of());
 
         for (String path : List.of("/polled", "/live?group=g")) {
@@ -536,12 +524,9 @@ class HttpVerticleTest {
     @Test
     void opensNoWebSocketForPagesOfOtherSites() {
         gate.open(
-                RouteTable.builder().stream(
-                                HttpMethod.GET,
-                                "/live",
-                                RequiredPermissions.NONE,
-                                context -> context.response().end("open"))
-                        .build(),
+                new StubRoutes()
+                        .stream("/live", context -> context.response().end("open"))
+                                .build(),
                 () -> List.of());
 
         assertThat(http.send("GET", "/live", "", "", "Origin", "http://evil.example")

@@ -6,7 +6,6 @@ import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.PortConfig;
 import io.millrace.http.ApiReply;
 import io.millrace.http.HttpMemory;
-import io.millrace.http.RequiredPermissions;
 import io.millrace.http.RouteTable;
 import io.millrace.security.issuer.IdentityProvider;
 import io.millrace.security.issuer.IdentityProviders;
@@ -18,6 +17,7 @@ import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.HttpProbe.Answer;
 import io.millrace.testkit.ManualClock;
 import io.millrace.testkit.Mint;
+import io.millrace.testkit.StubRoutes;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
@@ -74,10 +74,9 @@ class SignInTest {
         identityProviders.start(vertx);
         HttpServerState gate = new HttpServerState();
         HttpVerticle verticle = new HttpVerticle(config.http(), Optional.empty(), gate, new HttpMemory(1 << 20));
-        RouteTable routes = RouteTable.builder()
+        RouteTable routes = new StubRoutes()
                 .get(
                         "/me",
-                        RequiredPermissions.NONE,
                         request -> Future.succeededFuture(ApiReply.json(new JsonObject()
                                 .put("principal", request.header("principal"))
                                 .put("groups", request.header("groups")))))

@@ -67,7 +67,7 @@ final class SchemaIdResource {
                 .handle(SchemaById.class, this::show);
         routes.get("/schemas/ids/{id}/schema", CHECKED_BY_RESOURCE, "Returns only the text of a schema")
                 .query(subject, FORMAT)
-                .returns(Object.class)
+                .returns(String.class)
                 .handleRaw(request -> show(request)
                         .map(found -> RegistryRoutes.verbatim(found.content().schema())));
         routes.get(

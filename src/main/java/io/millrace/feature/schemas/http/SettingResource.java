@@ -195,11 +195,7 @@ final class SettingResource {
                 .orElseThrow(() -> new RequestRejectedException(
                         ProblemCode.INVALID_MODE,
                         "Unknown mode '" + name + "'. Valid values: " + Arrays.toString(RegistryMode.values()) + "."));
-        if (body.size() > 1) {
-            throw new RequestRejectedException(
-                    ProblemCode.UNKNOWN_FIELD,
-                    "The request body must contain only the field 'mode'. Pass force and dry_run in the query.");
-        }
+
         return schemas.submit(
                         new SetMode(RegistryRequest.scope(request), mode, RegistryRequest.strictFlag(request, "force")),
                         request.dryRun())

@@ -71,7 +71,7 @@ final class SubjectResource {
                 .handle(VersionedSchema.class, this::version);
         routes.get(version + "/schema", SubjectAccess.TO_SEE, "Returns only the schema text of a version")
                 .query(DELETED, FORMAT)
-                .returns(Object.class)
+                .returns(String.class)
                 .handleRaw(request -> version(request)
                         .map(found -> RegistryRoutes.verbatim(found.content().schema())));
         routes.get(

@@ -3,11 +3,14 @@ package io.millrace.http;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.buffer.Buffer;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-class JsonFieldsTest {
-    private static JsonFields read(String body) {
-        return JsonFields.read(Buffer.buffer(body));
+class RequestBodiesTest {
+    record Thing(@Nullable String name, int count) {}
+
+    private static Thing read(String body) {
+        return RequestBodies.bind(Buffer.buffer(body), Thing.class, false);
     }
 
     @Test
@@ -23,21 +26,14 @@ class JsonFieldsTest {
 
     @Test
     void namesTheFieldsThatThereAreBesideAnUnknownOne() {
-        JsonFields fields = read("{\"name\":\"a\",\"cuont\":3}");
-        fields.text("name");
-        fields.number("count", 0, 9);
-
-        assertThatThrownBy(fields::rejectUnknownFields)
+        assertThatThrownBy(() -> read("{\"count\":1,\"cuont\":3}"))
                 .hasMessageContainingAll("Unknown field 'cuont'", "count, name.");
     }
 
     @Test
     void namesWhatIsThereInsteadOfAMissingField() {
-        JsonFields misspelt = read("{\"partitions_count\":3}");
-
-        assertThatThrownBy(() -> misspelt.requiredNumber("count", 0, 9))
+        assertThatThrownBy(() -> read("{\"partitions_count\":3}"))
                 .hasMessageContainingAll("'count' is missing", "contains 'partitions_count'");
-        assertThatThrownBy(() -> read("{}").requiredText("topic"))
-                .hasMessage("The field 'topic' is missing from the request body.");
+        assertThatThrownBy(() -> read("{}")).hasMessage("The field 'count' is missing from the request body.");
     }
 }
