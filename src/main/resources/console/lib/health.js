@@ -14,10 +14,16 @@ export const HEALTH = {
 
 export const healthOf = ({ health }) => HEALTH[health] ?? HEALTH.unknown;
 
+/** An estimate, rounded to its largest unit. */
+function roughly(ms) {
+  const unit = [86_400_000, 3_600_000, 60_000].find((each) => ms >= each) ?? 1_000;
+  return duration(Math.max(1, Math.round(ms / unit)) * unit);
+}
+
 /** "catching up, 4 min left" */
 export function healthText(of) {
-  if (of.loss_in_ms) return `loses records in ${duration(of.loss_in_ms)}`;
-  return of.health === 'catching_up' ? `catching up, ${duration(of.catch_up_ms)} left` : healthOf(of).label;
+  if (of.loss_in_ms) return `loses records in ${roughly(of.loss_in_ms)}`;
+  return of.health === 'catching_up' ? `catching up, ${roughly(of.catch_up_ms)} left` : healthOf(of).label;
 }
 
 /** Whether an alert only repeats the health of its group. */

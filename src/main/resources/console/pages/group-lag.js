@@ -13,10 +13,10 @@ const DRAWN = 2;
 const COLOURS = ['--series-2', '--series-3'];
 
 const columns = (group, members) => [
-  { key: 'topic', title: 'Topic', sortable: true, least: 180, cell: ({ topic }) => topicLink(topic) },
+  { key: 'topic', title: 'Topic', sortable: true, least: 180, cell: ({ topic }) => html`<span class="nowrap">${topicLink(topic)}</span>` },
   { key: 'partition', title: 'Partition', number: true, sortable: true, width: '96px', cell: (of) => partitionLink(of, of.partition) },
   PARTITION_HEALTH,
-  { key: 'committed', title: 'Committed offset', spare: true, number: true, sortable: true, width: '148px', cell: ({ committed }) => count(committed) },
+  { key: 'committed', title: 'Committed', about: 'Committed offset', spare: true, number: true, sortable: true, width: '148px', cell: ({ committed }) => count(committed) },
   { key: 'end', title: 'End offset', spare: true, number: true, sortable: true, width: '120px', cell: ({ end }) => orUnknown(count, end) },
   { key: 'lag', title: 'Lag', number: true, sortable: true, width: '170px', cell: (partition) => html`<${Lag} partition=${partition} />` },
   { key: 'lag_ms', title: 'Time lag', number: true, sortable: true, width: '110px', cell: ({ lag, lag_ms: ms }) => (lag ? duration(ms) : '–') },
@@ -28,7 +28,7 @@ const columns = (group, members) => [
 function Member({ group, id, member }) {
   if (!id) return html`<span class="quiet">${group.members.length ? 'unassigned' : 'no member'}</span>`;
   if (!member) return html`<span class="quiet" title=${id}>unassigned (member left)</span>`;
-  return html`<span class="nowrap" title=${id}><${Link} href=${memberHref(group.group, id)}>${member.client || 'no client ID'}<//> <span class="quiet"><${Place} group=${group} member=${member} /></span></span>`;
+  return html`<span title=${id}><${Link} href=${memberHref(group.group, id)}>${member.client || 'no client ID'}<//> <span class="quiet"><${Place} group=${group} member=${member} /></span></span>`;
 }
 
 /** Records that read_committed consumers receive only when a transaction ends. They do not count as lag. */

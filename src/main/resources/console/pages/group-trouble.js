@@ -7,7 +7,7 @@ import { isSilent, stallCause } from '../lib/stall.js';
 import { Badge } from '../components/parts.js';
 import { HEALTH_COLUMN, Health } from '../components/Health.js';
 import { Findings } from '../components/Findings.js';
-import { hostOf, recordHref } from './links.js';
+import { hostOf, memberHref, recordHref } from './links.js';
 
 /** The host of a member, or a warning if the member blocks a rebalance or has stopped sending heartbeats. */
 export function Place({ group, member }) {
@@ -23,6 +23,13 @@ export const PARTITION_HEALTH = {
     title="The first unconsumed record. A stalled consumer is stuck on it or on a later record of the same poll.">at offset ${of.next_offset}<//>`}</span>`,
 };
 
+/** Links to the record and the member of the stalled partition that the explanation names. */
+function stallLinks({ group, partitions, health_message: message }) {
+  const stalled = partitions.find((of) => of.health === 'stalled' && message.includes(`offset ${of.next_offset} of ${of.topic}-${of.partition}`));
+  if (!stalled) return [];
+  return [{ label: 'View record', href: recordHref(stalled, stalled.next_offset) }, ...(stalled.owner ? [{ label: 'View member', href: memberHref(group, stalled.owner) }] : [])];
+}
+
 /** The problems of a group, most urgent first. */
 export function GroupTrouble({ group }) {
   const { alerts = [], young = [] } = useAlerts().value ?? {};
@@ -30,6 +37,6 @@ export function GroupTrouble({ group }) {
   const found = [...alerts, ...young].filter((alert) => alert.group === group.group && alert.name !== name).sort(byUrgency);
   const severity = tone === 'bad' ? 'critical' : name ? 'warning' : 'notice';
   const explained = group.health_message && group.health !== 'keeping_up';
-  const all = explained ? [{ name, severity, message: `${group.health_message} ${name ? stallCause(group) : ''}` }, ...found] : found;
+  const all = explained ? [{ name, severity, links: stallLinks(group), message: `${group.health_message} ${name ? stallCause(group) : ''}` }, ...found] : found;
   return all.length > 0 && html`<${Findings} label="Group problems" alerts=${all} here />`;
 }

@@ -1,5 +1,6 @@
 package io.millrace.http.group;
 
+import java.util.Objects;
 import static io.millrace.http.RequiredPermissions.CHECKED_BY_RESOURCE;
 
 import io.millrace.common.TopN;
@@ -139,8 +140,8 @@ final class GroupList {
         Sorting sorting = Sorting.of(request, SORTED_BY);
         Comparator<Row> byName = Comparator.comparing(Row::groupId);
         if (request.queryFlag("unhealthy") && request.queryParameter("sort").isEmpty()) {
-            // Groups with members come first, so that abandoned groups do not push them off the first page.
-            return sorting.directed(Comparator.comparing((Row row) -> number(row, "members") > 0)
+            // Abandoned groups must not push running groups, or a loss that can be prevented, off the first page.
+            return sorting.directed(Comparator.comparing((Row row) -> number(row, "members") > 0 || Objects.requireNonNullElse(row.verdict().lossInMs(), 0L) > 0)
                             .thenComparing(row -> row.verdict().status())
                             .reversed())
                     .thenComparing(byName);

@@ -78,6 +78,7 @@ public final class GroupHealthRun {
         KafkaProducer<String, String> producer = Clients.producer(cluster.bootstrap(), Map.of("linger.ms", 50));
         produce(producer, Scenario::backlog);
         producer.flush();
+        observe(); // The first request is slow, and would interrupt the load.
         scenarios.forEach(scenario -> start(scenario, new ScenarioClients(cluster.bootstrap(), scenario.name(), home)));
         long startMs = System.currentTimeMillis();
         for (int second = 0; second < seconds || !isPastLimit(); second++) {

@@ -202,7 +202,7 @@ final class HealthEvaluator {
         // Without a trend, only the age of the records can show that the consumer is close to the end.
         boolean recent = partition.lagMs().orElse(NEVER) < allowingForCommits(windowMs);
         boolean keptUp = progress.health().status() == HealthStatus.KEEPING_UP;
-        return (keptUp || recent) && !busy && !progress.isAssumed() && !isOverdue(progress)
+        return (recent || (keptUp && !busy)) && !progress.isAssumed() && !isOverdue(progress)
                 ? Health.KEEPING_UP
                 : Health.UNKNOWN;
     }
