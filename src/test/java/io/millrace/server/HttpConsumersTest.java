@@ -268,6 +268,18 @@ class HttpConsumersTest {
     }
 
     @Test
+    void rejectsAResetWithAFieldThatItWouldIgnore() {
+        http.createTopic("reset-strict", 1);
+
+        for (String field : List.of("\"offset\":4", "\"partitions\":[]")) {
+            String body = "{\"topic\":\"reset-strict\",\"to\":\"latest\"," + field + "}";
+            assertThat(http.post("/admin/groups/g-strict/reset", body).status()).isEqualTo(422);
+        }
+
+        assertThat(http.get("/admin/groups/g-strict").status()).isEqualTo(404);
+    }
+
+    @Test
     void givesPositionsToAGroupThatIsNotThereYet() {
         http.createTopic("reset-first", 1);
         http.produceNumbers("reset-first", 0, 3);

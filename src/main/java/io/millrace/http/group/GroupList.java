@@ -1,6 +1,5 @@
 package io.millrace.http.group;
 
-import java.util.Objects;
 import static io.millrace.http.RequiredPermissions.CHECKED_BY_RESOURCE;
 
 import io.millrace.common.TopN;
@@ -28,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -141,7 +141,8 @@ final class GroupList {
         Comparator<Row> byName = Comparator.comparing(Row::groupId);
         if (request.queryFlag("unhealthy") && request.queryParameter("sort").isEmpty()) {
             // Abandoned groups must not push running groups, or a loss that can be prevented, off the first page.
-            return sorting.directed(Comparator.comparing((Row row) -> number(row, "members") > 0 || Objects.requireNonNullElse(row.verdict().lossInMs(), 0L) > 0)
+            return sorting.directed(Comparator.comparing((Row row) -> number(row, "members") > 0
+                                    || Objects.requireNonNullElse(row.verdict().lossInMs(), 0L) > 0)
                             .thenComparing(row -> row.verdict().status())
                             .reversed())
                     .thenComparing(byName);

@@ -55,7 +55,7 @@ public record GroupLag(GroupView view, List<PartitionLag> partitions, long check
         return new GroupLag(
                 view,
                 partitions.stream()
-                        .map(each -> each.withHealth(health.apply(each)))
+                        .map(each -> each.withHealth(health.apply(each), checkedMs))
                         .toList(),
                 checkedMs,
                 blocked);

@@ -60,9 +60,12 @@ public record PartitionLag(
                 Health.UNKNOWN);
     }
 
-    PartitionLag withHealth(Health evaluated) {
+    /** An assumed lag has an age only once the partition is unhealthy. Until then, its records may have been skipped on purpose. */
+    PartitionLag withHealth(Health evaluated, long nowMs) {
+        Optional<Long> ageMs =
+                evaluated.status().isUnhealthy() ? lag.flatMap(records -> lagMs(records, log, nowMs)) : lagMs;
         return new PartitionLag(
-                partition, ownerId, committed, start, sinceCommitMs, log, lag, lagMs, unstable, lost, evaluated);
+                partition, ownerId, committed, start, sinceCommitMs, log, lag, ageMs, unstable, lost, evaluated);
     }
 
     /** Returns false if the partition leader or the share coordinator did not respond. */

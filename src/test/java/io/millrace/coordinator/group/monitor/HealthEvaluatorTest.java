@@ -90,6 +90,7 @@ class HealthEvaluatorTest {
         assertThat(group.raised).isEmpty();
         group.produce(1);
         assertThat(group.run(105)).isEqualTo(HealthStatus.STALLED);
+        assertThat(group.latest().lagMs()).isPositive();
     }
 
     @RepeatedTest(SEEDS)
