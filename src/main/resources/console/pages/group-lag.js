@@ -14,13 +14,13 @@ const COLOURS = ['--series-2', '--series-3'];
 
 const columns = (group, members) => [
   { key: 'topic', title: 'Topic', sortable: true, least: 180, cell: ({ topic }) => html`<span class="nowrap">${topicLink(topic)}</span>` },
-  { key: 'partition', title: 'Partition', number: true, sortable: true, width: '96px', cell: (of) => partitionLink(of, of.partition) },
-  PARTITION_HEALTH,
-  { key: 'committed', title: 'Committed', about: 'Committed offset', spare: true, number: true, sortable: true, width: '148px', cell: ({ committed }) => count(committed) },
-  { key: 'end', title: 'End offset', spare: true, number: true, sortable: true, width: '120px', cell: ({ end }) => orUnknown(count, end) },
-  { key: 'lag', title: 'Lag', number: true, sortable: true, width: '170px', cell: (partition) => html`<${Lag} partition=${partition} />` },
-  { key: 'lag_ms', title: 'Time lag', number: true, sortable: true, width: '110px', cell: ({ lag, lag_ms: ms }) => (lag ? duration(ms) : '–') },
-  { key: 'since_commit_ms', title: 'Last commit', spare: true, number: true, sortable: true, width: '130px', cell: ({ since_commit_ms: since }) => (since === null ? '–' : ago(Date.now() - since)) },
+  { key: 'partition', title: 'Partition', number: true, sortable: true, cell: (of) => partitionLink(of, of.partition) },
+  { ...PARTITION_HEALTH, width: undefined },
+  { key: 'committed', title: 'Committed', about: 'Committed offset', spare: true, number: true, sortable: true, cell: ({ committed }) => count(committed) },
+  { key: 'end', title: 'End offset', spare: true, number: true, sortable: true, cell: ({ end }) => orUnknown(count, end) },
+  { key: 'lag', title: 'Lag', number: true, sortable: true, cell: (partition) => html`<${Lag} partition=${partition} />` },
+  { key: 'lag_ms', title: 'Time lag', number: true, sortable: true, cell: ({ lag, lag_ms: ms }) => (lag ? duration(ms) : '–') },
+  { key: 'since_commit_ms', title: 'Last commit', spare: true, number: true, sortable: true, cell: ({ since_commit_ms: since }) => (since === null ? '–' : ago(Date.now() - since)) },
   { key: 'owner', title: 'Client', spare: true, cell: ({ owner }) => html`<${Member} group=${group} id=${owner} member=${members.get(owner)} />` },
 ];
 

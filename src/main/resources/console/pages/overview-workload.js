@@ -47,7 +47,7 @@ export function UnhealthyGroups({ groups }) {
 
 export function BusiestTopics() {
   const load = useLoad((signal) => get('/admin/topics', { ...REPORTED, sort: 'rate', order: 'desc', page_size: ROWS }, signal), [], { everyMs: EVERY_MS });
-  const rows = (load.value?.topics ?? []).filter((topic) => topic.bytes_in_per_s !== 0);
+  const rows = (load.value?.topics ?? []).filter((topic) => topic.bytes_in_per_s > 0);
   return html`<${Panel} title="Busiest topics" actions=${html`<${Link} href="/console/topics?sort=rate&order=desc">View all<//>`}>
     <${Loaded} from=${load} what="Loading topics">${() => (rows.length
       ? html`<${Table} bare label="Busiest topics" columns=${TOPIC_COLUMNS} rows=${rows} rowKey=${({ id }) => id} />`

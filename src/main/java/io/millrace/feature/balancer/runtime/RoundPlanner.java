@@ -49,12 +49,28 @@ final class RoundPlanner {
     }
 
     Round next(ClusterImage image, BalanceConfig config) {
-        return plan(image, config, mode(config) == Mode.OFF ? this::cancellationsOnly : planner::plan);
+        return mode(config) == Mode.OFF
+                ? plan(image, config, Mode.MUST, this::cancellationsOnly)
+                : plan(image, config, mode(config), planner::plan);
     }
 
     /** Returns the first round of {@code balance=on}, without the wait for an imbalance to last. */
     Round preview(ClusterImage image, BalanceConfig config) {
-        return plan(image, config, planner::preview);
+        return plan(image, config, Mode.OFF, input -> conditional(planner.preview(input)));
+    }
+
+    /** The waits of a preview must not read as promises. That for a broker that is down already names the mode. */
+    private static BalancePlan conditional(BalancePlan preview) {
+        List<BalancePlan.Wait> waits = preview.waits().stream()
+                .map(wait -> wait.cause() == BalancePlan.Cause.BROKER_DOWN
+                        ? wait
+                        : new BalancePlan.Wait(
+                                wait.cause(),
+                                wait.broker(),
+                                wait.example(),
+                                "If the balancer were on: " + wait.explanation()))
+                .toList();
+        return new BalancePlan(preview.moves(), preview.cancellations(), waits);
     }
 
     /** Moves that were started before the balancer was turned off are still canceled if they cannot finish. */
@@ -62,7 +78,8 @@ final class RoundPlanner {
         return new BalancePlan(List.of(), planner.plan(input).cancellations(), List.of());
     }
 
-    private Round plan(ClusterImage image, BalanceConfig config, Function<BalanceInput, BalancePlan> decide) {
+    private Round plan(
+            ClusterImage image, BalanceConfig config, Mode mode, Function<BalanceInput, BalancePlan> decide) {
         long nowMs = clock.monotonicMs();
         var inFlight = image.moves().inFlight();
         ClusterReports reports = ClusterReports.read(isrMap, image);
@@ -73,7 +90,7 @@ final class RoundPlanner {
                 brokers.downSinceMs(),
                 inFlight.values().stream().map(Moves::planned).toList(),
                 recent.update(image.moves().history(), config.cooldownMs()),
-                settings(config)));
+                settings(config, mode)));
 
         Map<MoveRegistration, String> cancellations = progress.stalled(inFlight.values(), reports.lags(), nowMs);
         for (BalancePlan.Cancellation cancellation : plan.cancellations()) {
@@ -109,8 +126,7 @@ final class RoundPlanner {
                 .isPresent();
     }
 
-    private static BalanceSettings settings(BalanceConfig config) {
-        Mode mode = mode(config) == Mode.ON ? Mode.ON : Mode.MUST;
+    private static BalanceSettings settings(BalanceConfig config, Mode mode) {
         BalanceSettings fixed = BalanceSettings.defaults(mode);
         return new BalanceSettings(
                 mode,
