@@ -99,7 +99,7 @@ final class GroupHealthCommand implements Callable<Integer> {
             table.row(
                     group.groupId(),
                     group.type(),
-                    group.verdict().status().label(),
+                    Cells.orUnknown(group.verdict().health()),
                     Cells.orUnknown(group.members()),
                     Cells.orUnknown(group.lag()),
                     duration(group.lagMs()),
@@ -116,7 +116,7 @@ final class GroupHealthCommand implements Callable<Integer> {
             table.row(
                     partition.topic(),
                     partition.partition(),
-                    partition.verdict().status().label(),
+                    Cells.orUnknown(partition.verdict().health()),
                     Cells.orDash(partition.nextOffset()),
                     Cells.orUnknown(partition.lag()),
                     duration(partition.lagMs()),
