@@ -47,6 +47,6 @@ class SchedulePagesIT {
         browser.await("dialog .plan", "will not be delivered again");
         browser.press("Cancel delivery");
 
-        browser.await(".state", "No pending records");
+        browser.await(".state", "No matching records");
     }
 }
