@@ -32,16 +32,16 @@ function NoRecords({ search, more }) {
   return html`<${Empty} icon="clock" title="No pending records">Produce a record with a <code>deliver-at</code> or <code>deliver-after</code> header to this topic.<//>`;
 }
 
-const columns = (topic, cancel) => [
+const columns = (topic, records, cancel) => [
   { key: 'due', title: 'Due', width: '270px', cell: ({ due_ms: ms }) => html`${time(ms)} <span class="quiet">${untilDue(ms)}</span>` },
   { key: 'record', title: 'Record', width: '100px', about: 'Partition and offset', cell: (record) => recordLink(topic, record) },
-  { key: 'key', title: 'Key', width: '130px', cell: ({ key }) => content(key) },
+  { key: 'key', title: 'Key', width: '110px', cell: ({ key }) => content(key) },
   { key: 'value', title: 'Value', cell: ({ value }) => content(value) },
-  { key: 'id', title: 'ID', width: '130px', cell: ({ id }) => id },
-  { key: 'repeats', title: 'Repeats', width: '150px', cell: ({ repeats }) => html`<span title=${repeats}>${repeats}</span>` },
+  { key: 'id', title: 'ID', width: '110px', cell: ({ id }) => id },
+  { key: 'repeats', title: 'Repeats', width: '110px', cell: ({ repeats }) => html`<span title=${repeats}>${repeats}</span>` },
   { key: 'cancel', title: 'Actions', hidden: true, stays: true, width: '110px', cell: (record) => html`<${ChangeButton} needs=${{ topic: 'WRITE', of: topic }}
     onClick=${() => cancel(record)} aria-label="Cancel ${record.partition}:${record.offset}">Cancel<//>` },
-];
+].filter(({ key }) => !['id', 'repeats'].includes(key) || records.some((record) => record[key]));
 
 function CancelDialog({ topic, record, onDone, onClose }) {
   const run = (dryRun) => remove(path`/admin/schedules/${topic}/${record.partition}/${record.offset}`, { dry_run: dryRun });
@@ -67,7 +67,7 @@ export default function SchedulePage({ params: { topic } }) {
     <div class="bar"><${SearchBox} label="Search pending records" value=${search} onSearch=${(text) => setQuery({ search: text, cursor: '' })} /></div>
     <${Loaded} from=${load} what="Loading pending records">${() => (load.value.records.length === 0
       ? html`<${NoRecords} search=${search} more=${load.value.cursor} />`
-      : html`<${Table} label="Pending records" columns=${columns(topic, setCanceling)} rows=${load.value.records} rowKey=${({ partition, offset }) => `${partition}:${offset}`} />`)}<//>
+      : html`<${Table} label="Pending records" columns=${columns(topic, load.value.records, setCanceling)} rows=${load.value.records} rowKey=${({ partition, offset }) => `${partition}:${offset}`} />`)}<//>
     ${canceling && html`<${CancelDialog} topic=${topic} record=${canceling} onDone=${() => [load, schedules].forEach(({ reload }) => reload())} onClose=${() => setCanceling(null)} />`}
   <//>`;
 }
