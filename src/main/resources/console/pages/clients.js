@@ -24,8 +24,8 @@ const traffic = (client, time, total) => (client.topics.some((topic) => topic[ti
 
 const columns = (onOpen) => [
   { key: 'client_id', title: 'Client ID', sortable: true, least: 130, cell: (client) => html`<button type="button" class="link" title=${client.client_id} onClick=${() => onOpen(client)}>${nameOf(client)}</button>` },
-  { key: 'user', title: 'User and host', spare: true, least: 130, cell: ({ principal, host }) => titled(`${principal.replace(/^User:/, '')}, ${host}`) },
-  { key: 'library', title: 'Library', spare: true, least: 130, cell: (client) => titled(library(client)) },
+  { key: 'user', title: 'User and host', spare: true, least: 130, cell: ({ principal, host }) => titled(principal === 'User:ANONYMOUS' ? host : `${principal.replace(/^User:/, '')}, ${host}`) },
+  { key: 'library', title: 'Library', spare: true, least: 130, cell: (client) => titled(library(client).replace(/^apache-/, '')) },
   { key: 'produced', title: 'Produced', number: true, sortable: true, width: '110px', cell: (client) => traffic(client, 'last_produce_ms', client.produced_bytes) },
   { key: 'consumed', title: 'Consumed', number: true, sortable: true, width: '115px', cell: (client) => traffic(client, 'last_fetch_ms', client.consumed_bytes) },
   { key: 'errors', title: 'Errors', spare: true, number: true, sortable: true, width: '85px', cell: (client) => count(client.error_count) },

@@ -93,7 +93,7 @@ final class RequestDispatch {
             ResponseErrors.count(response, request.version(), (error, count) -> {
                 meters.recordErrors(exchange.request().key().id, error.name(), count);
                 ClientActivity client = exchange.activity();
-                if (client != null && error != Errors.NONE) {
+                if (client != null && error != Errors.NONE && error != Errors.MEMBER_ID_REQUIRED) {
                     client.onError(exchange.request().key().name, error.name(), count);
                 }
             });

@@ -14,11 +14,11 @@ import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchResponseData.FetchableTopicResponse;
 import org.apache.kafka.common.message.HeartbeatRequestData;
+import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
-import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.record.internal.BaseRecords;
@@ -92,8 +92,8 @@ public final class ConnectionTracker {
             fetch.responses()
                     .forEach(topic -> topic.partitions()
                             .forEach(partition -> client.onFetch(topic.topicId(), sizeOf(partition.records()))));
-        } else if (request instanceof SyncGroupRequestData sync) {
-            client.onGroup(sync.groupId());
+        } else if (request instanceof JoinGroupRequestData join) {
+            client.onGroup(join.groupId());
         } else if (request instanceof HeartbeatRequestData heartbeat) {
             client.onGroup(heartbeat.groupId());
         } else if (request instanceof OffsetCommitRequestData commit) {
