@@ -85,7 +85,7 @@ class AutoCreatedInternalTopicsIT {
     }
 
     private static int register(FatJarNode node, String subject) {
-        return new RegistryProbe(new HttpProbe(node.http()))
+        return new RegistryProbe(HttpProbe.unvalidated(node.http()))
                 .register(subject, RegistryProbe.record(subject, "\"int\""));
     }
 
