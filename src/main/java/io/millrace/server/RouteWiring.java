@@ -31,6 +31,7 @@ import io.millrace.http.consumers.InternalConsumerClient;
 import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.http.dependents.TopicDependents;
 import io.millrace.http.diagnostics.DiagnosticsResource;
+import io.millrace.http.json.ApiJson;
 import io.millrace.http.proxy.ProduceResource;
 import io.millrace.http.proxy.RecordResource;
 import io.millrace.http.proxy.TopicResource;
@@ -46,12 +47,14 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /** Builds the HTTP route table of a broker. Used only during broker startup. */
 final class RouteWiring {
+    private static final long JSON_WARM_UP_DELAY_MS = 2_000;
     private static final long NODE_TIMEOUT_MS = 5_000;
 
     /** Searches use at most one CPU, leaving the others to produce and fetch traffic. */
@@ -60,6 +63,7 @@ final class RouteWiring {
     private final BrokerConfig config;
     private final Clock clock;
     private final RandomGenerator random;
+    private final Executor background;
     private final HttpMemory memory;
     /** The services for read requests. */
     private final BrokerServices services;
@@ -82,6 +86,7 @@ final class RouteWiring {
         this.config = context.broker().config();
         this.clock = context.broker().clock();
         this.random = context.broker().random();
+        this.background = context.broker().scheduler().executor(1);
         this.memory = memory;
         this.diagnostics = diagnostics;
         this.extensions = context.extensions();
@@ -97,6 +102,7 @@ final class RouteWiring {
             MetricsResource metrics,
             Supplier<List<HealthCheck>> health,
             BooleanSupplier isServing) {
+        vertx.setTimer(JSON_WARM_UP_DELAY_MS, afterStartup -> background.execute(ApiJson::warmUp));
         int nodeId = config.nodeId();
         RoutedAppends appends = new RoutedAppends(
                 new ThrottledProduceService(mutatingServices.data().produce(), vertx),

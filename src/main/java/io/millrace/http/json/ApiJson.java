@@ -29,6 +29,13 @@ public final class ApiJson {
 
     private ApiJson() {}
 
+    private record Sample(List<String> values) {}
+
+    /** Loads the classes that the first request would otherwise load on an event loop, which Kafka clients share. */
+    public static void warmUp() {
+        read(write(new Sample(List.of(""))), Sample.class);
+    }
+
     public static Buffer write(Object value) {
         try {
             return Buffer.buffer(MAPPER.writeValueAsBytes(value));

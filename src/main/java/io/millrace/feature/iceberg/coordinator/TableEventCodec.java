@@ -28,7 +28,10 @@ import org.jspecify.annotations.Nullable;
  * <p>A null value is a tombstone. Stateless.
  */
 public final class TableEventCodec implements EventCodec<TableEvent> {
-    private static final JsonMapper JSON = new JsonMapper();
+    /** Loaded on first use, so that a broker without tables starts without Jackson databind. */
+    private static final class Mapper {
+        static final JsonMapper JSON = new JsonMapper();
+    }
 
     @Override
     public EncodedEvent encode(TableEvent event) {
@@ -61,7 +64,7 @@ public final class TableEventCodec implements EventCodec<TableEvent> {
 
     private static ByteBuffer bytes(ObjectNode json) {
         try {
-            return ByteBuffer.wrap(JSON.writeValueAsBytes(json)).asReadOnlyBuffer();
+            return ByteBuffer.wrap(Mapper.JSON.writeValueAsBytes(json)).asReadOnlyBuffer();
         } catch (JsonProcessingException impossible) {
             throw new IllegalStateException("failed to serialize JSON", impossible);
         }
@@ -100,7 +103,7 @@ public final class TableEventCodec implements EventCodec<TableEvent> {
         byte[] bytes = new byte[utf8.remaining()];
         utf8.duplicate().get(bytes);
         try {
-            return JSON.readTree(bytes);
+            return Mapper.JSON.readTree(bytes);
         } catch (IOException malformed) {
             throw new IllegalArgumentException("malformed JSON: " + malformed.getMessage(), malformed);
         }
