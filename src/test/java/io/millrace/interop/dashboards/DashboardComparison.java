@@ -104,16 +104,17 @@ public final class DashboardComparison {
                 producer.send(new ProducerRecord<>(TOPIC, record % PARTITIONS, "key", "value"))
                         .get();
             }
+            ClientSession.poll(consumer, RECORDS);
+            consumer.commitSync(partitions.stream()
+                    .collect(Collectors.toMap(
+                            partition -> partition, partition -> new OffsetAndMetadata(5L + partition.partition()))));
+            // After the commit, the coordinator is loaded and causes no retries.
             assertThatThrownBy(() -> producer.send(new ProducerRecord<>(TOPIC, "x".repeat(2_000)))
                             .get())
                     .hasCauseInstanceOf(RecordTooLargeException.class);
             assertThatThrownBy(() ->
                             admin.deleteConsumerGroups(List.of("missing")).all().get())
                     .hasCauseInstanceOf(GroupIdNotFoundException.class);
-            ClientSession.poll(consumer, RECORDS);
-            consumer.commitSync(partitions.stream()
-                    .collect(Collectors.toMap(
-                            partition -> partition, partition -> new OffsetAndMetadata(5L + partition.partition()))));
         }
     }
 
