@@ -1,7 +1,10 @@
 package io.millrace.filter;
 
 import io.millrace.filter.DeclaredType.Field;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +33,7 @@ public final class FieldHistory {
     private final Map<DeclaredType, Map<String, Field>> declared = new HashMap<>();
     private final Map<String, Lineage> lineages = new HashMap<>();
     private final Map<Absence, Optional<Substitute>> substitutes = new HashMap<>();
+    private final Map<String, Boolean> reused = new HashMap<>();
     private final FieldIndex index;
 
     /**
@@ -96,6 +100,22 @@ public final class FieldHistory {
         return names().contains(field) ? lineage(field).names() : Set.of(field);
     }
 
+    /** Returns whether a name has belonged to two fields that one version declares side by side. */
+    public boolean isReused(String name) {
+        return names().contains(name) && reused.computeIfAbsent(name, this::namesSeveralFields);
+    }
+
+    private boolean namesSeveralFields(String name) {
+        Set<String> identities = index.versionsOf(index.named(name)).stream()
+                .flatMap(field -> field.identities().stream())
+                .collect(Collectors.toSet());
+        return types.versions().stream()
+                .mapToLong(version -> version.fields().stream()
+                        .filter(field -> !Collections.disjoint(field.identities(), identities))
+                        .count())
+                .anyMatch(count -> count > 1);
+    }
+
     /** Returns the history of the objects in a field. */
     public FieldHistory inside(String field) {
         String name = names().contains(field) ? field : DeclaredType.ANY_KEY;
@@ -155,8 +175,7 @@ public final class FieldHistory {
         if (written.containsKey(absence.name())) {
             return Optional.empty(); // An optional field that is not set.
         }
-        FieldIndex peers = new FieldIndex(
-                types.versions().stream().filter(absence.writer()::isVersionOf).toList());
+        FieldIndex peers = new FieldIndex(versionsOf(absence.writer()));
         List<Field> versions =
                 peers.versionsOf(peers.named(absence.name()).stream().limit(1).toList());
         return versions.stream()
@@ -168,5 +187,20 @@ public final class FieldHistory {
                         .flatMap(version -> version.defaultJson().get().stream())
                         .findFirst()
                         .map(Substitute.Default::new));
+    }
+
+    /** Returns the versions of a type, newest first. A renamed type may keep its alias for only one version. */
+    private List<DeclaredType> versionsOf(DeclaredType writer) {
+        Set<DeclaredType> unrelated = new LinkedHashSet<>(types.versions());
+        List<DeclaredType> related = new ArrayList<>(List.of(writer));
+        for (int next = 0; next < related.size(); next++) {
+            List<DeclaredType> found =
+                    unrelated.stream().filter(related.get(next)::isVersionOf).toList();
+            found.forEach(unrelated::remove);
+            related.addAll(found);
+        }
+        return types.versions().stream()
+                .filter(type -> !unrelated.contains(type))
+                .toList();
     }
 }

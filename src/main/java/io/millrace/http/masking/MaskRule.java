@@ -9,7 +9,8 @@ import java.util.Optional;
 
 /**
  * One masked field, relative to a place in a record. It errs on the side of masking: the field matches under any name that it
- * has had, regardless of case, hyphens and underscores, while an exception matches only its exact name. Immutable.
+ * has had, regardless of case, hyphens and underscores, while an exception matches only its exact name, and only
+ * if no other field has had that name. Immutable.
  *
  * @param path the rest of the path to the field, with dots between the names; empty at the field and inside it. Names can contain dots, so
  *     {@code a["b.c"]} and {@code a.b.c} are the same field.
@@ -51,7 +52,7 @@ record MaskRule(String path, List<List<String>> exceptions) {
         for (String alias : history.namesOf(name)) {
             String folded = folded(alias);
             for (MaskRule rule : rules) {
-                rule.enter(name, folded)
+                rule.enter(name, folded, history)
                         .filter(entered -> !inner.contains(entered))
                         .ifPresent(inner::add);
             }
@@ -59,13 +60,13 @@ record MaskRule(String path, List<List<String>> exceptions) {
         return inner;
     }
 
-    private Optional<MaskRule> enter(String name, String foldedAlias) {
+    private Optional<MaskRule> enter(String name, String foldedAlias, FieldHistory history) {
         boolean reaches = isReached() || path.equals(foldedAlias) || foldedAlias.startsWith(path + ".");
         if (!reaches && !path.startsWith(foldedAlias + ".")) {
             return Optional.empty();
         }
         List<List<String>> left = exceptions.stream()
-                .filter(exception -> exception.get(0).equals(name))
+                .filter(exception -> exception.get(0).equals(name) && !history.isReused(name))
                 .map(exception -> exception.subList(1, exception.size()))
                 .toList();
         return left.contains(List.<String>of())

@@ -19,6 +19,7 @@ final class EvolvingSchema {
 
     private final List<String> parent = new ArrayList<>(List.of("parent"));
     private int nextName;
+    private int version;
 
     EvolvingSchema(boolean isAvro) {
         this.isAvro = isAvro;
@@ -27,6 +28,7 @@ final class EvolvingSchema {
     }
 
     void evolve(Random random) {
+        version++;
         for (List<String> names :
                 Stream.concat(slots.stream(), Stream.of(parent)).toList()) {
             if (random.nextBoolean()) {
@@ -82,11 +84,12 @@ final class EvolvingSchema {
                                     .collect(Collectors.joining(" ")));
         }
         JsonObject inner = avroRecord(
-                "Inner",
+                "Inner" + version,
                 all.mapToObj(slot -> slot == SECRET
                                 ? avroField(slots.get(slot), "string")
                                 : avroField(slots.get(slot), "int").put("default", defaultOf(slot)))
                         .toList());
+        inner.put("aliases", version == 0 ? List.of() : List.of("Inner" + (version - 1)));
         return avroRecord("Outer", List.of(avroField(List.of("id"), "int"), avroField(parent, inner)))
                 .encode();
     }

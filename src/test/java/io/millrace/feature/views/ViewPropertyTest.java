@@ -22,6 +22,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -104,6 +105,32 @@ class ViewPropertyTest {
                         .filter(id -> matches.test(written.get(id)))
                         .boxed()
                         .toList()));
+    }
+
+    @Test
+    @RequiresFeature("schemas")
+    void aMaskedFieldStaysMaskedWhenItTakesAnAllowedName() throws Exception {
+        client.createWithView("reused", "view.mask", "value except value.id, value.city");
+
+        for (List<String> names : List.of(List.of("card", "id"), List.of("id", "old_id"))) {
+            String schema = "syntax = \"proto3\"; message M { string %s = 1; string %s = 2; string city = 3; }"
+                    .formatted(names.get(0), names.get(1));
+            JsonObject value = JsonObject.of(names.get(0), SECRET, "city", "Oslo");
+            node.http()
+                    .postKafka(
+                            "/topics/reused",
+                            "protobuf",
+                            JsonObject.of(
+                                            "value_schema",
+                                            schema,
+                                            "records",
+                                            JsonArray.of(JsonObject.of("value", value)))
+                                    .encode());
+        }
+
+        assertThat(client.values("reused-view"))
+                .hasSize(2)
+                .allSatisfy(value -> assertThat(value).contains("Oslo").doesNotContain(SECRET));
     }
 
     @ParameterizedTest
