@@ -33,9 +33,28 @@ public record UnusedConfigs(Map<String, Assignment> assignments) {
     private static final Set<String> POLICIES =
             Set.of("create.topic.policy.class.name", "alter.config.policy.class.name");
 
+    /** The restrictive values of switches that are permissive by default. */
+    private static final Map<String, String> RESTRICTIONS =
+            Map.of("http.read.only", "true", "delete.topic.enable", "false");
+
     public List<String> errors() {
-        return unused().flatMap(unused -> error(unused).map(unused::locate).stream())
+        return Stream.concat(
+                        unused().flatMap(unused -> error(unused).map(unused::locate).stream()),
+                        assignments.values().stream()
+                                .flatMap(given -> listenerError(given.name()).map(given::locate).stream()))
                 .toList();
+    }
+
+    /** A key for a misspelled listener is valid, but leaves the intended listener with the default. */
+    private Optional<String> listenerError(String name) {
+        return ListenerKeyNames.intendedKey(name, valueOf("listeners"), valueOf("listener.security.protocol.map"))
+                .filter(intended -> !assignments.containsKey(intended))
+                .map(intended -> name + " applies to no listener. Did you mean " + intended
+                        + "? Correct or remove it, because it affects security.");
+    }
+
+    private String valueOf(String name) {
+        return Optional.ofNullable(assignments.get(name)).map(Assignment::value).orElse("");
     }
 
     /** Returns a warning about the unknown configs that do not prevent startup. It has no values. */
@@ -111,7 +130,9 @@ public record UnusedConfigs(Map<String, Assignment> assignments) {
                     .matcher(IDENTITY_MAPPING.matcher(value).replaceAll(""))
                     .find();
         }
-        return SECURITY_KEY.matcher(key).matches() || POLICIES.contains(key);
+        return SECURITY_KEY.matcher(key).matches()
+                || POLICIES.contains(key)
+                || value.strip().equalsIgnoreCase(RESTRICTIONS.get(key));
     }
 
     /** Returns the key of which this name is a misspelling, without the prefix of a listener. */
