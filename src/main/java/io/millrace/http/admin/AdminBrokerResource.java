@@ -12,6 +12,7 @@ import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
+import io.millrace.http.proxy.ConfigChanges;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
@@ -137,7 +138,7 @@ public final class AdminBrokerResource {
         List<ConfigValue> before = other ? List.of() : configs.effective().describe();
         return configs.alter(List.of(command), dryRun).compose(outcomes -> {
             MetadataChange change = Problems.valueOf(outcomes.get(0));
-            ConfigPlan plan = ConfigPlan.of(command, before);
+            ConfigPlan plan = ConfigPlan.of(command, before, ConfigChanges.warnings(body.configs(), List.of()));
             return dryRun ? effects.of(change).map(plan::asDryRun) : Future.succeededFuture(plan);
         });
     }

@@ -29,6 +29,7 @@ import io.millrace.http.dependents.TopicDependents;
 import io.millrace.http.dependents.TopicDependents.TopicDependentList;
 import io.millrace.http.json.Doc;
 import io.millrace.http.json.Range;
+import io.millrace.http.proxy.ConfigChanges;
 import io.millrace.http.proxy.TopicViews;
 import io.millrace.http.spec.Param;
 import io.millrace.metadata.ClusterImage;
@@ -94,8 +95,7 @@ public final class AdminTopicResource {
     record TopicConfigPlan(
             String topic,
             @JsonUnwrapped ConfigPlan plan,
-            @JsonInclude(NON_NULL) @Nullable TopicUse use,
-            @JsonInclude(NON_EMPTY) List<String> warnings) {}
+            @JsonInclude(NON_NULL) @Nullable TopicUse use) {}
 
     record PartitionCount(@Range(min = 1, max = 100_000) int count) {}
 
@@ -276,15 +276,14 @@ public final class AdminTopicResource {
         List<ConfigValue> before = configs.effective(topic).describe();
         return configs.alter(List.of(command), dryRun).compose(outcomes -> {
             MetadataChange change = Problems.valueOf(outcomes.get(0));
-            ConfigPlan plan = ConfigPlan.of(command, before);
-            List<String> warnings = configs.warnings(topic, change);
+            ConfigPlan plan = ConfigPlan.of(
+                    command, before, ConfigChanges.warnings(body.configs(), configs.warnings(topic, change)));
             return dryRun
                     ? topicUsage
                             .of(topic, request.permissions())
                             .compose(use -> effects.of(change)
-                                    .map(losses ->
-                                            new TopicConfigPlan(topic.name(), plan.asDryRun(losses), use, warnings)))
-                    : Future.succeededFuture(new TopicConfigPlan(topic.name(), plan, null, warnings));
+                                    .map(losses -> new TopicConfigPlan(topic.name(), plan.asDryRun(losses), use)))
+                    : Future.succeededFuture(new TopicConfigPlan(topic.name(), plan, null));
         });
     }
 

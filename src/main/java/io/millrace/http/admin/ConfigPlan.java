@@ -1,5 +1,6 @@
 package io.millrace.http.admin;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.millrace.common.config.ConfigValue;
 import io.millrace.http.json.Doc;
@@ -16,7 +17,10 @@ import org.jspecify.annotations.Nullable;
  * @param effects present in a dry run
  */
 record ConfigPlan(
-        boolean dryRun, List<Change> changes, @JsonUnwrapped RetentionEffects.@Nullable DataLosses effects) {
+        boolean dryRun,
+        List<Change> changes,
+        @JsonUnwrapped RetentionEffects.@Nullable DataLosses effects,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> warnings) {
     record Request(@Doc("New values. Null removes a config") Map<String, @Nullable String> configs) {
         AlterConfig toCommand(AlterConfig.Target target) {
             return new AlterConfig(target, ConfigChanges.of(configs), false);
@@ -27,7 +31,7 @@ record ConfigPlan(
             String name, @Nullable String before, @Nullable String value) {}
 
     /** @param before the target's current values, as far as this broker knows them */
-    static ConfigPlan of(AlterConfig command, List<ConfigValue> before) {
+    static ConfigPlan of(AlterConfig command, List<ConfigValue> before, List<String> warnings) {
         Map<String, String> known = new HashMap<>();
         before.stream()
                 .filter(value -> !value.key().sensitive())
@@ -37,10 +41,10 @@ record ConfigPlan(
                 .map(change -> new Change(
                         change.key(), known.get(change.key()), change.value().orElse(null)))
                 .toList();
-        return new ConfigPlan(false, changes, null);
+        return new ConfigPlan(false, changes, null, warnings);
     }
 
     ConfigPlan asDryRun(RetentionEffects.DataLosses losses) {
-        return new ConfigPlan(true, changes, losses);
+        return new ConfigPlan(true, changes, losses, warnings);
     }
 }

@@ -5,6 +5,7 @@ import io.millrace.metadata.controller.ConfigOperation;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,5 +23,15 @@ public final class ConfigChanges {
                         Optional.ofNullable(setting.getValue())
                                 .map(value -> Quantity.normalize(setting.getKey(), value))))
                 .toList();
+    }
+
+    /** Returns the warnings about values that are easily misread, followed by {@code others}. */
+    public static List<String> warnings(Map<String, @Nullable String> settings, List<String> others) {
+        Stream<String> misread = settings.entrySet().stream()
+                .flatMap(
+                        setting -> Optional.ofNullable(setting.getValue())
+                                .flatMap(value -> Quantity.warning(setting.getKey(), value))
+                                .stream());
+        return Stream.concat(misread, others.stream()).toList();
     }
 }

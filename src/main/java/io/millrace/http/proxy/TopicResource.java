@@ -197,7 +197,7 @@ public final class TopicResource {
                     created.partitions().size(),
                     dryRun,
                     partitions(created),
-                    configs.warnings(created));
+                    ConfigChanges.warnings(body.configs(), configs.warnings(created)));
         });
     }
 }

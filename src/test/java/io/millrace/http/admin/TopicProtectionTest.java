@@ -23,6 +23,31 @@ import org.junit.jupiter.api.io.TempDir;
 /** Deletion protection and its audit event on a whole broker. */
 class TopicProtectionTest {
     @Test
+    void warnsThatARetentionOf6MIsMinutes(@TempDir Path home) throws Exception {
+        try (HttpNode broker = HttpNode.start(home)) {
+            HttpProbe http = broker.http();
+
+            var responses = List.of(
+                    http.post("/admin/topics", "{\"topic_name\":\"t\",\"configs\":{\"retention.ms\":\"6M\"}}"),
+                    http.send(
+                            "PATCH",
+                            "/admin/topics/t/configs?dry_run=true",
+                            "application/json",
+                            "{\"configs\":{\"retention.ms\":\"6M\"}}"),
+                    http.send(
+                            "PATCH",
+                            "/admin/cluster/configs",
+                            "application/json",
+                            "{\"configs\":{\"log.retention.ms\":\"6M\"}}"));
+
+            assertThat(responses)
+                    .allSatisfy(response -> assertThat(
+                                    response.json().getJsonArray("warnings").encode())
+                            .contains("6 minutes"));
+        }
+    }
+
+    @Test
     void rejectsDeletionsOnEveryApiUntilAnAuditedChange(@TempDir Path home) throws Exception {
         Path audit = home.resolve("audit.json");
         try (HttpNode broker =
