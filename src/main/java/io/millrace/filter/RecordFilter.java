@@ -45,6 +45,17 @@ public interface RecordFilter {
         return List.of();
     }
 
+    /**
+     * A field in a negated presence test.
+     *
+     * @param intendedName a similar name that a record has had so far, if none has had the field
+     */
+    record Exclusion(List<String> field, Optional<String> intendedName) {}
+
+    default List<Exclusion> exclusions() {
+        return List.of();
+    }
+
     /** The parts of a record that a result can depend on, besides its partition. */
     enum Input {
         KEY,

@@ -88,7 +88,8 @@ final class DefinitionValidator implements ViewValidator {
                                 .formatted(invalid.line(), invalid.column(), invalid.message())));
                     }
                     RecordFilter filter = ((FilterCompilation.Compiled) compilation).filter();
-                    if (filter.ambiguity().isPresent() || filter.fields().isEmpty()) {
+                    if (filter.ambiguity().isPresent()
+                            || (filter.fields().isEmpty() && filter.exclusions().isEmpty())) {
                         return Future.succeededFuture(filter.ambiguity());
                     }
                     return sample(view, record -> record.inputFor(filter))

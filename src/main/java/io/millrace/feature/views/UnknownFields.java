@@ -24,7 +24,24 @@ record UnknownFields(String topic, List<ScannedRecord> sample, List<String> keyF
     Optional<String> errorFor(RecordFilter filter) {
         return filter.fields().stream()
                 .flatMap(field -> errorFor(filter, field).stream())
-                .findFirst();
+                .findFirst()
+                .or(() -> filter.exclusions().stream()
+                        .flatMap(exclusion -> errorFor(exclusion).stream())
+                        .findFirst());
+    }
+
+    private Optional<String> errorFor(RecordFilter.Exclusion exclusion) {
+        List<String> field = exclusion.field();
+        String parent = String.join(".", field.subList(0, field.size() - 1));
+        String name = field.get(field.size() - 1);
+        boolean isDeclared = (parent.equals("key") && keyFields.contains(name))
+                || (parent.equals("value") && valueFields.contains(name));
+        return exclusion
+                .intendedName()
+                .filter(intended -> !isDeclared)
+                .map(intended ->
+                        "No sampled record of topic %1$s has %2$s.%3$s, so its test excludes nothing. Did you mean %2$s.%4$s? If the name is correct, write ('%3$s' in %2$s) instead of has()."
+                                .formatted(topic, parent, name, intended));
     }
 
     private Optional<String> errorFor(RecordFilter filter, List<String> field) {

@@ -73,17 +73,31 @@ final class ViewFetchService implements ViewReader {
         }
         PartitionSnapshot snapshot = hosted.get().snapshot();
         long from = Math.max(offset, hosted.get().firstOffset());
-        long next = Stream.of(FetchIsolation.HIGH_WATERMARK, FetchIsolation.LAST_STABLE_OFFSET)
-                .map(isolation -> new KnownGaps.Key(view.program().version(), partition, isolation))
-                .flatMap(key -> views.gaps().at(key, from, snapshot.leaderEpoch(), runtime.schemaRevision()).stream())
-                .mapToLong(KnownGaps.Gap::endExclusive)
-                .max()
-                .orElse(from);
+        long next = gapEnd(view, partition, snapshot, from);
         // Monitoring must not download from remote storage.
         if (next < snapshot.lastStable().offset() && from >= snapshot.logStartOffset()) {
             lookAhead(new PartitionRead(viewId, "", partition, from, 1, -1, -1));
         }
         return next;
+    }
+
+    @Override
+    public boolean isGap(TopicId viewId, int partition, long start, long endExclusive) {
+        ServedView view = views.find(viewId);
+        return view != null
+                && runtime.partitions()
+                        .find(view.topicId(), partition)
+                        .filter(hosted -> gapEnd(view, partition, hosted.snapshot(), start) >= endExclusive)
+                        .isPresent();
+    }
+
+    private long gapEnd(ServedView view, int partition, PartitionSnapshot snapshot, long from) {
+        return Stream.of(FetchIsolation.HIGH_WATERMARK, FetchIsolation.LAST_STABLE_OFFSET)
+                .map(isolation -> new KnownGaps.Key(view.program().version(), partition, isolation))
+                .flatMap(key -> views.gaps().at(key, from, snapshot.leaderEpoch(), runtime.schemaRevision()).stream())
+                .mapToLong(KnownGaps.Gap::endExclusive)
+                .max()
+                .orElse(from);
     }
 
     /** Reads up to the next matching record, which leaves the gap before it in {@link KnownGaps}. */

@@ -98,4 +98,11 @@ final class CelFilter implements RecordFilter {
     public Optional<String> firstFailure() {
         return Optional.ofNullable(firstFailure);
     }
+
+    @Override
+    public List<Exclusion> exclusions() {
+        return fields.excluded().stream()
+                .map(field -> new Exclusion(field.path(), field.intendedName()))
+                .toList();
+    }
 }

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The variables that an expression sees for a record, computed lazily. Confined to the evaluation of that record. */
 final class RecordVariables implements CelVariableResolver {
-    private static final Pattern NUMBER_OR_BOOLEAN = Pattern.compile("true|false|-?\\d[\\d.eE+-]{0,30}");
+    private static final Pattern NUMBER_OR_BOOLEAN = Pattern.compile("(?i:true|false)|-?\\d[\\d.eE+-]{0,30}");
 
     private final CandidateRecord record;
     private final JsonValues json;
@@ -90,7 +91,7 @@ final class RecordVariables implements CelVariableResolver {
     private List<Object> readings(Object value) {
         return value instanceof String text && NUMBER_OR_BOOLEAN.matcher(text).matches()
                 ? List.of(
-                        json.read(StandardCharsets.UTF_8.encode(text), FieldHistory.NONE)
+                        json.read(StandardCharsets.UTF_8.encode(text.toLowerCase(Locale.ROOT)), FieldHistory.NONE)
                                 .orElse(text),
                         text)
                 : List.of(value, value);

@@ -42,6 +42,7 @@ final class UsedFields {
 
     private final List<Field> fields;
 
+    private final List<ExcludedField> excluded;
     private final Set<Input> inputs;
     private final Set<String> names;
 
@@ -52,6 +53,27 @@ final class UsedFields {
                 .collect(Collectors.toUnmodifiableSet());
         this.names = nodes.stream().flatMap(UsedFields::nameIn).collect(Collectors.toUnmodifiableSet());
         this.fields = paths.stream().map(Field::new).toList();
+        this.excluded = nodes.stream()
+                .filter(node -> node.getKind() == ExprKind.Kind.CALL
+                        && node.call().function().equals("!_"))
+                .flatMap(UsedFields::presenceTests)
+                .filter(path -> !path.isEmpty())
+                .distinct()
+                .map(ExcludedField::new)
+                .toList();
+    }
+
+    private static Stream<List<String>> presenceTests(CelExpr node) {
+        if (node.getKind() == ExprKind.Kind.SELECT && node.select().testOnly()) {
+            return Stream.of(below(node.select().operand(), node.select().field()));
+        }
+        return node.getKind() == ExprKind.Kind.CALL
+                ? node.call().args().stream().flatMap(UsedFields::presenceTests)
+                : Stream.empty();
+    }
+
+    List<ExcludedField> excluded() {
+        return excluded;
     }
 
     /** Collects the fields that an expression requires, excluding those that it only tests with {@code has}. */
@@ -139,6 +161,9 @@ final class UsedFields {
      * Checks a record for the fields not seen so far. Inspects only the variables that the expression has evaluated.
      */
     void observe(RecordVariables variables, boolean failed) {
+        for (ExcludedField field : excluded) {
+            field.observe(variables);
+        }
         for (Field field : fields) {
             if (!field.seen) {
                 variables.computed(field.path.get(0)).ifPresent(root -> observe(field, root, failed));

@@ -17,4 +17,7 @@ public interface ViewReader extends FetchService {
         /** Returns a reader that gets its records from {@code logs}, which serves only topics. */
         ViewReader create(FetchService logs);
     }
+
+    /** Returns whether a range of offsets is known to have no matching record, even if it has been deleted. */
+    boolean isGap(TopicId viewId, int partition, long start, long endExclusive);
 }

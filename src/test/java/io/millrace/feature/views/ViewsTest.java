@@ -307,6 +307,12 @@ class ViewsTest {
         assertRejected(view("v", "bad", "view.filter", "region == 'eu'"), "column 1", "region");
         assertRejected(view("v", "bad", "view.filter", "value.totl > 1"), "Did you mean value.total");
         assertRejected(view("v", "bad", "view.filter", "headers.regoin == 'eu'"), "Did you mean headers.region");
+        assertRejected(
+                view("v", "bad", "view.filter", "!has(headers.regoin) || headers.regoin != 'us'"),
+                "Did you mean headers.region");
+        assertRejected(view("v", "bad", "view.filter", "!has(value.totla)"), "Did you mean value.total");
+        client.create(
+                view("absent", "bad", "view.filter", "!has(value.rare) && !('totals' in value) && !has(value.total)"));
         assertRejected(view("v", "bad", "view.mask", "card"), "view.mask");
         assertRejected(view("v", "bad", "view.mask", "value.totla"), "view.mask", "Did you mean total");
         assertRejected(view("v", "bad", "view.mask", "headers.regoin"), "Did you mean region");
@@ -458,5 +464,30 @@ class ViewsTest {
                 .isInstanceOf(OffsetOutOfRangeException.class);
         assertThat(http.get("/metrics").body())
                 .containsPattern("millrace_view_expired_offsets_total\\{.*sparse-view.*} 1\\b");
+    }
+
+    @Test
+    void aGroupLosesNothingWhenOnlyAGapIsDeleted() throws Exception {
+        client.createWithView("quiet", "view.filter", EU);
+        client.produce(List.of(record("quiet", 0, "eu", "a")), Map.of());
+        client.produce(List.of(record("quiet", 0, "us", "b"), record("quiet", 0, "us", "c")), Map.of());
+        for (int offset = 0; offset <= 1; offset++) {
+            client.admin()
+                    .alterConsumerGroupOffsets(
+                            "quiet-at-" + offset,
+                            Map.of(new TopicPartition("quiet-view", 0), new OffsetAndMetadata(offset)))
+                    .all()
+                    .get();
+        }
+        assertThat(client.read("quiet-view", 0, 1, Map.of())).isEmpty();
+
+        client.deleteBefore("quiet", 3);
+
+        Await.untilAsserted("only the group before the match has lost records", () -> {
+            assertThat(http.get("/admin/groups/quiet-at-0/watch").body()).contains("has lost");
+            assertThat(http.get("/admin/groups/quiet-at-1/watch").body())
+                    .contains("has no lag")
+                    .doesNotContain("has lost");
+        });
     }
 }

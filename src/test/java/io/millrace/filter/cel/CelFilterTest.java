@@ -158,6 +158,8 @@ class CelFilterTest {
         x42   ; key != '42' && key != 42                      ; ACCEPTED
         042   ; key == '42' || key == 42                      ; REJECTED
         1.50  ; key == '1.50' && key != '1.5' && key == 1.5   ; ACCEPTED
+        True  ; key == true && key == 'True' && key != 'true' ; ACCEPTED
+        FALSE ; key != false                                  ; REJECTED
         null  ; key == 'null'                                 ; ACCEPTED
         true  ; key == 'true' && key == headers.internal      ; ACCEPTED
         42    ; key in ['42'] && key in [42] && !(key in [4]) ; ACCEPTED

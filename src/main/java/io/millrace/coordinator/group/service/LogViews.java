@@ -143,7 +143,20 @@ public final class LogViews {
                 .flatMap(topic -> directory
                         .find(image.logIdOf(topic), partition)
                         .filter(hosted -> hosted.snapshot().clientError().isEmpty())
-                        .flatMap(hosted -> inspect(hosted, nextToRead(topic, partition, toPartitionOffset.offset()))));
+                        .flatMap(hosted -> inspect(hosted, nextToRead(topic, partition, toPartitionOffset.offset())))
+                        .map(found -> withDeletedGap(found, topic, partition, toPartitionOffset.offset())));
+    }
+
+    /** If a view left out all the deleted records, the group has lost none, and the view still starts at its offset. */
+    private LogView withDeletedGap(LogView found, TopicRegistration topic, int partition, long committed) {
+        boolean isGap = topic.isView()
+                && committed >= 0
+                && committed < found.logStartOffset()
+                && viewReader.isPresent()
+                && viewReader.get().isGap(topic.id(), partition, committed, found.logStartOffset());
+        return isGap
+                ? new LogView(committed, found.lastStableOffset(), found.highWatermark(), found.firstUnconsumed())
+                : found;
     }
 
     /** Some clients commit only the offsets of records that they received. What a view leaves out is not lag. */
