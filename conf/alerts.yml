@@ -76,13 +76,13 @@ groups:
         annotations:
           summary: Log compaction is failing on {{ $labels.instance }}. See the broker log for the partitions and the cause.
       - alert: GroupIsBehind
-        expr: sum by (consumergroup) (kafka_consumergroup_lag_sum{topic!="<other>"}) > 10000
+        expr: sum by (consumergroup) (kafka_consumergroup_lag_sum{topic!="<other>"}) > 10000 unless on (consumergroup) millrace_group_health{health="keeping_up"}
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: The lag of consumer group {{ $labels.consumergroup }} exceeds 10,000 records.
       - alert: GroupIsLate
-        expr: max by (consumergroup) (kafka_consumergroup_lag_seconds_max) > 3600
+        expr: max by (consumergroup) (kafka_consumergroup_lag_seconds_max) > 3600 unless on (consumergroup) millrace_group_health{health="keeping_up"}
         for: 5m
         labels: {severity: warning}
         annotations:

@@ -127,7 +127,7 @@ final class HealthEvaluator {
             advancedMs = Math.max(advancedMs, progress.backlogAdvancedMs());
             lag += partition.lag().orElse(0L);
             advance += progress.advance();
-            behind |= isAdvancingBehind(progress);
+            behind |= progress.isBehind() && !isOverdue(progress);
         }
         boolean busy = lag > 0 && advancedMs > checkedMs - allowingForCommits(windowMs / 2);
         Health trend = Health.UNKNOWN;
@@ -190,10 +190,10 @@ final class HealthEvaluator {
         if (!partition.isLagKnown()) {
             return Health.UNKNOWN;
         }
-        if (partition.lag().orElse(0L) == 0 || (progress.advance() > 0 && !progress.isBehind())) {
+        if (partition.lag().orElse(0L) == 0 || (progress.advance() > 0 && !progress.hasBacklog())) {
             return Health.KEEPING_UP;
         }
-        if ((isAdvancingBehind(progress) || busy) && trend.status() != HealthStatus.UNKNOWN) {
+        if ((isConsumingBacklog(progress) || busy) && trend.status() != HealthStatus.UNKNOWN) {
             return trend;
         }
         if (progress.health().progress() == HealthStatus.FALLING_BEHIND) {
@@ -207,8 +207,8 @@ final class HealthEvaluator {
                 : Health.UNKNOWN;
     }
 
-    private boolean isAdvancingBehind(PartitionProgress progress) {
-        return progress.isBehind() && !isOverdue(progress);
+    private boolean isConsumingBacklog(PartitionProgress progress) {
+        return progress.hasBacklog() && !isOverdue(progress);
     }
 
     /** Returns whether a partition should have advanced by now, although it may be too early to call it stalled. */

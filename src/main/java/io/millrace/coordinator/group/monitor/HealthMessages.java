@@ -29,7 +29,9 @@ public final class HealthMessages {
         String subject = "Group " + group.groupId();
         return switch (status) {
             case KEEPING_UP ->
-                subject + (group.view().members().isEmpty() && group.lag() == 0 ? " has no lag." : " is keeping up.");
+                subject
+                        + (group.view().members().isEmpty() && group.lag() == 0 ? " has no lag." : " is keeping up.")
+                        + heldBack(affected);
             case UNKNOWN -> "The health of group " + group.groupId() + " is unknown. " + unknownCause(affected);
             case CATCHING_UP ->
                 subject + " is catching up: its lag is " + lag(affected) + ", with about "
@@ -42,6 +44,16 @@ public final class HealthMessages {
                 subject + " is stalled" + (group.rebalanceBlocked() ? blocked(group) : stalled(group, affected));
             case LOSING_RECORDS -> subject + loss(affected);
         };
+    }
+
+    /** These records are not lag, but they explain why a {@code read_committed} consumer receives nothing. */
+    private static String heldBack(List<PartitionLag> partitions) {
+        List<PartitionLag> held =
+                partitions.stream().filter(PartitionLag::awaitsTransaction).toList();
+        long records = held.stream().mapToLong(PartitionLag::unstable).sum();
+        return held.isEmpty()
+                ? ""
+                : " Open transactions hold back " + Amounts.count(records, "record") + " in " + names(held) + ".";
     }
 
     private static String unknownCause(List<PartitionLag> affected) {

@@ -84,6 +84,13 @@ public record PartitionLag(
                 Math.max(offset, log.map(LogView::logStartOffset).orElse(0L)));
     }
 
+    /** Returns whether the group has consumed everything before an open transaction, and nothing after its start. */
+    boolean awaitsTransaction() {
+        return unstable > 0
+                && lag.equals(Optional.of(0L))
+                && consumed() <= log.orElseThrow().lastStableOffset();
+    }
+
     /** Returns a number that grows by one with each consumed record. */
     long consumed() {
         return from().orElse(0L) + completed(start);

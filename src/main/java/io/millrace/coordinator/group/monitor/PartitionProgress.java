@@ -1,5 +1,7 @@
 package io.millrace.coordinator.group.monitor;
 
+import java.util.Arrays;
+
 /**
  * A group's progress in one partition across checks. Committing the same offset again, as a hung consumer's background thread can,
  * is not progress. Time is measured between checks, because record timestamps can be old. Owned by the monitor.
@@ -10,13 +12,19 @@ final class PartitionProgress {
     /** A commit trails the consumer, so it may miss the previous end offset by this fraction of its advance. */
     private static final double COMMIT_TOLERANCE = 0.2;
 
+    /** A consumer that buffers or batches stays a little behind. Only records that are this many checks old are a backlog. */
+    private static final int BACKLOG_CHECKS = 3;
+
+    /** The end offsets at the previous checks, the latest first. */
+    private final long[] endOffsets = new long[BACKLOG_CHECKS];
+
     private final RetentionForecast forecast = new RetentionForecast();
     private long consumed = -1;
-    private long endOffset;
     private long firstEndOffset;
     private boolean assumed;
     private long advance;
     private int advancesBehind;
+    private boolean leftOldRecords;
     private long advancedMs;
     private long waitingSinceMs = NEVER;
     private long unassignedSinceMs = NEVER;
@@ -43,15 +51,18 @@ final class PartitionProgress {
         long next = partition.consumed();
         if (consumed < 0 || next < consumed) {
             firstEndOffset = end;
+            Arrays.fill(endOffsets, end);
             waitingSinceMs = NEVER;
         } else if (next > consumed && partition.committed().isPresent()) {
             advance = next - consumed;
             advancedMs = nowMs;
-            advancesBehind = endOffset - next > COMMIT_TOLERANCE * advance ? Math.min(2, advancesBehind + 1) : 0;
+            leftOldRecords = next < endOffsets[BACKLOG_CHECKS - 1];
+            advancesBehind = endOffsets[0] - next > COMMIT_TOLERANCE * advance ? Math.min(2, advancesBehind + 1) : 0;
             waitingSinceMs = NEVER;
         }
         consumed = next;
-        endOffset = end;
+        System.arraycopy(endOffsets, 0, endOffsets, 1, BACKLOG_CHECKS - 1);
+        endOffsets[0] = end;
         // A consumer that started at the end has nothing to commit until a record arrives.
         assumed = partition.isLagAssumed() && end == firstEndOffset;
         if (partition.lag().orElse(0L) == 0 || assumed) {
@@ -72,9 +83,16 @@ final class PartitionProgress {
         return advancesBehind > 0;
     }
 
+    /** Returns whether the consumer is more than a little behind. One that has fallen behind must catch up first. */
+    boolean hasBacklog() {
+        boolean hadBacklog =
+                health.progress() == HealthStatus.FALLING_BEHIND || health.progress() == HealthStatus.CATCHING_UP;
+        return isBehind() && (leftOldRecords || hadBacklog);
+    }
+
     /** Returns when the consumer last worked on a backlog that it still has, which takes more than one late commit. */
     long backlogAdvancedMs() {
-        return advancesBehind > 1 ? advancedMs : Long.MIN_VALUE;
+        return advancesBehind > 1 && leftOldRecords ? advancedMs : Long.MIN_VALUE;
     }
 
     /** Returns whether all of the lag may be records that the consumer has deliberately skipped. */

@@ -173,6 +173,30 @@ class HealthEvaluatorTest {
     }
 
     @RepeatedTest(SEEDS)
+    void stuckPartitionIsFoundWhileTheOthersTrailByAFewSeconds() {
+        group.produceRate = second -> 10;
+        group.trailingSeconds = 8;
+        group.run(300);
+        assertThat(group.raised).isEmpty();
+        group.stuckPartition = 1;
+
+        assertThat(group.run(110)).isEqualTo(HealthStatus.STALLED);
+        assertThat(group.latest().partitions())
+                .extracting(each -> each.health().status().isUnhealthy())
+                .containsExactly(false, true, false);
+        assertThat(group.raised).extracting(GroupAlert::kind).containsExactly(Kind.STANDSTILL);
+    }
+
+    @RepeatedTest(SEEDS)
+    void consumerThatTrailsAFluctuatingProducerRaisesNothing() {
+        group.produceRate = second -> 100 + 80 * Math.sin(second / 60.0);
+        group.trailingSeconds = 8;
+
+        assertThat(group.run(900)).isEqualTo(HealthStatus.KEEPING_UP);
+        assertThat(group.raised).isEmpty();
+    }
+
+    @RepeatedTest(SEEDS)
     void selfAssignedConsumerCanStallAndStop() {
         group.selfAssigned = true;
         group.run(30);
@@ -206,6 +230,17 @@ class HealthEvaluatorTest {
         assertThat(group.raised)
                 .extracting(GroupAlert::kind)
                 .containsExactlyInAnyOrder(Kind.STANDSTILL, Kind.DATA_LOSS);
+    }
+
+    @RepeatedTest(SEEDS)
+    void namesTheRecordsThatAnOpenTransactionHoldsBack() {
+        group.run(30);
+        group.produceRate = second -> 0;
+        group.unstableRecords = 20;
+
+        assertThat(group.run(300)).isEqualTo(HealthStatus.KEEPING_UP);
+        assertThat(HealthMessages.explain(group.latest()))
+                .endsWith("Open transactions hold back 60 records in orders-0, orders-1, orders-2.");
     }
 
     @RepeatedTest(SEEDS)

@@ -33,9 +33,13 @@ final class SimulatedGroup {
     /** The consumer takes up to this many records from one partition before it turns to the next. */
     double fetchRecords = 10;
 
+    /** The consumer stays this far behind the end of each partition, as one that buffers its output does. */
+    int trailingSeconds;
+
     long commitIntervalMs = 5_000;
     Optional<Long> retentionMs = Optional.empty();
     StartOffset start = new StartOffset.Reset(0, "m-1");
+    int unstableRecords;
     int stuckPartition = -1;
     boolean selfAssigned;
     boolean running = true;
@@ -92,10 +96,12 @@ final class SimulatedGroup {
 
     private void consume() {
         double budget = capacity * jitteredStepSeconds();
+        double trailingRecords = trailingSeconds * produceRate.applyAsDouble((nowMs - START_MS) / 1_000);
         for (int empty = 0; budget > 0 && empty < PARTITIONS; ) {
             if (fetched <= 0) {
                 current = (current + 1) % PARTITIONS;
-                fetched = current == stuckPartition ? 0 : Math.min(fetchRecords, end[current] - position[current]);
+                double available = Math.max(0, end[current] - trailingRecords - position[current]);
+                fetched = current == stuckPartition ? 0 : Math.min(fetchRecords, available);
             }
             double taken = Math.min(budget, fetched);
             empty = taken > 1e-6 ? 0 : empty + 1;
@@ -146,7 +152,7 @@ final class SimulatedGroup {
         long endOffset = Math.round(end[view.partition().partition()]);
         var first = new LogView.FirstUnconsumed(0, retentionMs.map(ms -> nowMs + ms), Optional.empty());
         return leaderAvailable
-                ? Optional.of(new LogView(0, endOffset, endOffset, Optional.of(first)))
+                ? Optional.of(new LogView(0, endOffset, endOffset + unstableRecords, Optional.of(first)))
                 : Optional.empty();
     }
 }
