@@ -22,12 +22,14 @@ public final class HostedProducerStateService implements ProducerStateService {
 
     @Override
     public Future<Outcome<List<ActiveProducer>>> activeProducers(PartitionRef partition) {
+        if (lookup.isView(partition)) {
+            // Not an error, because tools that look for hanging transactions query every topic that is listed.
+            return Future.succeededFuture(lookup.resolveOffsets(partition).map(source -> List.of()));
+        }
         Optional<HostedPartition> hosted = lookup.hosted(partition.topicId(), partition.topic(), partition.partition());
         return hosted.isPresent()
                 ? hosted.get().activeProducers(vertx.getOrCreateContext())
                 : Future.succeededFuture(new Outcome.Refused<>(
-                        lookup.viewError(partition.topicId(), partition.topic(), "describe the producers of")
-                                .orElseGet(() -> lookup.notHostedError(
-                                        partition.topicId(), partition.topic(), partition.partition()))));
+                        lookup.notHostedError(partition.topicId(), partition.topic(), partition.partition())));
     }
 }

@@ -86,6 +86,10 @@ final class PartitionLookup {
                         OperationError.Reason.INVALID_TOPIC, views.asTopic(view).viewMessage(action)));
     }
 
+    boolean isView(PartitionRef ref) {
+        return cluster.image().views().find(ref.topicId(), ref.topic()) != null;
+    }
+
     /** Returns an error if the partition's topic has deletion protection. */
     Optional<OperationError> protectionError(PartitionRef ref) {
         ClusterImage image = cluster.newestImage();

@@ -357,6 +357,19 @@ class ViewsTest {
     }
 
     @Test
+    void hasNoProducersOfItsOwn() throws Exception {
+        client.createWithView("written");
+        client.produce(List.of(record("written", 0, "eu", "a")), Map.of());
+        TopicPartition topic = new TopicPartition("written", 0);
+        TopicPartition view = new TopicPartition("written-view", 0);
+
+        var producers = client.admin().describeProducers(List.of(topic, view));
+
+        assertThat(producers.partitionResult(topic).get().activeProducers()).hasSize(1);
+        assertThat(producers.partitionResult(view).get().activeProducers()).isEmpty();
+    }
+
+    @Test
     void rejectsWritesAndLeavesTheTopicAloneWhenItIsDeleted() throws Exception {
         client.createWithView("ro");
         client.produce(List.of(record("ro", 0, "eu", "a")), Map.of());
