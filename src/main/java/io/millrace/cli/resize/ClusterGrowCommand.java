@@ -42,13 +42,12 @@ public final class ClusterGrowCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException, IOException {
         ResizeRun run = new ResizeRun(console, clock, node.httpClient(), options);
         String goal = "at least " + DisplayFormat.count(replicas, "replica");
-        if (run.execute(
+        run.execute(
                 "Give every topic " + goal + ", then elect the preferred leaders.",
                 "/admin/cluster/grow",
-                new ResizeResource.Grow(replicas, options.maxMoves.orElse(null)))) {
-            run.report("Every partition has " + goal
-                    + ". Run 'millrace balance' to check how evenly the brokers are loaded.");
-        }
+                new ResizeResource.Grow(replicas, options.maxMoves.orElse(null)),
+                () -> run.report("Every partition has " + goal
+                        + ". Run 'millrace balance' to check how evenly the brokers are loaded."));
         return ExitCode.OK;
     }
 }

@@ -69,10 +69,7 @@ public final class ClusterShrinkCommand implements Callable<Integer> {
                 .forEach(id -> console.printErr(
                         "Warning: broker " + id + " is not registered. It has been removed, or the ID is wrong."));
         if (leaving.isEmpty()) {
-            options.json.print(
-                    console,
-                    Map.of("finished", true),
-                    result -> console.println("Nothing to remove. The cluster has brokers " + registered + "."));
+            run.nothingToDo("Nothing to remove. The cluster has brokers " + registered + ".");
             return ExitCode.OK;
         }
         if (!noRemove) {
@@ -80,7 +77,7 @@ public final class ClusterShrinkCommand implements Callable<Integer> {
         }
         String title = "Drain brokers " + leaving + (noRemove ? "." : ", and remove them once they are stopped.");
         var body = new ResizeResource.Shrink(leaving, reduceReplicas, options.maxMoves.orElse(null));
-        if (run.execute(title, "/admin/cluster/shrink", body)) {
+        run.execute(title, "/admin/cluster/shrink", body, () -> {
             for (int broker : leaving) {
                 awaitDrained(run, broker);
             }
@@ -88,7 +85,7 @@ public final class ClusterShrinkCommand implements Callable<Integer> {
             if (!noRemove) {
                 removeWhenStopped(run, leaving);
             }
-        }
+        });
         return ExitCode.OK;
     }
 

@@ -1,5 +1,6 @@
 package io.millrace.cli.resize;
 
+import io.millrace.cli.terminal.DurationText;
 import io.millrace.cli.terminal.JsonOption;
 import java.time.Duration;
 import java.util.Optional;
@@ -20,6 +21,7 @@ final class ResizeOptions {
     @Option(
             names = "--timeout",
             paramLabel = "duration",
+            converter = DurationText.OrSeconds.class,
             description =
                     "Fail if the change is not complete after this time, such as 30m. Default: wait while it can make progress.")
     Optional<Duration> timeout = Optional.empty();

@@ -40,20 +40,45 @@ final class ResizeRun {
         this.options = options;
     }
 
-    /** Returns true once the resize is complete, and false after a dry run. */
-    boolean execute(String title, String path, Record body) throws InterruptedException, IOException {
+    /** The work that remains after the reassignments. */
+    interface FinalStep {
+        void run() throws InterruptedException;
+    }
+
+    /** Completes the resize, or only shows its plan in a dry run. */
+    void execute(String title, String path, Record body, FinalStep finalStep) throws InterruptedException, IOException {
         ResizeStep plan = http.post(path + "?dry_run=true", body, ResizeStep.class);
         if (options.dryRun) {
             options.json.print(console, plan, result -> describe(title, plan).forEach(console::println));
-            return false;
+            return;
         }
         Confirmation.require(console, describe(title, plan), options.yes);
         startedMs = clock.monotonicMs();
         complete(path, body);
+        finalStep.run();
         if (options.json.enabled()) {
-            console.printJson(plan);
+            console.printJson(completed(plan));
         }
-        return true;
+    }
+
+    /** Reports that the cluster is already in the requested state. */
+    void nothingToDo(String message) {
+        var empty = new ResizeStep(options.dryRun, true, 0, 0, 0, 0, List.of(), List.of(), List.of(), List.of());
+        options.json.print(console, empty, result -> console.println(message));
+    }
+
+    private static ResizeStep completed(ResizeStep plan) {
+        return new ResizeStep(
+                false,
+                true,
+                0,
+                0,
+                plan.startedPartitions(),
+                plan.changingTopics(),
+                plan.topics(),
+                plan.moves(),
+                List.of(),
+                plan.notes());
     }
 
     /** Polls with dry runs, so that only the requests that change something are audited as changes. */

@@ -48,13 +48,12 @@ public final class TopicReplicateCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException, IOException {
         ResizeRun run = new ResizeRun(console, clock, node.httpClient(), options);
         var body = new ResizeResource.Replicate(topics, replicas, options.maxMoves.orElse(null));
-        if (run.execute(
+        run.execute(
                 "Change the replication factor to " + replicas + ".",
                 "/admin/reassignments/replication-factor",
-                body)) {
-            run.report("Every partition of " + DisplayFormat.names(topics) + " has "
-                    + DisplayFormat.count(replicas, "replica") + ".");
-        }
+                body,
+                () -> run.report("Every partition of " + DisplayFormat.names(topics) + " has "
+                        + DisplayFormat.count(replicas, "replica") + "."));
         return ExitCode.OK;
     }
 }

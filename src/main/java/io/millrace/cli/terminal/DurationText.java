@@ -35,6 +35,14 @@ public final class DurationText {
         }
     }
 
+    /** Like {@link Seconds}, for an option of type {@link Duration}. */
+    public static final class OrSeconds implements ITypeConverter<Duration> {
+        @Override
+        public Duration convert(String text) {
+            return parse(text.matches("\\d+") ? text + "s" : text);
+        }
+    }
+
     /** Like {@link Seconds}, for an option of type double. */
     public static final class FractionalSeconds implements ITypeConverter<Double> {
         @Override

@@ -25,7 +25,9 @@ class ResizeCommandsTest {
             assertThat(replicas(nodes).stream().mapToInt(count -> count).sum()).isEqualTo(6);
             assertThat(notices(nodes)).doesNotContain("single_replica_topics");
 
-            run(nodes, 0, "cluster grow -y");
+            assertThat(run(nodes, 0, "cluster grow -y --json --timeout 600"))
+                    .startsWith("{\"dry_run\":false,\"finished\":true,\"remaining_partitions\":0,")
+                    .contains("{\"topic\":\"orders\",\"from\":2,\"to\":3}");
             assertThat(replicas(nodes)).containsExactly(3, 3, 3);
 
             assertThat(run(nodes, 1, "cluster shrink 3 -y")).contains("orders (3)");
@@ -33,6 +35,7 @@ class ResizeCommandsTest {
             nodes.stop(3);
             assertThat(run(nodes, 0, "cluster shrink 3 -y")).contains("Removed broker 3");
             assertThat(replicas(nodes)).containsExactly(3, 3);
+            assertThat(run(nodes, 0, "cluster shrink 3 -y --json")).contains("\"finished\":true", "\"moves\":[]");
         }
     }
 
