@@ -7,7 +7,7 @@ import io.millrace.cli.client.ClientConfigErrors;
 import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.client.ProfileSelection;
 import io.millrace.cli.client.ProfileStore;
-import io.millrace.cli.client.QuorumProbe;
+import io.millrace.cli.client.TimeoutDiagnosis;
 import io.millrace.cli.cluster.ClusterCommand;
 import io.millrace.cli.cluster.NodeCommand;
 import io.millrace.cli.cluster.PartitionCommand;
@@ -228,12 +228,12 @@ public final class CommandRunner {
 
     private int handleFailure(Exception e, CommandSpec command) {
         console.flush();
-        // A lost quorum explains a timeout, so the general advice about connection settings does not apply.
+        // If an outage explains a timeout, the general advice about connection settings does not apply.
         CommandFailure failure = command.mixins().values().stream()
                 .map(CommandSpec::userObject)
                 .filter(ClientOptions.class::isInstance)
                 .findFirst()
-                .flatMap(client -> QuorumProbe.explain(e, (ClientOptions) client))
+                .flatMap(client -> TimeoutDiagnosis.explain(e, (ClientOptions) client))
                 .map(CommandFailure::failed)
                 .orElseGet(() -> ClientConfigErrors.explain(e, command));
         printError(failure.lines().get(0));

@@ -25,6 +25,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Translates exceptions from the Kafka client, file I/O or the CLI itself into user-facing messages. */
 public final class ClientErrors {
+    private static final String CONNECTION_ADVICE =
+            " Check that the port is a Kafka listener. If it requires TLS or authentication, pass a"
+                    + " client configuration with --command-config, such as data/secrets/admin.properties after"
+                    + " 'start --listen'. Otherwise, try a longer --timeout.";
+
     private ClientErrors() {}
 
     /** Returns the failure to display for {@code thrown}: what happened and, if possible, how to fix it. */
@@ -40,6 +45,11 @@ public final class ClientErrors {
             return CommandFailure.usage("The broker rejected the request: " + message(cause), thrown);
         }
         return CommandFailure.failed(messageFor(cause), thrown);
+    }
+
+    /** Returns the message for a failure of a client whose connection settings are known to work. */
+    static String withoutConnectionAdvice(Throwable thrown) {
+        return explain(thrown).message().replace(CONNECTION_ADVICE, "");
     }
 
     private static String messageFor(Throwable cause) {
@@ -115,9 +125,7 @@ public final class ClientErrors {
         String late = String.valueOf(cause.getMessage()).contains("waiting for a node assignment")
                 ? "Timed out waiting for a Kafka response from the bootstrap server."
                 : "The request timed out: " + message(cause);
-        return late + " Check that the port is a Kafka listener. If it requires TLS or authentication, pass a"
-                + " client configuration with --command-config, such as data/secrets/admin.properties after"
-                + " 'start --listen'. Otherwise, try a longer --timeout.";
+        return late + CONNECTION_ADVICE;
     }
 
     /** Describes an I/O error, for use at the end of a sentence. */

@@ -1,23 +1,12 @@
 package io.millrace.cli.client;
 
-import io.millrace.cli.terminal.CommandFailure;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
-import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.DescribeClusterOptions;
-import org.apache.kafka.clients.admin.DescribeMetadataQuorumOptions;
 import org.apache.kafka.clients.admin.QuorumInfo;
-import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
-import org.apache.kafka.common.errors.TimeoutException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Checks the quorum by contacting each broker, because the metadata of a broker without a quorum still lists dead
@@ -27,9 +16,6 @@ public final class QuorumProbe {
     public static final String NO_QUORUM =
             "No quorum: writes are rejected. Start the brokers that are down, or check that this machine"
                     + " can reach them.";
-
-    private static final Logger log = LoggerFactory.getLogger(QuorumProbe.class);
-    private static final int TIMEOUT_MS = 3_000;
 
     private QuorumProbe() {}
 
@@ -67,40 +53,5 @@ public final class QuorumProbe {
     public static boolean isLost(Set<Integer> responding, QuorumInfo quorum) {
         long reachable = reachableVoters(responding, quorum);
         return reachable > 0 && reachable < majority(quorum);
-    }
-
-    /** Explains a command that timed out, if the cluster has lost its quorum. */
-    public static Optional<String> explain(Throwable failure, ClientOptions client) {
-        Throwable cause = failure;
-        while (cause != null && !(cause instanceof TimeoutException)) {
-            cause = cause.getCause();
-        }
-        return cause != null && probe(client) ? Optional.of(NO_QUORUM) : Optional.empty();
-    }
-
-    private static boolean probe(ClientOptions client) {
-        try {
-            Admin admin = client.admin();
-            try {
-                return probe(client, admin);
-            } finally {
-                admin.close(Duration.ZERO);
-            }
-        } catch (ExecutionException | KafkaException | CommandFailure failed) {
-            log.debug("Failed to check the metadata quorum; reporting the original error", failed);
-            return false;
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
-    }
-
-    private static boolean probe(ClientOptions client, Admin admin) throws ExecutionException, InterruptedException {
-        var nodes = admin.describeCluster(new DescribeClusterOptions().timeoutMs(TIMEOUT_MS))
-                .nodes();
-        QuorumInfo quorum = admin.describeMetadataQuorum(new DescribeMetadataQuorumOptions().timeoutMs(TIMEOUT_MS))
-                .quorumInfo()
-                .get();
-        return isLost(withControllers(responding(client, nodes.get()), nodes.get(), quorum), quorum);
     }
 }

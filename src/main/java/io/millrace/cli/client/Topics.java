@@ -32,7 +32,7 @@ public final class Topics implements AutoCloseable {
     private final Admin admin;
     private final String bootstrap;
 
-    /** Partitions that have already timed out once in this command. */
+    /** Partitions that have already timed out once in this command, or could not be counted. */
     private final Set<TopicPartition> unresponsive = new HashSet<>();
 
     private Topics(Admin admin, String bootstrap) {
@@ -62,6 +62,11 @@ public final class Topics implements AutoCloseable {
 
     /** Descriptions by name, sorted, for names from a listing. A topic that has been deleted since is left out. */
     public SortedMap<String, TopicDescription> describeExisting(Collection<String> names)
+            throws InterruptedException, ExecutionException {
+        return describeExisting(admin, names);
+    }
+
+    static SortedMap<String, TopicDescription> describeExisting(Admin admin, Collection<String> names)
             throws InterruptedException, ExecutionException {
         SortedMap<String, TopicDescription> found = new TreeMap<>();
         for (var entry :
@@ -121,15 +126,12 @@ public final class Topics implements AutoCloseable {
         return offsets;
     }
 
-    /** Fails the command if {@link #knownOffsets} left out a partition that has a leader. */
+    /** Fails the command if {@link #knownOffsets} left out a partition that has a leader, or {@link #recordCounts} a topic. */
     public void requireAllLeadersResponded() {
         if (!unresponsive.isEmpty()) {
-            throw CommandFailure.failed("The offsets of "
-                    + DisplayFormat.names(unresponsive.stream()
-                            .map(TopicPartition::toString)
-                            .sorted()
-                            .toList())
-                    + " are unknown, because their leaders did not respond. See 'millrace cluster status'.");
+            throw CommandFailure.failed(
+                    "The offsets of " + OfflinePartitions.names(unresponsive)
+                            + " are unknown, because their leaders are down or did not respond. See 'millrace cluster status'.");
         }
     }
 
@@ -177,6 +179,7 @@ public final class Topics implements AutoCloseable {
             throws InterruptedException, ExecutionException {
         Map<TopicPartition, Long> starts = knownOffsets(topics, OffsetSpec.earliest());
         Map<TopicPartition, Long> ends = knownOffsets(topics, OffsetSpec.latest());
+        unresponsive.addAll(OfflinePartitions.of(topics));
         Map<String, Long> counts = new HashMap<>();
         ends.forEach((partition, end) ->
                 counts.merge(partition.topic(), end - starts.getOrDefault(partition, end), Long::sum));

@@ -1,15 +1,18 @@
 package io.millrace.cli.group;
 
 import io.millrace.cli.client.ClientOptions;
+import io.millrace.cli.client.OfflinePartitions;
 import io.millrace.cli.client.Topics;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.common.text.NameSuggestions;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
@@ -27,6 +30,7 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.internals.Topic;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +40,9 @@ final class Groups implements AutoCloseable {
     private final Admin admin;
     private final String bootstrap;
     private final ShareGroupAdmin shareGroups;
+
+    /** Partitions that are not queried again, because each group that reads one would wait for the whole timeout. */
+    private final Set<TopicPartition> unavailable = new HashSet<>();
 
     private Groups(Admin admin, String bootstrap) {
         this.admin = admin;
@@ -160,13 +167,31 @@ final class Groups implements AutoCloseable {
             throws InterruptedException, ExecutionException {
         Map<TopicPartition, OffsetSpec> wanted = new HashMap<>();
         partitions.forEach(partition -> wanted.put(partition, OffsetSpec.latest()));
+        wanted.keySet().removeIf(unavailable::contains);
         Map<TopicPartition, Long> ends = new HashMap<>();
         ListOffsetsOptions committedOnly = new ListOffsetsOptions(IsolationLevel.READ_COMMITTED);
         ListOffsetsResult result = admin.listOffsets(wanted, committedOnly);
-        for (TopicPartition partition : partitions) {
-            Topics.offsetIfKnown(result, partition).ifPresent(end -> ends.put(partition, end));
+        boolean allAvailable = unavailable.isEmpty();
+        for (TopicPartition partition : wanted.keySet()) {
+            Topics.offsetIfKnown(result, partition)
+                    .ifPresentOrElse(end -> ends.put(partition, end), () -> unavailable.add(partition));
+        }
+        if (allAvailable && !unavailable.isEmpty()) {
+            skipOfflinePartitions();
         }
         return ends;
+    }
+
+    private void skipOfflinePartitions() throws InterruptedException, ExecutionException {
+        try {
+            unavailable.addAll(OfflinePartitions.inCluster(admin));
+        } catch (ExecutionException failed) {
+            // The metadata request may have gone to the broker that does not respond. Each partition then times out
+            // once.
+            if (!(failed.getCause() instanceof TimeoutException)) {
+                throw failed;
+            }
+        }
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.millrace.cli.transaction;
 
+import io.millrace.cli.client.OfflinePartitions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.metadata.InternalTopics;
@@ -18,6 +19,7 @@ import org.apache.kafka.clients.admin.ListTransactionsOptions;
 import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InvalidTopicException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** Queries partitions and coordinators for open transactions. Confined to its command. */
@@ -44,8 +46,27 @@ final class OpenTransactions {
         return partitions;
     }
 
+    /** The result of a search, and the partitions whose leader did not respond. */
+    record Search(List<OpenTransaction> open, List<TopicPartition> unavailable) {
+        void requireComplete() {
+            if (!unavailable.isEmpty()) {
+                throw CommandFailure.failed(
+                        "The transactions of " + OfflinePartitions.names(unavailable)
+                                + " are unknown, because their leaders are down or did not respond. See 'millrace cluster status'.");
+            }
+        }
+    }
+
     /** Returns all open transactions on these partitions. */
     List<OpenTransaction> find(Collection<TopicPartition> partitions) throws InterruptedException, ExecutionException {
+        Search search = search(partitions);
+        search.requireComplete();
+        return search.open();
+    }
+
+    /** Like {@link #find}, but continues if a leader does not respond. */
+    Search search(Collection<TopicPartition> partitions) throws InterruptedException, ExecutionException {
+        List<TopicPartition> unavailable = new ArrayList<>();
         List<OpenTransaction> open = new ArrayList<>();
         DescribeProducersResult producers = admin.describeProducers(partitions);
         for (TopicPartition partition : partitions) {
@@ -55,12 +76,14 @@ final class OpenTransactions {
                                 producer.currentTransactionStartOffset().isPresent())
                         .forEach(producer -> open.add(new OpenTransaction(partition, producer)));
             } catch (ExecutionException failed) {
-                if (!(failed.getCause() instanceof InvalidTopicException)) { // A view has no producers.
+                if (failed.getCause() instanceof TimeoutException) {
+                    unavailable.add(partition);
+                } else if (!(failed.getCause() instanceof InvalidTopicException)) { // An older broker rejects a view.
                     throw failed;
                 }
             }
         }
-        return open;
+        return new Search(open, unavailable);
     }
 
     /** Returns the transactions that no coordinator knows about and that will therefore never complete. */

@@ -59,7 +59,8 @@ final class TransactionFindHangingCommand implements Callable<Integer> {
         long before = clock.nowMs() - olderThan.toMillis();
         try (Admin admin = client.admin()) {
             OpenTransactions transactions = new OpenTransactions(admin);
-            List<OpenTransaction> old = transactions.find(transactions.partitions(topics)).stream()
+            OpenTransactions.Search search = transactions.search(transactions.partitions(topics));
+            List<OpenTransaction> old = search.open().stream()
                     .filter(open -> open.producer().lastTimestamp() <= before)
                     .toList();
             List<Hanging> hanging = transactions.findHanging(old).stream()
@@ -72,6 +73,7 @@ final class TransactionFindHangingCommand implements Callable<Integer> {
                             clock.nowMs() - open.producer().lastTimestamp()))
                     .toList();
             json.printList(console, "transactions", hanging, this::print);
+            search.requireComplete();
         }
         return ExitCode.OK;
     }
