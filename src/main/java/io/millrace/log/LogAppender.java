@@ -155,16 +155,8 @@ final class LogAppender {
                     ? admitAsFollower(leaderEpoch)
                     : admitAsLeader(leaderEpoch, origin);
             if (early != null) {
-                // As in Kafka, a segment that is due rolls even for a duplicate or a batch that is out of sequence.
-                if (origin.isFromProducer()
-                        && RollPolicy.shouldRoll(
-                                state.segments().active(),
-                                state.config(),
-                                bytes.remaining(),
-                                nextOffset,
-                                batch.maxTimestampMs(),
-                                state.nowMs())) {
-                    roller.roll(nextOffset, nextOffset);
+                if (origin.isFromProducer()) {
+                    rollIfDue(bytes.remaining());
                 }
                 return early;
             }
@@ -172,6 +164,15 @@ final class LogAppender {
             maxTimestampMs = Math.max(maxTimestampMs, batch.maxTimestampMs());
         }
         return null;
+    }
+
+    /** As in Kafka, a segment that is due rolls even for a duplicate or a batch that is out of sequence. */
+    private void rollIfDue(int rejectedBytes) throws IOException {
+        long end = state.logEnd().offset();
+        if (RollPolicy.shouldRoll(
+                state.segments().active(), state.config(), rejectedBytes, end, batch.maxTimestampMs(), state.nowMs())) {
+            roller.roll(end, end);
+        }
     }
 
     /**
