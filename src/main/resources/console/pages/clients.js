@@ -18,14 +18,16 @@ const TRUNCATED = { message: 'Some clients or details are left out. Search for a
 
 const nameOf = (client) => client.client_id || 'no client ID';
 const library = (client) => (client.software_name ? `${client.software_name} ${client.software_version}` : 'unknown');
+/** Leaves room for the version. */
+const shortLibrary = (client) => library(client).replace(/^apache-/, '').replace(/^confluent-kafka-/, 'confluent-').replace(/-rdkafka-.*/, '');
 const keyOf = (client) => JSON.stringify([client.client_id, client.principal, client.host, client.listener, library(client)]);
-const titled = (text) => html`<span title=${text}>${text}</span>`;
+const titled = (text, title = text) => html`<span title=${title}>${text}</span>`;
 const traffic = (client, time, total) => (client.topics.some((topic) => topic[time] !== null) ? bytes(total) : '–');
 
 const columns = (onOpen) => [
   { key: 'client_id', title: 'Client ID', sortable: true, least: 130, cell: (client) => html`<button type="button" class="link" title=${client.client_id} onClick=${() => onOpen(client)}>${nameOf(client)}</button>` },
   { key: 'user', title: 'User and host', spare: true, least: 130, cell: ({ principal, host }) => titled(principal === 'User:ANONYMOUS' ? host : `${principal.replace(/^User:/, '')}, ${host}`) },
-  { key: 'library', title: 'Library', spare: true, least: 130, cell: (client) => titled(library(client).replace(/^apache-/, '')) },
+  { key: 'library', title: 'Library', spare: true, least: 130, cell: (client) => titled(shortLibrary(client), library(client)) },
   { key: 'produced', title: 'Produced', number: true, sortable: true, width: '110px', cell: (client) => traffic(client, 'last_produce_ms', client.produced_bytes) },
   { key: 'consumed', title: 'Consumed', number: true, sortable: true, width: '115px', cell: (client) => traffic(client, 'last_fetch_ms', client.consumed_bytes) },
   { key: 'errors', title: 'Errors', spare: true, number: true, sortable: true, width: '85px', cell: (client) => count(client.error_count) },

@@ -23,11 +23,12 @@ export const PARTITION_HEALTH = {
     title="The first unconsumed record. A stalled consumer is stuck on it or on a later record of the same poll.">at offset ${of.next_offset}<//>`}</span>`,
 };
 
-/** Links to the record and the member of the stalled partition that the explanation names. */
-function stallLinks({ group, partitions, health_message: message }) {
+/** Links to the record and the member of the stalled partition that the explanation names. Members that share a partition are not linked. */
+function stallLinks({ group, type, members, partitions, health_message: message }) {
   const stalled = partitions.find((of) => of.health === 'stalled' && message.includes(`offset ${of.next_offset} of ${of.topic}-${of.partition}`));
   if (!stalled) return [];
-  return [{ label: 'View record', href: recordHref(stalled, stalled.next_offset) }, ...(stalled.owner ? [{ label: 'View member', href: memberHref(group, stalled.owner) }] : [])];
+  const shared = /share/i.test(type) && members.length > 1;
+  return [{ label: 'View record', href: recordHref(stalled, stalled.next_offset) }, ...(stalled.owner && !shared ? [{ label: 'View member', href: memberHref(group, stalled.owner) }] : [])];
 }
 
 /** The problems of a group, most urgent first. */

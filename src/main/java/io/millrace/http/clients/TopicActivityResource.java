@@ -5,6 +5,7 @@ import static io.millrace.http.RequiredPermissions.onTopic;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
 import io.millrace.common.Clock;
+import io.millrace.common.TopicId;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.Page;
 import io.millrace.http.RouteTable;
@@ -12,6 +13,7 @@ import io.millrace.http.clients.TopicActivityList.LastUse;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.proxy.TopicViews;
 import io.millrace.http.spec.Param;
+import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.monitoring.BrokerDiagnostics;
@@ -100,17 +102,28 @@ public final class TopicActivityResource {
     }
 
     private List<Report> localReports(ApiRequest request, List<ClientSnapshot> clients) {
-        Map<String, Integer> connections = new HashMap<>();
-        clients.forEach(client -> client.topics()
-                .forEach(traffic -> connections.merge(traffic.topic(), client.connections(), Integer::sum)));
+        Map<TopicId, Integer> connections = connectionsByLog(clients, topics.image(request));
         return requested(request).stream()
                 .flatMap(topic -> diagnostics
                         .history()
                         .activity()
                         .of(topic.id())
-                        .map(times -> new Report(topic.name(), times, connections.getOrDefault(topic.name(), 0)))
+                        .map(times -> new Report(topic.name(), times, connections.getOrDefault(topic.id(), 0)))
                         .stream())
                 .toList();
+    }
+
+    /** A consumer of a view is a client of the view's topic. */
+    private static Map<TopicId, Integer> connectionsByLog(List<ClientSnapshot> clients, ClusterImage image) {
+        Map<TopicId, Integer> connections = new HashMap<>();
+        for (ClientSnapshot client : clients) {
+            client.topics().stream()
+                    .flatMap(traffic -> image.topic(traffic.topic()).stream())
+                    .map(image::logIdOf)
+                    .distinct()
+                    .forEach(id -> connections.merge(id, client.connections(), Integer::sum));
+        }
+        return connections;
     }
 
     private List<LastUse> lastUses(List<TopicRegistration> requested, ScatterGather.Responses responses) {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.testkit.Await;
+import io.millrace.testkit.Clients;
 import io.millrace.testkit.HttpNode;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.RegistryProbe;
@@ -14,6 +15,7 @@ import io.millrace.testkit.RequiresFeature;
 import io.millrace.testkit.Seeds;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -118,6 +120,20 @@ class ViewsTest {
     private static String describe(ConsumerRecord<String, String> record) {
         return record.offset() + " " + record.timestamp() + " " + record.leaderEpoch() + " " + record.key() + " "
                 + record.value();
+    }
+
+    @Test
+    void consumerOfAViewCountsAsAConnectionOfItsTopic() throws Exception {
+        client.createWithView("quiet", "view.filter", EU);
+        try (var consumer = Clients.consumer(node.bootstrap(), Map.of("auto.offset.reset", "latest"))) {
+            consumer.assign(List.of(new TopicPartition("quiet-view", 0)));
+
+            Await.untilAsserted("the consumer is counted", () -> {
+                consumer.poll(Duration.ofMillis(50));
+                assertThat(http.get("/admin/topics/quiet/activity").json().getInteger("connections"))
+                        .isPositive();
+            });
+        }
     }
 
     @Test

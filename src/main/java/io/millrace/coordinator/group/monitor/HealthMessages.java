@@ -85,15 +85,23 @@ public final class HealthMessages {
 
     private static String stalled(GroupLag group, List<PartitionLag> affected) {
         PartitionLag first = affected.get(0);
-        String consumer = group.view().members().stream()
-                .filter(member -> first.ownerId().equals(Optional.of(member.memberId())))
-                .map(HealthMessages::name)
-                .findFirst()
-                .orElse("its consumer");
         return " at offset " + first.nextOffset().orElse(0L) + " of " + first.partition() + more(affected.size() - 1)
                 + ": the lag is " + lag(affected) + ", without progress for "
                 + Amounts.duration(first.health().waitingMs())
-                + " (group.alert.stalled.ms). Check the logs of " + consumer + ", and restart it if it is hung.";
+                + " (group.alert.stalled.ms). " + stallAdvice(group, first);
+    }
+
+    /** The owner of a share partition is any of its members, which need not be the one that holds the record. */
+    private static String stallAdvice(GroupLag group, PartitionLag stalled) {
+        if (group.view().isShare() && group.view().members().size() > 1) {
+            return "The group's page in the console shows whether records wait for a consumer, a retry or the DLQ.";
+        }
+        String consumer = group.view().members().stream()
+                .filter(member -> stalled.ownerId().equals(Optional.of(member.memberId())))
+                .map(HealthMessages::name)
+                .findFirst()
+                .orElse("its consumer");
+        return "Check the logs of " + consumer + ", and restart it if it is hung.";
     }
 
     private static String loss(List<PartitionLag> affected) {

@@ -244,6 +244,17 @@ class HealthEvaluatorTest {
     }
 
     @RepeatedTest(SEEDS)
+    void blamesNoArbitraryMemberOfAShareGroup() {
+        group.shared = true;
+        group.capacity = 0;
+
+        assertThat(group.run(110)).isEqualTo(HealthStatus.STALLED);
+        assertThat(HealthMessages.explain(group.latest()))
+                .contains("offset 0 of orders-")
+                .doesNotContain("worker", "restart");
+    }
+
+    @RepeatedTest(SEEDS)
     void isUnknownWithoutALeader() {
         group.run(30);
         group.leaderAvailable = false;

@@ -17,6 +17,7 @@ import java.util.Random;
 import java.util.function.LongToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A producer and one consumer on three partitions, advanced in steps of 100 ms and checked by the monitor about every 5 seconds. */
 final class SimulatedGroup {
@@ -42,6 +43,10 @@ final class SimulatedGroup {
     int unstableRecords;
     int stuckPartition = -1;
     boolean selfAssigned;
+
+    /** Makes this a share group with a second member. */
+    boolean shared;
+
     boolean running = true;
     boolean leaderAvailable = true;
 
@@ -127,6 +132,7 @@ final class SimulatedGroup {
     private GroupLag check() {
         Optional<String> owner = running && !selfAssigned ? Optional.of("m-1") : Optional.empty();
         List<MemberView> members = owner.stream()
+                .flatMap(id -> shared ? Stream.of(id, "m-2") : Stream.of(id))
                 .map(id -> new MemberView(
                         id, Optional.empty(), new ClientIdentity("worker", "/127.0.0.1"), Optional.of(nowMs)))
                 .toList();
@@ -139,7 +145,14 @@ final class SimulatedGroup {
                         owner))
                 .toList();
         GroupView view = new GroupView(
-                "app", "Stable", "Classic", selfAssigned ? "" : "consumer", members, partitions, 0, List.of());
+                "app",
+                "Stable",
+                shared ? "Share" : "Classic",
+                selfAssigned ? "" : "consumer",
+                members,
+                partitions,
+                0,
+                List.of());
         return GroupLag.of(
                 view,
                 partitions.stream().collect(Collectors.toMap(PartitionView::partition, each -> start)),
