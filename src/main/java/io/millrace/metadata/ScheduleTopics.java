@@ -1,6 +1,7 @@
 package io.millrace.metadata;
 
 import io.millrace.common.config.topic.ScheduleSettings;
+import io.millrace.common.text.Amounts;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,6 +58,23 @@ public final class ScheduleTopics {
         return image.mirrors()
                 .sourceOf(topic.id())
                 .map(link -> subject + " is a read-only mirror topic of link '" + link.name() + "'. Promote it first.");
+    }
+
+    /** Returns a warning if the target partition of a key is chosen by a hash that its producer may not use. */
+    public static Optional<String> partitioningWarning(
+            String name, Map<String, String> overrides, int partitions, int targetPartitions) {
+        boolean isAutomatic = overrides
+                .getOrDefault(ScheduleSettings.PARTITIONER_KEY, ScheduleSettings.AUTO_PARTITIONER)
+                .strip()
+                .equalsIgnoreCase(ScheduleSettings.AUTO_PARTITIONER);
+        if (!isAutomatic || partitions % targetPartitions == 0) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "Schedule topic " + name + " has " + Amounts.count(partitions, "partition") + " and its target has "
+                        + targetPartitions
+                        + ", so keys are placed by the Java client's hash, and can miss the partition that librdkafka or Sarama uses."
+                        + " Use a multiple of the target's partition count, or set schedule.partitioner to murmur2, crc32 or fnv1a.");
     }
 
     /** The target is fixed, because the producers of the existing records were authorized for that target only. */

@@ -4,9 +4,11 @@ import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.start.StartRequest;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DurationText;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.JsonOption;
 import io.millrace.common.config.ConfigSource;
+import io.millrace.common.config.Quantity;
 import io.millrace.common.text.Amounts;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -34,7 +36,7 @@ import picocli.CommandLine.Parameters;
             "Check a broker's configuration without starting it, and show each value's source.",
             "With --topic, --group, --broker or --all-brokers, let a running broker check the --set options as a change of those configs."
         })
-final class ConfigCheckCommand implements Callable<Integer> {
+final class ConfigCheckCommand implements Callable<Integer>, DurationText.ReportsWarnings {
     private final Console console;
     private final ConfigCheck check;
 
@@ -98,6 +100,9 @@ final class ConfigCheckCommand implements Callable<Integer> {
     }
 
     private Report checkChange() throws InterruptedException, ExecutionException {
+        List<String> warnings = settings.entrySet().stream()
+                .flatMap(setting -> Quantity.warning(setting.getKey(), setting.getValue()).stream())
+                .toList();
         try (Admin admin = client.admin()) {
             ConfigResource resource = target.resolve(admin);
             List<ConfigRow> rows = ConfigTarget.describe(admin, resource).entries().stream()
@@ -107,13 +112,13 @@ final class ConfigCheckCommand implements Callable<Integer> {
                     .toList();
             try {
                 ConfigTarget.alter(admin, resource, settings, List.of(), true);
-                return new Report(true, List.of(), List.of(), rows);
+                return new Report(true, List.of(), warnings, rows);
             } catch (ExecutionException failed) {
                 Throwable cause = failed.getCause();
                 if (cause instanceof InvalidConfigurationException
                         || cause instanceof InvalidRequestException
                         || cause instanceof PolicyViolationException) {
-                    return new Report(false, List.of(String.valueOf(cause.getMessage())), List.of(), rows);
+                    return new Report(false, List.of(String.valueOf(cause.getMessage())), warnings, rows);
                 }
                 throw failed;
             }

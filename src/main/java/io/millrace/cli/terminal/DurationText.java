@@ -13,6 +13,9 @@ import picocli.CommandLine.TypeConversionException;
 
 /** Parses durations from the command line. */
 public final class DurationText {
+    /** Marks a command whose own output includes the {@link #warnings}. */
+    public interface ReportsWarnings {}
+
     private DurationText() {}
 
     /** Converts the value of an option of type {@link Duration}. */
@@ -59,6 +62,9 @@ public final class DurationText {
     public static List<String> warnings(ParseResult parsed) {
         if (parsed.hasSubcommand()) {
             return warnings(parsed.subcommand());
+        }
+        if (parsed.commandSpec().userObject() instanceof ReportsWarnings) {
+            return List.of();
         }
         return parsed.matchedArgs().stream()
                 .flatMap(argument ->

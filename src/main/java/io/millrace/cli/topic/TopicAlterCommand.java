@@ -96,7 +96,7 @@ public final class TopicAlterCommand implements Callable<Integer> {
             if (!configs.isEmpty() || !deletedConfigs.isEmpty()) {
                 Config before = topics.config(name);
                 alterConfigs(topics);
-                new ViewWarningPrinter(console, topics).afterChange(name, before, configs, deletedConfigs);
+                new TopicWarningPrinter(console, topics).afterChange(name, before, configs, deletedConfigs);
             }
             if (partitions.isPresent()) {
                 NewPartitions total = NewPartitions.increaseTo(partitions.get());

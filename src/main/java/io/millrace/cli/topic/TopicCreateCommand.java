@@ -85,7 +85,10 @@ final class TopicCreateCommand implements Callable<Integer> {
                 report(name, result);
             }
             for (String name : names) {
-                new ViewWarningPrinter(console, topics).afterCreation(name, configs);
+                if (!rejected.contains(name)) {
+                    new TopicWarningPrinter(console, topics)
+                            .afterCreation(name, result.numPartitions(name).get(), configs);
+                }
             }
         }
         return ExitCode.OK;

@@ -8,11 +8,12 @@ import io.millrace.filter.RecordFilter;
 import io.millrace.filter.cel.CelFilters;
 import io.millrace.http.decoding.PayloadDecoder;
 import io.millrace.http.decoding.PayloadRole;
-import io.millrace.http.masking.HiddenFields;
+import io.millrace.http.masking.MaskedFieldCheck;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.ViewRegistration;
 import io.millrace.metadata.service.ViewValidator;
+import io.millrace.metadata.service.ViewWarnings;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -22,7 +23,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,28 +58,54 @@ final class DefinitionValidator implements ViewValidator {
         return validate(defined, ViewRegistration.FILTER, (before, after) -> checkFilter(defined, after))
                 .compose(error -> error.isPresent()
                         ? Future.succeededFuture(error)
-                        : validate(defined, maskKey, (before, after) -> checkMask(defined, before, after)));
+                        : validate(defined, maskKey, (before, after) -> checkMask(defined, before)));
     }
 
     /** Queues the check of a config if it has a new value. */
     private Future<Optional<OperationError>> validate(
-            TopicRegistration defined, String key, BiFunction<String, String, Future<Optional<String>>> check) {
-        String before = cluster.image()
+            TopicRegistration defined,
+            String key,
+            BiFunction<Map<String, String>, String, Future<Optional<String>>> check) {
+        Map<String, String> before = cluster.image()
                 .topic(defined.id())
-                .map(current -> current.overrides().get(key))
-                .orElse("")
-                .strip();
+                .map(TopicRegistration::overrides)
+                .orElse(Map.of());
         String after = defined.overrides().getOrDefault(key, "").strip();
-        if (after.isEmpty() || after.equals(before)) {
+        if (after.isEmpty() || after.equals(before.getOrDefault(key, "").strip())) {
             return Future.succeededFuture(Optional.empty());
         }
-        Promise<Optional<String>> result = Promise.promise();
-        owner.runOnContext(unused ->
-                last = last.transform(previous -> check.apply(before, after)).onComplete(result));
-        return runtime.onCallerContext(result.future())
+        return enqueue(() -> check.apply(before, after))
                 .map(error -> error.map(message -> new OperationError(
                         OperationError.Reason.INVALID_CONFIG,
                         "Invalid " + key + " for " + defined.name() + ": " + message)));
+    }
+
+    @Override
+    public Future<Optional<String>> maskWarning(Map<String, String> before, TopicRegistration after) {
+        List<FieldNames.Field> added = ViewWarnings.addedMaskFields(before, after.overrides());
+        if (added.isEmpty()) {
+            return Future.succeededFuture(Optional.empty());
+        }
+        return findFields(after, added)
+                .map(checks -> checks.stream()
+                        .filter(check -> !check.isFound())
+                        .map(MaskedFieldCheck::field)
+                        .toList())
+                .otherwise(added)
+                .map(unconfirmed -> ViewWarnings.unconfirmedMask(after.name(), unconfirmed));
+    }
+
+    /** Looks for masked fields in the schemas and the latest records of a topic, or of the topic of a view. */
+    Future<List<MaskedFieldCheck>> findFields(TopicRegistration defined, List<FieldNames.Field> fields) {
+        return enqueue(() -> sampleFields(defined, fields)
+                .compose(sample -> runtime.scheduler().run(queue, () -> sample.find(fields, runtime.clock()))));
+    }
+
+    private <T> Future<T> enqueue(Supplier<Future<T>> check) {
+        Promise<T> result = Promise.promise();
+        owner.runOnContext(
+                unused -> last = last.transform(previous -> check.get()).onComplete(result));
+        return runtime.onCallerContext(result.future());
     }
 
     private Future<Optional<String>> checkFilter(TopicRegistration view, String expression) {
@@ -106,21 +135,22 @@ final class DefinitionValidator implements ViewValidator {
     }
 
     /** A mask is rejected if the check fails, because what it has revealed cannot be taken back. */
-    private Future<Optional<String>> checkMask(TopicRegistration defined, String before, String after) {
-        Set<FieldNames.Field> known = Set.copyOf(FieldNames.required(before));
-        List<FieldNames.Field> added = FieldNames.required(after).stream()
-                .filter(field -> !known.contains(field))
-                .toList();
+    private Future<Optional<String>> checkMask(TopicRegistration defined, Map<String, String> before) {
+        List<FieldNames.Field> added = ViewWarnings.addedMaskFields(before, defined.overrides());
         if (added.isEmpty()) {
             return Future.succeededFuture(Optional.empty());
         }
-        HiddenFields mask = HiddenFields.parse(after);
-        return sample(defined, record -> record.retaining(mask.masksKey(), mask.masksValue()))
+        return sampleFields(defined, added)
                 .compose(sample -> runtime.scheduler()
                         .run(queue, () -> sample.maskError(added, defined.isView(), runtime.clock())))
                 .otherwise(failure -> Optional.of(
                         "Its fields could not be checked (%s). Retry later, or skip the check of a field by writing it as '%s?'."
                                 .formatted(failure.getMessage(), added.get(0).text())));
+    }
+
+    private Future<TopicSample> sampleFields(TopicRegistration defined, List<FieldNames.Field> fields) {
+        Set<String> roots = fields.stream().map(FieldNames.Field::root).collect(Collectors.toSet());
+        return sample(defined, record -> record.retaining(roots.contains("key"), roots.contains("value")));
     }
 
     /** Samples a topic, or the topic of a view, and fetches the schemas for the {@code decoded} part of each record. */

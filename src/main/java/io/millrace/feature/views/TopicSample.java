@@ -49,12 +49,7 @@ record TopicSample(
             MaskedFieldCheck check = new MaskedFieldCheck(field);
             check.observe(keyFields, valueFields);
             Optional<String> declared = check.similarName();
-            for (ScannedRecord record : records) {
-                if (clock.nowNanos() > endNanos) {
-                    throw new TimeoutException("the check took too long");
-                }
-                check.observe(new DecodedRecord(record, decoder));
-            }
+            observeRecords(check, clock, endNanos);
             if (check.isMissing()) {
                 return Optional.of(
                         "Topic %s has no field %s in its schemas or in a sample of %s.%s If the field is rare or will be added later, write it as '%s?'."
@@ -69,5 +64,26 @@ record TopicSample(
             }
         }
         return Optional.empty();
+    }
+
+    /** Looks for each field in the schemas and the records. */
+    List<MaskedFieldCheck> find(List<FieldNames.Field> fields, Clock clock) throws TimeoutException {
+        long endNanos = clock.nowNanos() + MAX_EVALUATION_NANOS;
+        List<MaskedFieldCheck> checks =
+                fields.stream().map(MaskedFieldCheck::new).toList();
+        for (MaskedFieldCheck check : checks) {
+            check.observe(keyFields, valueFields);
+            observeRecords(check, clock, endNanos);
+        }
+        return checks;
+    }
+
+    private void observeRecords(MaskedFieldCheck check, Clock clock, long endNanos) throws TimeoutException {
+        for (ScannedRecord record : records) {
+            if (clock.nowNanos() > endNanos) {
+                throw new TimeoutException("the check took too long");
+            }
+            check.observe(new DecodedRecord(record, decoder));
+        }
     }
 }

@@ -16,10 +16,14 @@ import java.util.List;
 
 /** Wires the views of a broker. Used only during broker startup. */
 final class ViewsWiring implements BrokerFeature {
+    private static final long MASK_CHECK_INTERVAL_MS = 1_000;
+
     private final FeatureContext context;
     private final ServedViews views;
     private final FilterScheduler scheduler;
     private final ViewMonitoring monitoring;
+    private final TopicMaskMonitor masks;
+    private final Promise<DefinitionValidator> validator = Promise.promise();
 
     /** The schemas and the reads from other brokers are wired last, just after the Kafka listeners have opened. */
     private final Promise<PayloadCodec> codec = Promise.promise();
@@ -33,11 +37,13 @@ final class ViewsWiring implements BrokerFeature {
         this.scheduler = new FilterScheduler(
                 broker.vertx(), broker.clock(), Runtime.getRuntime().availableProcessors());
         this.monitoring = new ViewMonitoring(views, broker.clock());
+        this.masks = new TopicMaskMonitor(
+                broker.vertx().getOrCreateContext(), broker.config().nodeId(), broker.clock(), validator.future());
     }
 
     @Override
     public List<ImageListener> listenersBeforePartitions() {
-        return List.of(views);
+        return List.of(views, masks);
     }
 
     @Override
@@ -55,8 +61,11 @@ final class ViewsWiring implements BrokerFeature {
                 .provide(
                         ViewReader.Factory.class,
                         logs -> new ViewFetchService(logs, context.controller(), views, runtime));
-        context.extensions()
-                .provide(ViewValidator.class, new DefinitionValidator(context.controller(), runtime, sampler.future()));
+        DefinitionValidator definitions = new DefinitionValidator(context.controller(), runtime, sampler.future());
+        context.extensions().provide(ViewValidator.class, definitions);
+        validator.complete(definitions);
+        long timer = broker.vertx().setPeriodic(MASK_CHECK_INTERVAL_MS, due -> masks.checkNext());
+        broker.steps().done("mask checks", () -> broker.vertx().cancelTimer(timer));
     }
 
     @Override
@@ -75,6 +84,6 @@ final class ViewsWiring implements BrokerFeature {
 
     @Override
     public List<AlertSource> alerts() {
-        return List.of(monitoring);
+        return List.of(monitoring, masks);
     }
 }

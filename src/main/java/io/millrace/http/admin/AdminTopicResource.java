@@ -276,14 +276,15 @@ public final class AdminTopicResource {
         List<ConfigValue> before = configs.effective(topic).describe();
         return configs.alter(List.of(command), dryRun).compose(outcomes -> {
             MetadataChange change = Problems.valueOf(outcomes.get(0));
-            ConfigPlan plan = ConfigPlan.of(
-                    command, before, ConfigChanges.warnings(body.configs(), configs.warnings(topic, change)));
-            return dryRun
-                    ? topicUsage
-                            .of(topic, request.permissions())
-                            .compose(use -> effects.of(change)
-                                    .map(losses -> new TopicConfigPlan(topic.name(), plan.asDryRun(losses), use)))
-                    : Future.succeededFuture(new TopicConfigPlan(topic.name(), plan, null));
+            return configs.warnings(topic, change)
+                    .map(warnings -> ConfigPlan.of(command, before, ConfigChanges.warnings(body.configs(), warnings)))
+                    .compose(plan -> dryRun
+                            ? topicUsage
+                                    .of(topic, request.permissions())
+                                    .compose(use -> effects.of(change)
+                                            .map(losses ->
+                                                    new TopicConfigPlan(topic.name(), plan.asDryRun(losses), use)))
+                            : Future.succeededFuture(new TopicConfigPlan(topic.name(), plan, null)));
         });
     }
 

@@ -190,14 +190,15 @@ public final class TopicResource {
         CreateTopic command = new CreateTopic(name, partitions, replicas, Map.of(), settings)
                 .byReaderOf(request.permissions()::mayRead)
                 .byWriterOf(request.permissions()::mayWrite);
-        return topics.create(List.of(command), dryRun).map(outcomes -> {
+        return topics.create(List.of(command), dryRun).compose(outcomes -> {
             TopicRegistration created = Problems.valueOf(outcomes.get(0));
-            return new CreatedTopic(
-                    created.name(),
-                    created.partitions().size(),
-                    dryRun,
-                    partitions(created),
-                    ConfigChanges.warnings(body.configs(), configs.warnings(created)));
+            return configs.warnings(created)
+                    .map(warnings -> new CreatedTopic(
+                            created.name(),
+                            created.partitions().size(),
+                            dryRun,
+                            partitions(created),
+                            ConfigChanges.warnings(body.configs(), warnings)));
         });
     }
 }

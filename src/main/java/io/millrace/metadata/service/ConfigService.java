@@ -11,6 +11,7 @@ import io.millrace.common.config.key.ConfigKey;
 import io.millrace.common.config.key.ConfigTable;
 import io.millrace.common.config.key.ConfigType;
 import io.millrace.common.config.key.ValueRule;
+import io.millrace.common.config.topic.ScheduleSettings;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.ClusterView;
@@ -19,12 +20,14 @@ import io.millrace.metadata.ImportedKafkaMetadata;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MinInsyncReplicas;
 import io.millrace.metadata.MirrorLink;
+import io.millrace.metadata.ScheduleTopics;
 import io.millrace.metadata.TopicNames;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.AlterConfig;
 import io.millrace.metadata.controller.Controller;
 import io.millrace.metadata.runtime.MetadataCommands;
 import io.vertx.core.Future;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -186,16 +189,35 @@ public final class ConfigService {
                 : submit(commands, validateOnly);
     }
 
-    /** Returns what the caller should know about a new view. */
-    public List<String> warnings(TopicRegistration created) {
-        return ViewWarnings.ofView(startup, cluster.image(), created.name(), created.overrides());
+    /** Returns what the caller should know about a new topic or view. */
+    public Future<List<String>> warnings(TopicRegistration created) {
+        ClusterImage image = cluster.image();
+        List<String> warnings =
+                new ArrayList<>(ViewWarnings.ofView(startup, image, created.name(), created.overrides()));
+        image.topic(ScheduleSettings.targetOf(created.overrides()))
+                .flatMap(target -> ScheduleTopics.partitioningWarning(
+                        created.name(),
+                        created.overrides(),
+                        created.partitions().size(),
+                        target.partitions().size()))
+                .ifPresent(warnings::add);
+        return withMaskWarning(warnings, Map.of(), created);
     }
 
-    /** Returns what the caller should know about the effect on views of a change to a topic or view. */
-    public List<String> warnings(TopicRegistration before, MetadataChange change) {
+    /** Returns what the caller should know about a change to a topic or view. */
+    public Future<List<String>> warnings(TopicRegistration before, MetadataChange change) {
         return definitionAfter(change)
-                .map(after -> ViewWarnings.ofChange(startup, cluster.image(), before, after.overrides()))
-                .orElse(List.of());
+                .map(after -> withMaskWarning(
+                        ViewWarnings.ofChange(startup, cluster.image(), before, after.overrides()),
+                        before.overrides(),
+                        after))
+                .orElse(Future.succeededFuture(List.of()));
+    }
+
+    private Future<List<String>> withMaskWarning(
+            List<String> others, Map<String, String> before, TopicRegistration after) {
+        return views.maskWarning(before, after)
+                .map(warning -> Stream.concat(others.stream(), warning.stream()).toList());
     }
 
     private static boolean setsFilterOrMask(AlterConfig command) {

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -78,6 +79,27 @@ public final class ViewWarnings {
                 : List.of("Any views of topic " + topic
                         + " inherit its masked.fields unless view.mask.inherit is false, and then return "
                         + asJson(added));
+    }
+
+    /** Returns the fields that new configs add to the mask of a topic or view, except optional ones. */
+    public static List<FieldNames.Field> addedMaskFields(Map<String, String> before, Map<String, String> after) {
+        String key = after.getOrDefault(ViewRegistration.OF, "").isBlank()
+                ? ViewRegistration.TOPIC_MASK
+                : ViewRegistration.MASK;
+        Set<FieldNames.Field> known =
+                Set.copyOf(FieldNames.required(before.getOrDefault(key, "").strip()));
+        return FieldNames.required(after.getOrDefault(key, "").strip()).stream()
+                .filter(field -> !known.contains(field))
+                .toList();
+    }
+
+    /** Returns the warning for masked fields that could not be confirmed, if there are any. */
+    public static Optional<String> unconfirmedMask(String name, List<FieldNames.Field> fields) {
+        return fields.isEmpty()
+                ? Optional.empty()
+                : Optional.of("The mask of " + name + " could not be checked against a record that has "
+                        + fields.stream().map(FieldNames.Field::text).collect(Collectors.joining(", "))
+                        + ". Check the spelling: a misspelled field hides nothing.");
     }
 
     /** Returns the configs that are set on a topic, and its effective cleanup policy. */

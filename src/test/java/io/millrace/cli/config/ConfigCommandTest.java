@@ -38,6 +38,11 @@ class ConfigCommandTest {
     }
 
     @Test
+    void warnsOnceAboutMinutes() {
+        assertThat(run(0, "check --set log.retention.ms=6M").err()).containsOnlyOnce("6 minutes");
+    }
+
+    @Test
     void changesAndShowsDynamicConfigs(@TempDir Path dir) throws IOException {
         try (HttpNode node = HttpNode.start(dir)) {
             String at = " -b " + node.bootstrap();
@@ -49,6 +54,10 @@ class ConfigCommandTest {
             run(1, "set --topic t retention.ms=1h" + at);
             run(0, "set --all-brokers log.retention.ms=2w" + at);
             run(0, "check --topic t --set retention.ms=3w" + at);
+            assertThat(run(0, "check --topic t --set retention.ms=6M" + at).err())
+                    .containsOnlyOnce("6 minutes");
+            assertThat(run(0, "set --topic t masked.fields=value.crad" + at).err())
+                    .contains("could not be checked");
             run(2, "check --topic t --set retention.ms=soon" + at);
 
             assertThat(run(0, "get --topic t retention.ms" + at).out())

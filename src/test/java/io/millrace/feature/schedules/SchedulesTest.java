@@ -2,6 +2,7 @@ package io.millrace.feature.schedules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.cli.terminal.CapturedConsole;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.ChildProcess;
 import io.millrace.testkit.Clients;
@@ -499,6 +500,26 @@ class SchedulesTest {
     }
 
     /** Creates a target, and a schedule topic whose name has the suffix "-later". */
+    @Test
+    void warnsIfKeysCanMissTheirTargetPartition() throws Exception {
+        broker.http().createTopic("hashed", 2);
+        String request = """
+        {"topic_name":"hashed-later","partitions_count":%d,"configs":{"schedule.target":"hashed","schedule.partitioner":"%s"}}""";
+        String path = "/admin/topics?dry_run=true";
+
+        assertThat(broker.http().post(path, request.formatted(3, "auto")).body())
+                .contains("has 3 partitions and its target has 2");
+        assertThat(List.of(request.formatted(4, "auto"), request.formatted(3, "crc32")))
+                .allSatisfy(
+                        safe -> assertThat(broker.http().post(path, safe).json().fieldNames())
+                                .contains("partitions")
+                                .doesNotContain("warnings"));
+        CapturedConsole console = new CapturedConsole("");
+        console.runner()
+                .run(("topic create hashed-later -p 1 -c schedule.target=hashed -b " + broker.bootstrap()).split(" "));
+        assertThat(console.err()).contains("has 1 partition and its target has 2");
+    }
+
     private void create(String target, Map<String, String> targetConfigs, Map<String, String> scheduleConfigs)
             throws Exception {
         Map<String, String> configs = new HashMap<>(scheduleConfigs);

@@ -447,6 +447,29 @@ class ViewsTest {
     }
 
     @Test
+    void reportsMisspelledMaskOfTopicThatWasEmpty() throws Exception {
+        assertThat(http.post("/admin/topics", """
+        {"topic_name":"early","configs":{"masked.fields":"value.ibna, value.rare?"}}""").body())
+                .contains("could not be checked against a record that has value.ibna.");
+        client.produce(List.of(record("early", 0, "eu", "{\"iban\":1}")), Map.of());
+
+        awaitAlert("topic_mask_unmatched", "value.ibna");
+
+        assertThat(http.send("PATCH", "/admin/topics/early/configs", "application/json", """
+        {"configs":{"masked.fields":"value.iban"}}""")
+                        .body())
+                .contains("changes")
+                .doesNotContain("warnings");
+        Await.untilAsserted(
+                "the alert is resolved",
+                () -> assertThat(http.get("/admin/alerts")
+                                .json()
+                                .getJsonArray("alerts")
+                                .encode())
+                        .doesNotContain("value.ibna"));
+    }
+
+    @Test
     void warnsAboutTheTombstonesOfCompactedTopic() throws Exception {
         client.create(new NewTopic("table", 1, (short) 1).configs(Map.of("cleanup.policy", "compact")));
         client.produce(List.of(record("table", 0, "eu", null)), Map.of());

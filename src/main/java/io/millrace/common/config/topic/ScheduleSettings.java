@@ -17,6 +17,7 @@ public record ScheduleSettings(String target, long maxDelayMs, long deliveryTime
 
     public static final String TARGET_KEY = "schedule.target";
     public static final String PARTITIONER_KEY = "schedule.partitioner";
+    public static final String AUTO_PARTITIONER = "auto";
     public static final String MAX_DELAY_KEY = "schedule.max.delay.ms";
     public static final String DELIVERY_TIMEOUT_KEY = "schedule.delivery.timeout.ms";
 

@@ -1,5 +1,6 @@
 package io.millrace.feature.schedules.runtime;
 
+import io.millrace.common.config.topic.ScheduleSettings;
 import io.millrace.feature.schedules.index.ScheduledRecord;
 import io.millrace.feature.schedules.timing.ScheduleHeaders;
 import io.millrace.http.records.RecordPartitioner;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param source the number of the schedule partition
  */
 record TargetPartitioner(String hash, int source, int sourceCount, int targetCount) {
-    static final String AUTO = "auto";
+    static final String AUTO = ScheduleSettings.AUTO_PARTITIONER;
 
     private static final int FNV_OFFSET_BASIS = 0x811c9dc5;
     private static final int FNV_PRIME = 0x01000193;

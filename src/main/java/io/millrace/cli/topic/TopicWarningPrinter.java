@@ -2,23 +2,40 @@ package io.millrace.cli.topic;
 
 import io.millrace.cli.client.Topics;
 import io.millrace.cli.terminal.Console;
+import io.millrace.common.config.topic.ScheduleSettings;
+import io.millrace.metadata.ScheduleTopics;
 import io.millrace.metadata.ViewRegistration;
 import io.millrace.metadata.service.ViewWarnings;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.errors.AuthorizationException;
 
-/** Prints the {@link ViewWarnings} for a change, which Kafka's admin responses cannot carry. Confined to one command. */
-record ViewWarningPrinter(Console console, Topics topics) {
-    /** Does nothing for a topic that is not a view. */
-    void afterCreation(String name, Map<String, String> configs) throws InterruptedException, ExecutionException {
+/** Prints the warnings about views, masks and schedule topics, which Kafka's admin responses cannot carry. Confined to one command. */
+record TopicWarningPrinter(Console console, Topics topics) {
+    void afterCreation(String name, int partitions, Map<String, String> configs)
+            throws InterruptedException, ExecutionException {
         print(ofView(name, configs));
+        if (ScheduleSettings.isEnabled(configs)) {
+            for (TopicDescription target : describeIfAllowed(ScheduleSettings.targetOf(configs))) {
+                ScheduleTopics.partitioningWarning(
+                                name, configs, partitions, target.partitions().size())
+                        .ifPresent(this::print);
+            }
+        }
+        Optional<String> mask = ViewWarnings.unconfirmedMask(name, ViewWarnings.addedMaskFields(Map.of(), configs));
+        String source = configs.getOrDefault(ViewRegistration.OF, "").strip();
+        if (mask.isPresent() && (source.isEmpty() || isEmpty(source))) {
+            print(mask.get());
+        }
     }
 
     void afterChange(String name, Config previous, Map<String, String> set, List<String> deleted)
@@ -33,6 +50,27 @@ record ViewWarningPrinter(Console console, Topics topics) {
                 .filter(warning -> !known.contains(warning))
                 .toList());
         print(ViewWarnings.ofTopicMask(name, before, after));
+        Optional<String> mask = ViewWarnings.unconfirmedMask(name, ViewWarnings.addedMaskFields(before, after));
+        if (mask.isPresent() && isEmpty(name)) {
+            print(mask.get());
+        }
+    }
+
+    /** A topic whose offsets are unknown counts as empty. */
+    private boolean isEmpty(String topic) throws InterruptedException, ExecutionException {
+        return topics.recordCounts(describeIfAllowed(topic)).getOrDefault(topic, 0L) == 0;
+    }
+
+    private Collection<TopicDescription> describeIfAllowed(String topic)
+            throws InterruptedException, ExecutionException {
+        try {
+            return topics.describeExisting(List.of(topic)).values();
+        } catch (ExecutionException failed) {
+            if (!(failed.getCause() instanceof AuthorizationException)) {
+                throw failed;
+            }
+            return List.of();
+        }
     }
 
     private List<String> ofView(String name, Map<String, String> configs)
@@ -58,6 +96,10 @@ record ViewWarningPrinter(Console console, Topics topics) {
     }
 
     private void print(List<String> warnings) {
-        warnings.forEach(warning -> console.printErr("Warning: " + warning));
+        warnings.forEach(this::print);
+    }
+
+    private void print(String warning) {
+        console.printErr("Warning: " + warning);
     }
 }
