@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.ObjIntConsumer;
+import org.apache.kafka.common.message.AlterConfigsResponseData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -39,6 +40,9 @@ public final class ResponseErrors {
                     counter.accept(Errors.forCode(partition.errorCode()), 1);
                 }
             }
+        } else if (response instanceof AlterConfigsResponseData alter) {
+            // Kafka's class throws if the request named a resource twice.
+            alter.responses().forEach(resource -> counter.accept(Errors.forCode(resource.errorCode()), 1));
         } else {
             wrap(response, version).errorCounts().forEach(counter::accept);
         }
