@@ -3,6 +3,7 @@ package io.millrace.partition.flush;
 import io.millrace.common.metrics.FlushMeter;
 import io.millrace.log.wal.WriteAheadLog;
 import io.millrace.partition.waiting.BlockingPool;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;
@@ -56,7 +57,7 @@ public final class Flusher {
      *
      * @param inline whether to do the work on the calling thread. The future is then already complete, unless a WAL was busy or failed.
      */
-    Future<?> fsync(FlushGroup<?> group, ContextInternal owner, boolean inline) {
+    Future<?> fsync(FlushGroup<?> group, Context owner, boolean inline) {
         List<Future<?>> parts = new ArrayList<>(2);
         for (WalBatch batch : group.nonEmptyBatches()) {
             if (inline && batch.wal().queue().tryWrite(batch.entries(), this::startWalWriter)) {
@@ -73,8 +74,8 @@ public final class Flusher {
         return join(parts);
     }
 
-    private Future<?> submit(FlushGroup<?> group, WalBatch batch, ContextInternal owner) {
-        Promise<Runnable> written = owner.promise();
+    private Future<?> submit(FlushGroup<?> group, WalBatch batch, Context owner) {
+        Promise<Runnable> written = ((ContextInternal) owner).promise();
         batch.wal().queue().submit(batch.entries(), written::complete, this::startWalWriter);
         return written.future().compose(ready -> {
             batch.setOwnerReady(ready);

@@ -6,7 +6,6 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.internal.ContextInternal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -32,7 +31,7 @@ public final class GroupCommit<M extends FlushMember> {
     private static final long MAX_REPLICATED_INLINE_NANOS = 10_000_000;
 
     private final Vertx vertx;
-    private final ContextInternal context;
+    private final Context context;
     private final Clock clock;
     private final Flusher flusher;
     private final Consumer<List<M>> finished;
@@ -61,7 +60,7 @@ public final class GroupCommit<M extends FlushMember> {
      */
     public GroupCommit(Vertx vertx, Context context, Clock clock, Flusher flusher, Consumer<List<M>> finished) {
         this.vertx = vertx;
-        this.context = (ContextInternal) context;
+        this.context = context;
         this.clock = clock;
         this.flusher = flusher;
         this.finished = finished;
