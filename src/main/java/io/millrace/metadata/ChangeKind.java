@@ -55,6 +55,8 @@ public enum ChangeKind {
     /** Has no metadata change. Brokers at this level obey the topic config and the header {@code deliver-partition}. */
     SCHEDULE_PARTITIONING(102, "schedule.partitioner"),
     SCHEMA_IDS(103, "The highest schema IDs"),
+    /** Has no metadata change. Brokers at this level obey the group config. */
+    SHARE_ORDERING(105, "share.ordering"),
     /** Has no metadata change. Brokers at this level obey the config, and can parse {@code except} and {@code ?} in masks. */
     VIEW_OPTIONS(110, "view.tombstones.enable, and masks with 'except' or '?',");
 

@@ -15,6 +15,8 @@ import java.util.Optional;
  * KIP-932, KIP-1071). Immutable.
  */
 public final class GroupOverrides {
+    public static final String SHARE_ORDERING_KEY = "share.ordering";
+
     private static final String SESSION_TIMEOUT = ".session.timeout.ms";
     private static final String HEARTBEAT_INTERVAL = ".heartbeat.interval.ms";
 
@@ -94,7 +96,7 @@ public final class GroupOverrides {
                 integer("share.partition.max.record.locks"),
                 text("share.auto.offset.reset"),
                 text("share.isolation.level").equals("read_committed"),
-                text("share.ordering").equals("key"),
+                text(SHARE_ORDERING_KEY).equals("key"),
                 Boolean.parseBoolean(text("share.renew.acknowledge.enable")),
                 integer("share.retry.backoff.ms"),
                 integer("share.retry.backoff.multiplier"),

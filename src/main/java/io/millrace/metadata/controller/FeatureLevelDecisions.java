@@ -2,6 +2,7 @@ package io.millrace.metadata.controller;
 
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
+import io.millrace.common.config.GroupOverrides;
 import io.millrace.common.config.TopicConfig;
 import io.millrace.common.config.topic.ScheduleSettings;
 import io.millrace.common.text.FieldNames;
@@ -87,8 +88,12 @@ public final class FeatureLevelDecisions {
                 .findFirst();
     }
 
-    /** Every version can store a topic's configs, but an older one would treat a schedule topic as an ordinary one. */
+    /** Every version can store configs, but an older one would ignore or misread these. */
     private static ChangeKind requiredKind(MetadataChange change) {
+        if (change instanceof MetadataChange.GroupConfigChanged group
+                && group.overrides().containsKey(GroupOverrides.SHARE_ORDERING_KEY)) {
+            return ChangeKind.SHARE_ORDERING;
+        }
         if (Stream.of(ViewRegistration.MASK, ViewRegistration.TOPIC_MASK)
                 .flatMap(key -> Stream.ofNullable(topicOverrides(change).get(key)))
                 .flatMap(mask -> FieldNames.read(mask.strip()).stream())

@@ -96,6 +96,7 @@ final class FeatureChangeCodec {
                     RECORD_VALIDATION,
                     DELETION_PROTECTION,
                     SCHEDULE_PARTITIONING,
+                    SHARE_ORDERING,
                     VIEW_OPTIONS,
                     QUORUM_OBSERVER -> throw new IOException("unexpected metadata record type " + number);
             case KAFKA_IMPORT ->

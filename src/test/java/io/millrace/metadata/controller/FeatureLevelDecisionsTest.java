@@ -82,6 +82,19 @@ class FeatureLevelDecisionsTest {
     }
 
     @Test
+    void rejectsKeyOrderingWhileABrokerWouldIgnoreIt() {
+        MetadataChange ordered = new MetadataChange.GroupConfigChanged("workers", Map.of("share.ordering", "key"));
+        List<MetadataChange> other = List.of(
+                new MetadataChange.GroupConfigChanged("workers", Map.of("share.auto.offset.reset", "earliest")));
+        Map<Integer, Integer> mixed = Map.of(1, THIS, 2, THIS, 3, ChangeKind.QUORUM_OBSERVER.number());
+
+        assertUnsupported(FeatureLevelDecisions.admit(three, List.of(ordered), mixed), "share.ordering", "Broker 3");
+        assertThat(FeatureLevelDecisions.admit(three, other, mixed)).isEqualTo(Outcome.done(other));
+        assertThat(FeatureLevelDecisions.admit(three, List.of(ordered), Map.of(1, THIS, 2, THIS, 3, THIS)))
+                .isEqualTo(Outcome.done(List.of(new FeatureLevelRaised(THIS), ordered)));
+    }
+
+    @Test
     void refusesWhatNodesThatAreAwayMayNotFollow() {
         Outcome<List<MetadataChange>> outcome =
                 FeatureLevelDecisions.admit(three, List.of(ROLE), Map.of(1, THIS, 2, THIS));
