@@ -63,9 +63,10 @@ public record GroupLag(GroupView view, List<PartitionLag> partitions, long check
 
     /** Returns the health of the worst partition. */
     public Health health() {
+        boolean allHidden = partitions.isEmpty() && !view.partitions().isEmpty();
         return partitions.stream()
                 .map(PartitionLag::health)
-                .reduce(Health.ofMembership(rebalanceBlocked), Health::worse);
+                .reduce(Health.ofMembership(rebalanceBlocked, allHidden), Health::worse);
     }
 
     /** Returns whether any part of the group has a status. */

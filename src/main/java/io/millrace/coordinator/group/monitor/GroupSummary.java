@@ -147,7 +147,8 @@ public final class GroupSummary {
 
     /** Returns the health of the worst partition in the matching topics. */
     public Health health(Predicate<String> ofTopics) {
-        Health worst = Health.ofMembership(rebalanceBlocked);
+        boolean allHidden = topics.length > 0 && Arrays.stream(topics).noneMatch(ofTopics);
+        Health worst = Health.ofMembership(rebalanceBlocked, allHidden);
         for (int row = 0; row < topics.length; row++) {
             worst = ofTopics.test(topics[row]) ? Health.worse(worst, healthByTopic[row]) : worst;
         }

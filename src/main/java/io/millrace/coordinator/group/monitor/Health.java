@@ -26,9 +26,16 @@ public record Health(HealthStatus progress, long waitingMs, Optional<Long> catch
         return new Health(progress, waitingMs, Optional.empty(), Optional.empty());
     }
 
-    /** Returns the health of a group apart from its partitions. Kafka Connect's group of workers, for example, has none. */
-    static Health ofMembership(boolean rebalanceBlocked) {
-        return rebalanceBlocked ? of(HealthStatus.STALLED, 0) : KEEPING_UP;
+    /**
+     * Returns the health of a group apart from its partitions. Kafka Connect's group of workers, for example, has none.
+     *
+     * @param allHidden whether it has partitions, and the caller may see none of them
+     */
+    static Health ofMembership(boolean rebalanceBlocked, boolean allHidden) {
+        if (rebalanceBlocked) {
+            return of(HealthStatus.STALLED, 0);
+        }
+        return allHidden ? UNKNOWN : KEEPING_UP;
     }
 
     static Health catchingUp(long leftMs) {

@@ -79,7 +79,8 @@ final class HealthEvaluator {
                         group.partitions().stream().map(PartitionLag::partition).collect(Collectors.toSet()));
         Map<String, Long> sinceCommitMs = new HashMap<>();
         for (PartitionLag partition : group.partitions()) {
-            progress(partition).observe(partition, rules.ownerlessMs(), checkedMs);
+            progress(partition)
+                    .observe(partition, maybeSkipped(group.view(), partition), rules.ownerlessMs(), checkedMs);
             sinceCommitMs.merge(
                     partition.partition().topic(), partition.sinceCommitMs().orElse(NEVER), Math::min);
         }
@@ -91,6 +92,20 @@ final class HealthEvaluator {
                 .forEach(assigned -> evaluateMember(group.view(), assigned, previous, sinceCommitMs));
         return group.withHealth(
                 isRebalanceBlocked(), partition -> progress(partition).health());
+    }
+
+    /**
+     * Returns whether a member may have started at the end of a partition that has no committed offset. A new coordinator has not seen
+     * where it started. The lag is real if there is no member, or if all of it was produced after the group's last commit.
+     */
+    private boolean maybeSkipped(GroupView group, PartitionLag partition) {
+        return partition.isLagAssumed()
+                && !group.members().isEmpty()
+                && partition
+                        .log()
+                        .flatMap(LogView::firstUnconsumed)
+                        .filter(first -> first.timestampMs() > lastCommitMs && first.timestampMs() <= checkedMs)
+                        .isEmpty();
     }
 
     /** Flink, for example, commits only at checkpoints. Time in which a group's members had nothing to commit does not count. */
@@ -134,7 +149,7 @@ final class HealthEvaluator {
         if ((behind || busy) && assigned.stream().allMatch(PartitionLag::isLagKnown)) {
             Backlog backlog = new Backlog(before == null ? new LagTrend(windowMs) : before.trend(), advancedMs);
             backlogs.put(key, backlog);
-            trend = backlog.trend().observe(lag, advance, checkedMs);
+            trend = backlog.trend().observe(lag, advance, commitAgeMs(assigned), checkedMs);
         }
         for (PartitionLag partition : assigned) {
             long sinceCommitMs =
@@ -143,6 +158,15 @@ final class HealthEvaluator {
                     withoutProgress(group, partition, busy, sinceCommitMs).orElse(withProgress(partition, busy, trend));
             progress(partition).setHealth(withRetention(partition, health));
         }
+    }
+
+    /** Returns the age of the latest commit that made progress. A share group has no commits, and its lag is current. */
+    private long commitAgeMs(List<PartitionLag> assigned) {
+        return assigned.stream()
+                .filter(partition -> progress(partition).advance() > 0)
+                .flatMap(partition -> partition.sinceCommitMs().stream())
+                .min(Long::compare)
+                .orElse(0L);
     }
 
     /** Returns the health of a partition that is stalled or stopped. */

@@ -57,6 +57,9 @@ public final class HealthMessages {
     }
 
     private static String unknownCause(List<PartitionLag> affected) {
+        if (affected.isEmpty()) {
+            return "You are not authorized to describe any of its topics.";
+        }
         List<PartitionLag> unavailable =
                 affected.stream().filter(partition -> !partition.isLagKnown()).toList();
         if (!unavailable.isEmpty()) {

@@ -27,17 +27,26 @@ final class LagTrend {
     private long highestLag;
     private Health health = Health.UNKNOWN;
 
-    private record Sample(long timeMs, long lag, long consumed) {}
+    private record Sample(long timeMs, long lag, long consumed, long commitAgeMs) {
+        long commitMs() {
+            return timeMs - commitAgeMs;
+        }
+
+        /** Returns the lag without the records that were consumed between the commit and the check. */
+        double remaining(double consumedPerMs) {
+            return lag - consumedPerMs * commitAgeMs;
+        }
+    }
 
     LagTrend(long windowMs) {
         this.windowMs = windowMs;
     }
 
     /** Records one check, with the records consumed since the previous one. The result is unknown until there is a trend. */
-    Health observe(long lag, long advance, long nowMs) {
+    Health observe(long lag, long advance, long commitAgeMs, long nowMs) {
         consumed += advance;
         if (advance > 0 && (samples.isEmpty() || nowMs - last().timeMs() > windowMs / (MAX_SAMPLES - 1))) {
-            samples.add(new Sample(nowMs, lag, consumed));
+            samples.add(new Sample(nowMs, lag, consumed, commitAgeMs));
             while (samples.size() > MAX_SAMPLES
                     || (samples.size() > MIN_SAMPLES && nowMs - samples.get(1).timeMs() > windowMs)) {
                 samples.remove(0);
@@ -81,13 +90,21 @@ final class LagTrend {
 
     /** Estimates the time left, if the lag has been shrinking since a peak that is at least {@code minSpanMs} old. */
     private Optional<Health> catchingUp(long minSpanMs) {
-        Sample peak =
-                Collections.max(samples, Comparator.comparingLong(Sample::lag).thenComparingLong(Sample::timeMs));
+        Sample first = samples.get(0);
+        long commitSpanMs = last().commitMs() - first.commitMs();
+        double rate = commitSpanMs > 0 ? (double) (last().consumed() - first.consumed()) / commitSpanMs : 0;
+        Comparator<Sample> byRemaining = Comparator.comparingDouble(sample -> sample.remaining(rate));
+        Sample peak = Collections.max(samples, byRemaining.thenComparingLong(Sample::timeMs));
         long spanMs = last().timeMs() - peak.timeMs();
-        long gained = peak.lag() - last().lag();
+        double gained = peak.remaining(rate) - last().remaining(rate);
+        // One sample without a gain does not end a trend.
+        int compared = samples.size() - (health.progress() == HealthStatus.CATCHING_UP ? 2 : 1);
         boolean shrinking = spanMs >= minSpanMs
                 && gained > NOISE * (last().consumed() - peak.consumed())
-                && last().lag() < minLag(samples.indexOf(peak), samples.size() - 1);
+                && samples.stream()
+                        .limit(compared)
+                        .skip(samples.indexOf(peak))
+                        .allMatch(earlier -> byRemaining.compare(last(), earlier) < 0);
         return shrinking
                 ? Optional.of(Health.catchingUp((long) ((double) last().lag() * spanMs / gained)))
                 : Optional.empty();

@@ -24,6 +24,7 @@ final class PartitionProgress {
     private boolean assumed;
     private long advance;
     private int advancesBehind;
+    private boolean wasLate;
     private boolean leftOldRecords;
     private long advancedMs;
     private long waitingSinceMs = NEVER;
@@ -33,9 +34,10 @@ final class PartitionProgress {
     /**
      * Records one check.
      *
+     * @param maybeSkipped whether a consumer may have started after the records that existed at the first check
      * @param restartMs a consumer that takes over after the partition was unassigned for this long gets time to start
      */
-    void observe(PartitionLag partition, long restartMs, long nowMs) {
+    void observe(PartitionLag partition, boolean maybeSkipped, long restartMs, long nowMs) {
         boolean assigned = partition.ownerId().isPresent();
         if (assigned && unassignedSinceMs != NEVER && unassignedMs(nowMs) >= restartMs) {
             waitingSinceMs = NEVER;
@@ -43,11 +45,12 @@ final class PartitionProgress {
         unassignedSinceMs = assigned ? NEVER : Math.min(unassignedSinceMs, nowMs);
         advance = 0;
         if (partition.lag().isPresent()) {
-            observeOffsets(partition, partition.log().orElseThrow().lastStableOffset(), nowMs);
+            observeOffsets(
+                    partition, maybeSkipped, partition.log().orElseThrow().lastStableOffset(), nowMs);
         }
     }
 
-    private void observeOffsets(PartitionLag partition, long end, long nowMs) {
+    private void observeOffsets(PartitionLag partition, boolean maybeSkipped, long end, long nowMs) {
         long next = partition.consumed();
         if (consumed < 0 || next < consumed) {
             firstEndOffset = end;
@@ -56,7 +59,11 @@ final class PartitionProgress {
         } else if (next > consumed && partition.committed().isPresent()) {
             advance = next - consumed;
             advancedMs = nowMs;
-            leftOldRecords = next < endOffsets[BACKLOG_CHECKS - 1];
+            boolean late = next < endOffsets[BACKLOG_CHECKS - 1];
+            // The last commit of a trailing consumer that gets stuck is late too, so a second one must confirm its
+            // backlog.
+            leftOldRecords = late && (wasLate || !isBehind());
+            wasLate = late;
             advancesBehind = endOffsets[0] - next > COMMIT_TOLERANCE * advance ? Math.min(2, advancesBehind + 1) : 0;
             waitingSinceMs = NEVER;
         }
@@ -64,7 +71,7 @@ final class PartitionProgress {
         System.arraycopy(endOffsets, 0, endOffsets, 1, BACKLOG_CHECKS - 1);
         endOffsets[0] = end;
         // A consumer that started at the end has nothing to commit until a record arrives.
-        assumed = partition.isLagAssumed() && end == firstEndOffset;
+        assumed = maybeSkipped && end == firstEndOffset;
         if (partition.lag().orElse(0L) == 0 || assumed) {
             waitingSinceMs = NEVER;
             advancesBehind = 0;

@@ -14,11 +14,16 @@ import org.junit.jupiter.api.RepetitionInfo;
 class HealthEvaluatorTest {
     private static final int SEEDS = 10;
 
+    /** The first repetitions use rare timings, in which a commit almost coincides with a check or a stall. */
+    private static final int[] RARE_SEEDS = {15, 18, 89, 204, 258};
+
     private SimulatedGroup group = new SimulatedGroup(new Random(0));
 
     @BeforeEach
     void seed(RepetitionInfo repetition) {
-        group = new SimulatedGroup(Seeds.random("HealthEvaluatorTest", repetition.getCurrentRepetition()));
+        int number = repetition.getCurrentRepetition();
+        int seed = number <= RARE_SEEDS.length ? RARE_SEEDS[number - 1] : number;
+        group = new SimulatedGroup(Seeds.random("HealthEvaluatorTest", seed));
     }
 
     @RepeatedTest(SEEDS)
@@ -94,6 +99,54 @@ class HealthEvaluatorTest {
     }
 
     @RepeatedTest(SEEDS)
+    void groupIsStillStoppedInAnUncommittedPartitionAfterARestart() {
+        group.produceRate = second -> 0;
+        group.produce(10);
+        group.stuckPartition = 1;
+        group.run(30);
+        group.running = false;
+        group.restartBroker();
+
+        assertThat(group.run(75)).isEqualTo(HealthStatus.STOPPED);
+        assertThat(group.raised).extracting(GroupAlert::kind).containsExactly(Kind.NO_OWNER);
+    }
+
+    @RepeatedTest(SEEDS)
+    void groupIsStillStalledInAnUncommittedPartitionAfterARestart() {
+        group.produceRate = second -> 0;
+        group.produceFirst(0, 10);
+        group.run(30);
+        group.hung = true;
+        group.produceFirst(1, 10);
+        group.restartBroker();
+
+        assertThat(group.run(105)).isEqualTo(HealthStatus.STALLED);
+        assertThat(group.raised).extracting(GroupAlert::kind).containsExactly(Kind.STANDSTILL);
+    }
+
+    @RepeatedTest(SEEDS)
+    void recordsThatAMemberMayHaveSkippedRaiseNothingAfterARestart() {
+        group.produceRate = second -> 0;
+        group.produce(10);
+        group.stuckPartition = 1;
+        group.run(30);
+        group.restartBroker();
+
+        assertThat(group.run(300)).isEqualTo(HealthStatus.UNKNOWN);
+        assertThat(group.raised).isEmpty();
+    }
+
+    @RepeatedTest(1)
+    void isUnknownToAUserWhoMayDescribeNoneOfItsTopics() {
+        assertThat(group.run(60)).isEqualTo(HealthStatus.KEEPING_UP);
+        GroupLag hidden = group.latest().filterTopics(topic -> false);
+
+        assertThat(hidden.health()).isEqualTo(Health.UNKNOWN);
+        assertThat(HealthMessages.explain(hidden)).endsWith("not authorized to describe any of its topics.");
+        assertThat(GroupSummary.of(group.latest()).health(topic -> false)).isEqualTo(Health.UNKNOWN);
+    }
+
+    @RepeatedTest(SEEDS)
     void consumerThatNeverCommitsItsBacklogIsStalled() {
         group.produce(10);
         group.produceRate = second -> 0;
@@ -110,7 +163,7 @@ class HealthEvaluatorTest {
         group.fetchRecords = 50_000;
 
         assertThat(group.run(120)).isEqualTo(HealthStatus.CATCHING_UP);
-        assertThat(group.latest().health().catchUpMs().orElseThrow()).isBetween(750_000L, 1_000_000L);
+        assertThat(group.latest().health().catchUpMs().orElseThrow()).isBetween(820_000L, 950_000L);
         assertThat(group.run(1200)).isEqualTo(HealthStatus.KEEPING_UP);
         assertThat(group.raised).isEmpty();
     }

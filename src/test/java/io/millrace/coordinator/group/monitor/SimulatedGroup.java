@@ -47,14 +47,18 @@ final class SimulatedGroup {
     /** Makes this a share group with a second member. */
     boolean shared;
 
+    /** The consumer stays a member, but neither consumes nor commits. */
+    boolean hung;
+
     boolean running = true;
     boolean leaderAvailable = true;
 
     final List<GroupAlert> raised = new ArrayList<>();
 
-    private final MonitoredGroups monitored = new MonitoredGroups(AlertRules.DEFAULTS, 1_000, (group, rebalance) -> {});
+    private MonitoredGroups monitored = newMonitor();
     private final Random random;
     private final double[] end = new double[PARTITIONS];
+    private final long[] timestampsMs = new long[PARTITIONS];
     private final double[] position = new double[PARTITIONS];
     private final Map<Integer, CommittedOffset> committed = new HashMap<>();
     private long nowMs = START_MS;
@@ -73,11 +77,28 @@ final class SimulatedGroup {
         Arrays.setAll(end, partition -> end[partition] + recordsPerPartition);
     }
 
+    /** Produces the first records of a partition, with the current time as their timestamp. */
+    void produceFirst(int partition, int records) {
+        end[partition] = records;
+        timestampsMs[partition] = nowMs;
+    }
+
+    /** Only the members and the committed offsets survive. */
+    void restartBroker() {
+        monitored = newMonitor();
+        start = StartOffset.Missing.NOT_OBSERVED;
+        raised.clear();
+    }
+
+    private static MonitoredGroups newMonitor() {
+        return new MonitoredGroups(AlertRules.DEFAULTS, 1_000, (group, rebalance) -> {});
+    }
+
     /** Returns the status at the end. */
     HealthStatus run(int seconds) {
         for (long untilMs = nowMs + seconds * 1_000L; nowMs < untilMs; nowMs += STEP_MS) {
             produce(produceRate.applyAsDouble((nowMs - START_MS) / 1_000) * jitteredStepSeconds());
-            if (running) {
+            if (running && !hung) {
                 consume();
                 commit();
             }
@@ -160,10 +181,11 @@ final class SimulatedGroup {
                 nowMs);
     }
 
-    /** The records have old timestamps, which must not affect the status. */
+    /** By default, the records have old timestamps, which must not affect the status. */
     private Optional<LogView> log(PartitionView view) {
         long endOffset = Math.round(end[view.partition().partition()]);
-        var first = new LogView.FirstUnconsumed(0, retentionMs.map(ms -> nowMs + ms), Optional.empty());
+        var first = new LogView.FirstUnconsumed(
+                timestampsMs[view.partition().partition()], retentionMs.map(ms -> nowMs + ms), Optional.empty());
         return leaderAvailable
                 ? Optional.of(new LogView(0, endOffset, endOffset + unstableRecords, Optional.of(first)))
                 : Optional.empty();
