@@ -21,9 +21,10 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(ConsoleExtension.class)
 @Tag("browser")
 class LivePageIT {
-    /** How many of a chart's pixels are painted. */
+    /** How many of a chart's pixels are painted. Reads a copy, because Chromium warns when one canvas is read twice. */
     private static final String PAINTED = "const c = document.querySelector('.chart canvas');"
-            + "return c.getContext('2d').getImageData(0, 0, c.width, c.height).data.filter((v, i) => i % 4 === 3 && v > 0).length";
+            + "const copy = new OffscreenCanvas(c.width, c.height).getContext('2d'); copy.drawImage(c, 0, 0);"
+            + "return copy.getImageData(0, 0, c.width, c.height).data.filter((v, i) => i % 4 === 3 && v > 0).length";
 
     private final BrowserSession browser;
     private final HttpProbe http;
