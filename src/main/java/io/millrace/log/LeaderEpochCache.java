@@ -278,6 +278,11 @@ public final class LeaderEpochCache {
     /** Writes the file, or leaves that to the next append if the disk rejects it. */
     void endTruncation() {
         truncating = false;
+        writeIfDeferred();
+    }
+
+    /** Brings the file up to date, if the disk accepts it. */
+    void writeIfDeferred() {
         replaceOrDefer(entries);
     }
 

@@ -78,6 +78,7 @@ public record LogComponents(
         }
         try {
             truncation.finish();
+            state.epochs().writeIfDeferred();
             FlushTicket ticket = flusher.prepare();
             ticket.fsync();
             flusher.onFlushed(ticket);

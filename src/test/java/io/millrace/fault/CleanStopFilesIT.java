@@ -40,27 +40,22 @@ class CleanStopFilesIT {
     private static final String EXPIRED = "expired";
 
     /** What is not compared, and why. */
-    private static final Map<String, String> DIFFERENT = Map.of(
-            ".lock",
-            "Kafka removes it; who removes a lock can take it away from the next one who waits for it",
-            ".kafka_cleanshutdown",
-            "names the broker's epoch, which only a cluster of Kafkas asks for",
-            "log-start-offset-checkpoint",
-            "names logs that begin with their first segment, too: so a first segment that got lost is noticed",
-            "__cluster_metadata-0",
-            "Kafka's own, which it goes on with at each start",
-            "millrace-metadata.journal",
-            "ours, and Kafka passes it over",
-            "millrace-metadata.lock",
-            "ours, and Kafka passes it over",
-            "millrace-spare.0",
-            "room for a full disk; Kafka passes it over",
-            "millrace-spare.1",
-            "as the first",
-            "millrace-spare.2",
-            "as the first",
-            "millrace-spare.3",
-            "as the first");
+    private static final Map<String, String> DIFFERENT = Map.ofEntries(
+            Map.entry(
+                    ".lock",
+                    "Kafka removes it; who removes a lock can take it away from the next one who waits for it"),
+            Map.entry(".kafka_cleanshutdown", "names the broker's epoch, which only a cluster of Kafkas asks for"),
+            Map.entry(
+                    "log-start-offset-checkpoint",
+                    "names logs that begin with their first segment, too: so a first segment that got lost is noticed"),
+            Map.entry("__cluster_metadata-0", "Kafka's own, which it goes on with at each start"),
+            Map.entry("millrace-metadata.journal", "ours, and Kafka passes it over"),
+            Map.entry("millrace-metadata.lock", "ours, and Kafka passes it over"),
+            Map.entry("millrace-spare.0", "room for a full disk; Kafka passes it over"),
+            Map.entry("millrace-spare.1", "as the first"),
+            Map.entry("millrace-spare.2", "as the first"),
+            Map.entry("millrace-spare.3", "as the first"),
+            Map.entry("millrace.activity", "the last use of each topic; Kafka ignores it"));
 
     private final Path home;
     private final Path past;
