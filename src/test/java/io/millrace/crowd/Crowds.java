@@ -44,6 +44,9 @@ final class Crowds {
         crowds.put("large-requests", new LargeRequests(longForm ? 1_000 : 160, 1_000_000));
         crowds.put("huge-requests", new LargeRequests(longForm ? 64 : 12, 8 << 20));
         crowds.put("stalled-requests", new StalledRequests(longForm ? 1_000 : 60));
+        // Before the slow consumers: with their fetch sessions left over, the heap can be too full for a new
+        // connection.
+        crowds.put("http-headers", new LargeHttpHeaders(longForm ? 3_000 : 400));
         crowds.put("slow-tls-consumers", new SlowConsumers(longForm ? 2_000 : 300, true, 1, 1_000_000));
         if (longForm) {
             crowds.put("slow-wide-tls-consumers", new SlowConsumers(2_000, true, 50, 1_000_000));
@@ -53,7 +56,6 @@ final class Crowds {
         crowds.put("connections", longForm ? new ManyConnections(15_000, 10_000) : new ManyConnections(300, 300));
         crowds.put("slow-http", new SlowHttpClients(longForm ? 2_000 : 24));
         crowds.put("http-bodies", new LargeHttpBodies(longForm ? 1_000 : 12));
-        crowds.put("http-headers", new LargeHttpHeaders(longForm ? 3_000 : 400));
         crowds.put("http-consumers", longForm ? new HttpConsumers(50_000, 2_000) : new HttpConsumers(100, 100));
         return crowds;
     }

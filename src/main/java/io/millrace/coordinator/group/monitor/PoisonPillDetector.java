@@ -35,10 +35,13 @@ final class PoisonPillDetector {
                 .keySet()
                 .retainAll(behind.stream().map(PartitionLag::partition).collect(Collectors.toSet()));
         for (PartitionLag partition : behind) {
-            ownerLosses.merge(
-                    partition.partition(),
-                    new OwnerLosses(partition.committed().orElse(0L), partition.ownerId(), 0),
-                    (before, now) -> next(before, now, members));
+            // Idle groups have most of the partitions, and no owner to lose.
+            if (partition.ownerId().isPresent() || ownerLosses.containsKey(partition.partition())) {
+                ownerLosses.merge(
+                        partition.partition(),
+                        new OwnerLosses(partition.committed().orElse(0L), partition.ownerId(), 0),
+                        (before, now) -> next(before, now, members));
+            }
         }
         List<PartitionLag> stuck = behind.stream()
                 .filter(partition -> ownerLosses
