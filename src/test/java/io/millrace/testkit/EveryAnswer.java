@@ -68,13 +68,14 @@ public record EveryAnswer(String base, List<String> options, Map<String, String>
 
     private List<String> curl(List<Question> questions, boolean heads, Path directory) throws Exception {
         List<String> command = new ArrayList<>();
+        // Streams never end, whereas the first request for the OpenAPI document generates it.
+        String seconds = heads ? STREAM_SECONDS : Long.toString(PATIENCE.toSeconds());
         List<Path> files = new ArrayList<>();
         for (Question question : questions) {
             Path file = Files.createTempFile(directory, "response", ".txt");
             files.add(file);
             command.add(command.isEmpty() ? "curl" : "--next");
-            command.addAll(
-                    List.of("-sS", "-m", STREAM_SECONDS, "-X", question.method().toUpperCase(Locale.ROOT)));
+            command.addAll(List.of("-sS", "-m", seconds, "-X", question.method().toUpperCase(Locale.ROOT)));
             command.addAll(heads ? List.of("-i") : List.of());
             command.addAll(question.method().equals("get") ? List.of() : List.of("-d", "{}"));
             command.addAll(List.of("-H", "Content-Type: application/json"));
