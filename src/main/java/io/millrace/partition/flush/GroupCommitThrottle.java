@@ -8,8 +8,8 @@ package io.millrace.partition.flush;
  * <p>Confined to the owner's context.
  */
 final class GroupCommitThrottle {
-    /** Smaller groups are treated as latency-sensitive. */
-    private static final long LARGE_GROUP_BYTES = 256L << 10;
+    /** Smaller groups are treated as latency-sensitive. A steady 100 MB/s stays below this size even after a delay. */
+    private static final long LARGE_GROUP_BYTES = 1L << 20;
 
     /** Well below the time that clients' in-flight requests cover at that rate. With 10 ms, clients stalled. */
     private static final long LARGE_GROUP_INTERVAL_NANOS = 4_000_000;
