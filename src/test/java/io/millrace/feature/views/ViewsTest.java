@@ -520,24 +520,24 @@ class ViewsTest {
 
     @Test
     void aGroupLosesNothingWhenOnlyAGapIsDeleted() throws Exception {
-        client.createWithView("quiet", "view.filter", EU);
-        client.produce(List.of(record("quiet", 0, "eu", "a")), Map.of());
-        client.produce(List.of(record("quiet", 0, "us", "b"), record("quiet", 0, "us", "c")), Map.of());
+        client.createWithView("holes", "view.filter", EU);
+        client.produce(List.of(record("holes", 0, "eu", "a")), Map.of());
+        client.produce(List.of(record("holes", 0, "us", "b"), record("holes", 0, "us", "c")), Map.of());
         for (int offset = 0; offset <= 1; offset++) {
             client.admin()
                     .alterConsumerGroupOffsets(
-                            "quiet-at-" + offset,
-                            Map.of(new TopicPartition("quiet-view", 0), new OffsetAndMetadata(offset)))
+                            "holes-at-" + offset,
+                            Map.of(new TopicPartition("holes-view", 0), new OffsetAndMetadata(offset)))
                     .all()
                     .get();
         }
-        assertThat(client.read("quiet-view", 0, 1, Map.of())).isEmpty();
+        assertThat(client.read("holes-view", 0, 1, Map.of())).isEmpty();
 
-        client.deleteBefore("quiet", 3);
+        client.deleteBefore("holes", 3);
 
         Await.untilAsserted("only the group before the match has lost records", () -> {
-            assertThat(http.get("/admin/groups/quiet-at-0/watch").body()).contains("has lost");
-            assertThat(http.get("/admin/groups/quiet-at-1/watch").body())
+            assertThat(http.get("/admin/groups/holes-at-0/watch").body()).contains("has lost");
+            assertThat(http.get("/admin/groups/holes-at-1/watch").body())
                     .contains("has no lag")
                     .doesNotContain("has lost");
         });
