@@ -168,10 +168,9 @@ public final class LogLoader {
             Path directory,
             TopicConfig config)
             throws IOException {
-        boolean existed = Files.exists(directory);
+        boolean existed = !LogFiles.claimDirectory(directory);
         LogSegment active;
         try {
-            LogFiles.makeDirectory(directory);
             PartitionMetadataFile.write(directory, topicId);
             active = LogRoller.create(
                     environment, directory, 0, config, environment.clock().nowMs());

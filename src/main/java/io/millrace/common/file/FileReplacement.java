@@ -59,13 +59,13 @@ public final class FileReplacement {
         if (durability == Durability.FULL) {
             move(aside, file);
         } else {
-            Files.move(aside, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            PortableFiles.move(aside, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         }
     }
 
     /** Durably renames a file or directory whose content is already fsynced, replacing any file at the target. */
     public static void move(Path from, Path to) throws IOException {
-        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        PortableFiles.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         fsync(directoryOf(to));
     }
 
@@ -74,9 +74,12 @@ public final class FileReplacement {
         return Objects.requireNonNull(file.toAbsolutePath().getParent(), file::toString);
     }
 
-    /** Fsyncs a file's content or a directory's entries. */
+    /** Fsyncs a file's content or a directory's entries. Java cannot fsync a directory on Windows. */
     public static void fsync(Path fileOrDirectory) throws IOException {
-        try (FileChannel channel = FileChannel.open(fileOrDirectory, StandardOpenOption.READ)) {
+        if (PortableFiles.isWindows(fileOrDirectory) && Files.isDirectory(fileOrDirectory)) {
+            return;
+        }
+        try (FileChannel channel = FileChannel.open(fileOrDirectory, PortableFiles.fsyncAccess(fileOrDirectory))) {
             channel.force(true);
         }
     }

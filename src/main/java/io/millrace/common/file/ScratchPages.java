@@ -8,6 +8,7 @@ import java.nio.ByteOrder;
 import java.nio.LongBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
@@ -75,7 +76,7 @@ public final class ScratchPages implements Pages, Closeable {
         }
         if (channel == null) {
             channel = FileChannel.open(
-                    file,
+                    unusedName(),
                     StandardOpenOption.CREATE,
                     StandardOpenOption.READ,
                     StandardOpenOption.WRITE,
@@ -90,6 +91,13 @@ public final class ScratchPages implements Pages, Closeable {
             free.add(chunk.slice(at, pageLongs));
         }
         sizeBytes = start + CHUNK_BYTES;
+    }
+
+    /** On Windows, a closed file can keep its name until its pages are garbage collected. */
+    private Path unusedName() throws IOException {
+        return PortableFiles.isWindows(file)
+                ? Files.createTempFile(FileReplacement.directoryOf(file), file.getFileName() + "-", null)
+                : file;
     }
 
     private static void fillWithZeros(FileChannel channel, long start) throws IOException {

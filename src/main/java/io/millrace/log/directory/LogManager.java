@@ -23,7 +23,6 @@ import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -326,7 +325,7 @@ public final class LogManager implements AutoCloseable {
         Path directory = log.directory();
         Path renamed = directory.resolveSibling(LogDirectory.deletedName(topicPartition, log.topicId()));
         DeletionQueue.removeTree(renamed); // Left by an earlier log without a topic ID.
-        Files.move(directory, renamed, StandardCopyOption.ATOMIC_MOVE);
+        environment.files().renameDirectory(directory, renamed);
         logs.remove(topicPartition);
         environment.checkpoints().markStale();
         directoryOf(log).onDeleted(topicPartition);

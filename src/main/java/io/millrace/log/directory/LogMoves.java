@@ -201,7 +201,8 @@ public final class LogMoves {
     private void swapDirectories(FutureReplica future, Path home, Path former, Path next) throws IOException {
         PartitionLog log = future.log();
         try {
-            FileReplacement.move(home, former);
+            environment.files().renameDirectory(home, former);
+            FileReplacement.fsync(FileReplacement.directoryOf(former));
             FileReplacement.move(future.directory(), next);
             LogLoader.Checkpoints whole =
                     new LogLoader.Checkpoints(log.logEnd().offset(), log.logStartOffset(), true, false, false);

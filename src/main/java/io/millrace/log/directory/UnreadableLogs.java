@@ -3,11 +3,11 @@ package io.millrace.log.directory;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.file.FileReplacement;
+import io.millrace.common.file.PortableFiles;
 import io.millrace.log.LogEnvironment;
 import io.millrace.log.file.DeletionQueue;
 import io.millrace.log.file.PartitionMetadataFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
@@ -44,7 +44,7 @@ public final class UnreadableLogs {
         if (id.isPresent()) {
             Path renamed = path.resolveSibling(LogDirectory.deletedName(name, id.get()));
             DeletionQueue.removeTree(renamed);
-            Files.move(path, renamed, StandardCopyOption.ATOMIC_MOVE);
+            PortableFiles.move(path, renamed, StandardCopyOption.ATOMIC_MOVE);
             directories.remove(name);
             environment.checkpoints().markStale();
             environment.deletions().cancelUnder(path);

@@ -1,9 +1,9 @@
 package io.millrace.log.file;
 
 import io.millrace.common.FileErrorMessages;
+import io.millrace.common.file.PortableFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
@@ -250,10 +250,24 @@ public final class CachedFile {
         }
     }
 
+    /**
+     * Fsyncs and closes the channel. The next use opens it again.
+     *
+     * @param evenIfPinned whether to close it under its readers, whose reads then fail
+     */
+    void closeForRename(boolean evenIfPinned) throws IOException {
+        syncEarly();
+        synchronized (this) {
+            if (!unsynced && (evenIfPinned || (pins == 0 && !detached))) {
+                closeChannel();
+            }
+        }
+    }
+
     /** Renames the file. No thread can open the old name afterwards, which another file may take. */
     public void renameTo(Path target) throws IOException {
         synchronized (this) {
-            Files.move(path, target, StandardCopyOption.ATOMIC_MOVE);
+            PortableFiles.move(path, target, StandardCopyOption.ATOMIC_MOVE);
             path = target;
         }
     }

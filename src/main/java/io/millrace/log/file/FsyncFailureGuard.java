@@ -1,9 +1,9 @@
 package io.millrace.log.file;
 
+import io.millrace.common.file.PortableFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +26,7 @@ public final class FsyncFailureGuard {
         if (before != null) {
             throw new IOException(file + " failed to fsync and has not been rewritten yet", before);
         }
-        try (FileChannel channel = opener.open(file, StandardOpenOption.READ)) {
+        try (FileChannel channel = opener.open(file, PortableFiles.fsyncAccess(file))) {
             channel.force(true);
         } catch (IOException failed) {
             failure = failed;

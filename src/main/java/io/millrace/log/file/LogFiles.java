@@ -1,8 +1,10 @@
 package io.millrace.log.file;
 
+import io.millrace.common.file.FileReplacement;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -66,6 +68,33 @@ public final class LogFiles {
     public static void makeDirectory(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             Files.createDirectory(directory);
+        }
+    }
+
+    /**
+     * As {@link #makeDirectory}, for a new log. Returns whether the directory was created.
+     *
+     * @throws IOException if the file system ignores case, and the directory belongs to another topic
+     */
+    public static boolean claimDirectory(Path directory) throws IOException {
+        try {
+            Files.createDirectory(directory);
+            return true;
+        } catch (FileAlreadyExistsException exists) {
+            String name = directory.getFileName().toString();
+            try (Stream<Path> siblings = Files.list(FileReplacement.directoryOf(directory))) {
+                if (siblings.noneMatch(
+                        sibling -> sibling.getFileName().toString().equals(name))) {
+                    throw new IOException(
+                            "Cannot create " + directory + ", because this file system ignores case and another topic's"
+                                    + " name differs only in case. Delete the new topic and choose another name.",
+                            exists);
+                }
+            }
+            if (!Files.isDirectory(directory)) {
+                throw exists;
+            }
+            return false;
         }
     }
 

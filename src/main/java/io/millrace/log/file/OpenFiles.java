@@ -1,9 +1,15 @@
 package io.millrace.log.file;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import io.millrace.common.file.PortableFiles;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +69,33 @@ public final class OpenFiles {
     /** Whether writers will soon have to fsync other files. A flush should then fsync its file, so that it can be closed. */
     public boolean isNearUnsyncedLimit() {
         return unsyncedCount.get() > maxOpen / 2;
+    }
+
+    /**
+     * Renames a log's directory, on the log's owner. On Windows, this closes the files in it. A read that still uses one after a
+     * second fails, so that a stalled consumer cannot prevent the rename.
+     */
+    public void renameDirectory(Path from, Path to) throws IOException {
+        try {
+            PortableFiles.move(from, to, () -> closeUnder(from, false), StandardCopyOption.ATOMIC_MOVE);
+        } catch (FileSystemException failed) {
+            if (!PortableFiles.mayBeInUse(from, failed)) {
+                throw failed;
+            }
+            PortableFiles.move(from, to, () -> closeUnder(from, true), StandardCopyOption.ATOMIC_MOVE);
+        }
+    }
+
+    private void closeUnder(Path directory, boolean evenIfPinned) throws IOException {
+        List<CachedFile> inside;
+        synchronized (this) {
+            inside = open.stream()
+                    .filter(file -> file.path().startsWith(directory))
+                    .toList();
+        }
+        for (CachedFile file : inside) {
+            file.closeForRename(evenIfPinned);
+        }
     }
 
     /** Whether one more file may stay open for as long as a socket sends from it. */

@@ -1,5 +1,6 @@
 package io.millrace.log.producer;
 
+import io.millrace.common.file.PortableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -84,7 +85,7 @@ final class ProducerSnapshot {
             Files.deleteIfExists(temporary);
             throw failed;
         }
-        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        PortableFiles.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         return sizeBytes;
     }
 

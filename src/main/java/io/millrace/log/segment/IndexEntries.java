@@ -2,6 +2,7 @@ package io.millrace.log.segment;
 
 import io.millrace.common.Invariants;
 import io.millrace.common.file.FileReplacement;
+import io.millrace.common.file.PortableFiles;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -394,7 +395,7 @@ final class IndexEntries {
 
     void renameTo(Path target) throws IOException {
         if (!file.equals(target) && Files.exists(file)) {
-            Files.move(file, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            PortableFiles.move(file, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         }
         file = target;
         replaceView(view.get());

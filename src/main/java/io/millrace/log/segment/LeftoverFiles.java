@@ -1,5 +1,6 @@
 package io.millrace.log.segment;
 
+import io.millrace.common.file.PortableFiles;
 import io.millrace.log.file.FileOpener;
 import io.millrace.log.file.LogFiles;
 import java.io.IOException;
@@ -94,7 +95,7 @@ public final class LeftoverFiles {
         for (Path swap : swaps) {
             Path target = directory.resolve(withoutSuffix(name(swap), LogFiles.SWAP));
             LOG.info("{}: completing the interrupted swap of {}", directory.getFileName(), target.getFileName());
-            Files.move(swap, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            PortableFiles.move(swap, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         }
     }
 

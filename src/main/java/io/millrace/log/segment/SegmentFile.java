@@ -1,12 +1,14 @@
 package io.millrace.log.segment;
 
 import io.millrace.common.Invariants;
+import io.millrace.common.file.PortableFiles;
 import io.millrace.log.file.CachedFile;
 import io.millrace.log.file.FileOpener;
 import io.millrace.log.file.OpenFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -352,6 +354,9 @@ public final class SegmentFile {
 
     /** As {@link #renameTo}, for a file that is being deleted and may already be missing. */
     void renameForDeletion(Path target) throws IOException {
+        if (PortableFiles.isWindows(target) && !target.equals(path())) {
+            Files.deleteIfExists(target); // An earlier segment that a reader has open can be deleted, but not replaced.
+        }
         try {
             renameTo(target);
         } catch (NoSuchFileException gone) {

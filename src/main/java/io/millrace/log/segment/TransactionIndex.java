@@ -5,6 +5,7 @@ import static io.millrace.log.segment.TransactionIndexFile.VERSION;
 
 import io.millrace.common.AbortedTransaction;
 import io.millrace.common.Invariants;
+import io.millrace.common.file.PortableFiles;
 import io.millrace.log.file.FileOpener;
 import io.millrace.log.file.FsyncFailureGuard;
 import java.io.IOException;
@@ -361,7 +362,7 @@ public final class TransactionIndex {
     void renameTo(Path target) throws IOException {
         synchronized (this) {
             if (Files.exists(file)) {
-                Files.move(file, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+                PortableFiles.move(file, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             }
             file = target;
         }

@@ -2,6 +2,8 @@ package io.millrace.metadata.log;
 
 import io.millrace.common.EmbeddedMessage;
 import io.millrace.common.FileErrorMessages;
+import io.millrace.common.file.FileReplacement;
+import io.millrace.common.file.PortableFiles;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.quorum.Entry;
@@ -73,6 +75,9 @@ public final class FileMetadataLog implements MetadataLog, AutoCloseable {
     private boolean tailUnknown;
     /** Set while the rename of this file has not been fsynced, so that a crash could bring back the previous file. */
     private boolean renameUnsynced;
+
+    /** Windows cannot replace an open file. If the replacement fails, {@link #repair} reopens the old one. */
+    private boolean closedForRewrite;
 
     private FileMetadataLog(
             Path path,
@@ -283,6 +288,10 @@ public final class FileMetadataLog implements MetadataLog, AutoCloseable {
 
     /** Cleans up after an I/O failure, before anything else is acknowledged. */
     private void repair() throws IOException {
+        if (closedForRewrite) {
+            channel = FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
+            closedForRewrite = false;
+        }
         if (renameUnsynced) {
             syncDirectoryOf(path);
             renameUnsynced = false;
@@ -423,7 +432,12 @@ public final class FileMetadataLog implements MetadataLog, AutoCloseable {
     /** Replaces the file with a snapshot of the given state. {@link #repair} makes the replacement durable. */
     private void rewrite(MetadataLogState logState) throws IOException {
         FileChannel replaced = channel;
+        if (PortableFiles.isWindows(path)) {
+            closedForRewrite = true;
+            replaced.close();
+        }
         channel = MetadataLogSnapshot.write(path, logState, votedTerm);
+        closedForRewrite = false;
         tail = logState;
         renameUnsynced = true;
         tailUnknown = false;
@@ -434,9 +448,6 @@ public final class FileMetadataLog implements MetadataLog, AutoCloseable {
     }
 
     private static void syncDirectoryOf(Path file) throws IOException {
-        Path directory = Optional.ofNullable(file.toAbsolutePath().getParent()).orElseThrow();
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
+        FileReplacement.fsync(FileReplacement.directoryOf(file));
     }
 }

@@ -1,11 +1,11 @@
 package io.millrace.metadata.log;
 
+import io.millrace.common.file.PortableFiles;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.quorum.MetadataLogState;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -83,7 +83,7 @@ final class MetadataLogSnapshot {
                 position += frameBytes;
             }
             channel.force(true);
-            Files.move(beside, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            PortableFiles.move(beside, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException failed) {
             channel.close();
             throw failed;

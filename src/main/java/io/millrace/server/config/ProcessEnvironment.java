@@ -1,5 +1,6 @@
 package io.millrace.server.config;
 
+import io.millrace.common.file.PortableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -31,7 +32,9 @@ public record ProcessEnvironment(
                 System.getenv(),
                 System.getProperties(),
                 root,
-                path -> Files.exists(path) && !device(path).equals(device(root)),
+                path -> !PortableFiles.isWindows(path)
+                        && Files.exists(path)
+                        && !device(path).equals(device(root)),
                 warnings);
     }
 

@@ -1,30 +1,21 @@
 package io.millrace.fault.power;
 
-import io.millrace.testkit.ForwardingPath;
+import io.millrace.testkit.ForwardingProvider;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.channels.SeekableByteChannel;
-import java.nio.file.AccessMode;
 import java.nio.file.CopyOption;
-import java.nio.file.DirectoryStream;
 import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.FileStore;
-import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.FileAttributeView;
 import java.nio.file.spi.FileSystemProvider;
 import java.util.Arrays;
-import java.util.Iterator;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -37,9 +28,7 @@ import org.jspecify.annotations.Nullable;
  * {@code -Djava.nio.file.spi.DefaultFileSystemProvider} and the name of this class has it for every path, so a whole node can be looked
  * at without a mount, or any right. Thread-safe.
  */
-public final class DiaryProvider extends FileSystemProvider {
-    private final FileSystemProvider real;
-    private final DiaryFileSystem files;
+public final class DiaryProvider extends ForwardingProvider {
     /** Numbers of files that have a name, by the system's key for them. */
     private final Map<Object, Long> numbers = new ConcurrentHashMap<>();
 
@@ -47,8 +36,7 @@ public final class DiaryProvider extends FileSystemProvider {
 
     /** Called by the JDK, with the provider that it would have taken. */
     public DiaryProvider(FileSystemProvider real) {
-        this.real = real;
-        this.files = new DiaryFileSystem(this, real.getFileSystem(URI.create("file:///")));
+        super(real);
     }
 
     /** Keeps a diary of an existing directory from now on, in a JVM that has this for every path. */
@@ -104,18 +92,9 @@ public final class DiaryProvider extends FileSystemProvider {
         }
     }
 
-    /** A path of the system as one of this. */
-    Path own(Path path) {
-        return new ForwardingPath(files, path);
-    }
-
     private @Nullable DiskDiary diaryOf(Path path) {
         DiskDiary kept = diary;
         return kept != null && kept.covers(absolute(path)) ? kept : null;
-    }
-
-    private static Path absolute(Path path) {
-        return ForwardingPath.real(path).toAbsolutePath();
     }
 
     @Override
@@ -151,12 +130,6 @@ public final class DiaryProvider extends FileSystemProvider {
 
     private static Object key(Path own) throws IOException {
         return Files.readAttributes(own, BasicFileAttributes.class).fileKey();
-    }
-
-    @Override
-    public SeekableByteChannel newByteChannel(
-            Path path, Set<? extends OpenOption> options, FileAttribute<?>... attributes) throws IOException {
-        return newFileChannel(path, options, attributes);
     }
 
     @Override
@@ -203,101 +176,5 @@ public final class DiaryProvider extends FileSystemProvider {
             throw new FileAlreadyExistsException(target.toString());
         }
         Files.write(target, Files.readAllBytes(absolute(source)));
-    }
-
-    @Override
-    public DirectoryStream<Path> newDirectoryStream(Path path, DirectoryStream.Filter<? super Path> filter)
-            throws IOException {
-        DirectoryStream<Path> found = real.newDirectoryStream(
-                ForwardingPath.real(path), entry -> filter.accept(new ForwardingPath(files, entry)));
-        return new DirectoryStream<>() {
-            @Override
-            public Iterator<Path> iterator() {
-                Iterator<Path> entries = found.iterator();
-                return new Iterator<>() {
-                    @Override
-                    public boolean hasNext() {
-                        return entries.hasNext();
-                    }
-
-                    @Override
-                    public Path next() {
-                        return new ForwardingPath(files, entries.next());
-                    }
-                };
-            }
-
-            @Override
-            public void close() throws IOException {
-                found.close();
-            }
-        };
-    }
-
-    @Override
-    public String getScheme() {
-        return real.getScheme();
-    }
-
-    @Override
-    public FileSystem newFileSystem(URI uri, Map<String, ?> environment) throws IOException {
-        return real.newFileSystem(uri, environment);
-    }
-
-    @Override
-    public FileSystem getFileSystem(URI uri) {
-        return files;
-    }
-
-    @Override
-    public Path getPath(URI uri) {
-        return new ForwardingPath(files, real.getPath(uri));
-    }
-
-    @Override
-    public boolean isSameFile(Path one, Path other) throws IOException {
-        return real.isSameFile(ForwardingPath.real(one), ForwardingPath.real(other));
-    }
-
-    @Override
-    public boolean isHidden(Path path) throws IOException {
-        return real.isHidden(ForwardingPath.real(path));
-    }
-
-    @Override
-    public FileStore getFileStore(Path path) throws IOException {
-        return real.getFileStore(ForwardingPath.real(path));
-    }
-
-    @Override
-    public void checkAccess(Path path, AccessMode... modes) throws IOException {
-        real.checkAccess(ForwardingPath.real(path), modes);
-    }
-
-    @Override
-    public <V extends FileAttributeView> @Nullable V getFileAttributeView(
-            Path path, Class<V> type, LinkOption... options) {
-        return real.getFileAttributeView(ForwardingPath.real(path), type, options);
-    }
-
-    @Override
-    public <A extends BasicFileAttributes> A readAttributes(Path path, Class<A> type, LinkOption... options)
-            throws IOException {
-        return real.readAttributes(ForwardingPath.real(path), type, options);
-    }
-
-    @Override
-    public Map<String, Object> readAttributes(Path path, String names, LinkOption... options) throws IOException {
-        return real.readAttributes(ForwardingPath.real(path), names, options);
-    }
-
-    @Override
-    public void setAttribute(Path path, String name, Object value, LinkOption... options) throws IOException {
-        real.setAttribute(ForwardingPath.real(path), name, value, options);
-    }
-
-    @Override
-    public Path readSymbolicLink(Path link) throws IOException {
-        return new ForwardingPath(files, real.readSymbolicLink(ForwardingPath.real(link)));
     }
 }

@@ -1,6 +1,5 @@
-package io.millrace.fault.power;
+package io.millrace.testkit;
 
-import io.millrace.testkit.ForwardingPath;
 import java.nio.file.FileStore;
 import java.nio.file.FileSystem;
 import java.nio.file.Path;
@@ -12,12 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** The file system of {@link DiaryProvider}. Immutable. */
-final class DiaryFileSystem extends FileSystem {
-    private final DiaryProvider provider;
+/** The file system of {@link ForwardingProvider}. Immutable. */
+final class ForwardingFileSystem extends FileSystem {
+    private final ForwardingProvider provider;
     private final FileSystem real;
 
-    DiaryFileSystem(DiaryProvider provider, FileSystem real) {
+    ForwardingFileSystem(ForwardingProvider provider, FileSystem real) {
         this.provider = provider;
         this.real = real;
     }
@@ -61,7 +60,7 @@ final class DiaryFileSystem extends FileSystem {
 
     @Override
     public Set<String> supportedFileAttributeViews() {
-        return real.supportedFileAttributeViews();
+        return provider.attributeViews(real.supportedFileAttributeViews());
     }
 
     @Override
