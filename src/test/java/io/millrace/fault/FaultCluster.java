@@ -1,6 +1,7 @@
 package io.millrace.fault;
 
 import io.millrace.fault.clock.ClockShift;
+import io.millrace.fault.features.OptionalLoad;
 import io.millrace.fault.history.ReplicaComparison;
 import io.millrace.fault.history.Violation;
 import io.millrace.fault.power.BrokerLog;
@@ -74,6 +75,7 @@ public final class FaultCluster implements AutoCloseable {
     private final List<VolatileDisk> disks = new ArrayList<>();
     private final List<ClockShift> clocks = new ArrayList<>();
     private final Set<Long> replayedPids = new HashSet<>();
+    private final List<OptionalLoad> optionalLoads = OptionalLoad.selected();
     private final boolean forOperator;
 
     /** What can be broken of each node beside its process and its network; it costs time to have it. */
@@ -113,6 +115,9 @@ public final class FaultCluster implements AutoCloseable {
         }
         if (forOperator) {
             settings.putAll(FaultConfigs.OPERATOR);
+        }
+        for (OptionalLoad load : optionalLoads) {
+            settings.putAll(load.prepare(home, networks.testHost()));
         }
         settings.putAll(ConfigOverrides.fromSystemProperties());
         this.nodes = new FatJarCluster(home, places, settings);
@@ -194,6 +199,10 @@ public final class FaultCluster implements AutoCloseable {
     /** How many replicas of such a topic have to be in sync for acks=all. */
     public String majority() {
         return Integer.toString(replicas() / 2 + 1);
+    }
+
+    List<OptionalLoad> optionalLoads() {
+        return optionalLoads;
     }
 
     NetworkNamespaces networks() {
@@ -441,6 +450,7 @@ public final class FaultCluster implements AutoCloseable {
     @Override
     public void close() {
         nodes.close();
+        optionalLoads.forEach(OptionalLoad::close);
         disks.forEach(VolatileDisk::close);
         networks.close();
     }

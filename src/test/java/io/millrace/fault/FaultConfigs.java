@@ -3,7 +3,7 @@ package io.millrace.fault;
 import java.util.Map;
 
 /** The configs of the brokers and the watched topic of a {@link FaultCluster}. */
-final class FaultConfigs {
+public final class FaultConfigs {
     static final Map<String, String> BROKER = Map.of(
             "replica.lag.time.max.ms", "5000",
             "log.segment.delete.delay.ms", "5000",
@@ -20,7 +20,7 @@ final class FaultConfigs {
     static final Map<String, String> OPERATOR =
             Map.of("min.insync.replicas", "2", "default.replication.factor", "3", "replica.lag.time.max.ms", "30000");
 
-    static final Map<String, String> TOPIC = Map.of(
+    public static final Map<String, String> TOPIC = Map.of(
             "segment.bytes", "1048576",
             "retention.ms", "-1",
             // A node whose clock is slow would refuse what clients with the right time send, as Kafka does.

@@ -1,5 +1,6 @@
 package io.millrace.fault;
 
+import io.millrace.fault.features.OptionalLoad;
 import io.millrace.fault.history.JepsenHistory;
 import io.millrace.fault.history.Verdict;
 import io.millrace.fault.history.Violation;
@@ -39,6 +40,9 @@ final class MixedLoad implements AutoCloseable {
         for (FaultLoads feature : FeatureScenarios.of(FaultLoads.class)) {
             featureLoads.add(feature.start(cluster));
         }
+        for (OptionalLoad load : cluster.optionalLoads()) {
+            load.start(cluster);
+        }
         this.bystanders = new Bystanders(cluster);
         this.churn = new WatchedChurn(cluster, new Random(random.nextLong()));
         this.streams = streams == null ? null : new WatchedStreams(cluster, streams);
@@ -69,6 +73,9 @@ final class MixedLoad implements AutoCloseable {
         verdict = verdict.and(churn.stopAndJudge());
         for (FaultLoads.Load load : featureLoads) {
             verdict = verdict.and(load.stopAndJudge());
+        }
+        for (OptionalLoad load : cluster.optionalLoads()) {
+            verdict = verdict.and(load.stopAndJudge(cluster));
         }
         return streams == null ? verdict : verdict.and(streams.stopAndJudge());
     }
