@@ -20,7 +20,6 @@ import io.millrace.kafka.api.telemetry.TelemetryApis;
 import io.millrace.kafka.api.token.TokenApis;
 import io.millrace.kafka.api.topic.TopicApis;
 import io.millrace.kafka.api.transaction.TransactionApis;
-import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.access.AccessService;
 import io.millrace.metadata.service.QuotaService;
@@ -67,7 +66,7 @@ final class KafkaApiWiring {
                 new UserService(services.metadata(), cluster),
                 new QuotaService(services.metadata(), cluster));
         GroupApis.addTo(apis, services.coordinators(), services.groups(), cluster);
-        StreamsApis.addTo(apis, services.groups(), services.topics(), this::supportsStreamsGroups);
+        StreamsApis.addTo(apis, services.groups(), services.topics());
         TransactionApis.addTo(
                 apis, services.transactions(), services.producerIds(), services.transactionOwners()::recordOwner);
         warnIfNoSuperUser();
@@ -79,14 +78,6 @@ final class KafkaApiWiring {
         return services.auditLog().isEnabled()
                 ? guarded.withObserver(new RequestAudit(services.auditLog(), cluster, access.isEnabled()))
                 : guarded;
-    }
-
-    /**
-     * Returns whether all brokers support streams groups. One that does not would revoke the members' tasks on becoming
-     * their coordinator.
-     */
-    private boolean supportsStreamsGroups() {
-        return config.cluster().isStandalone() || cluster.featureLevel() >= ChangeKind.STREAMS_GROUPS.number();
     }
 
     private TokenService tokens(Clock clock) {

@@ -78,7 +78,7 @@ public final class LeaderEpochConfirmation implements LeadershipCheck {
                 .otherwise(failed -> verify("leadership could not be confirmed: " + failed.getMessage()));
     }
 
-    /** Followers are not queried on a standalone broker, or while some brokers run a version without this RPC. */
+    /** Followers are not queried on a standalone broker, or until the cluster has recorded its feature level. */
     private boolean canQueryFollowers() {
         return cluster.featureLevel() >= ChangeKind.LEADER_EPOCH_CHECKS.number();
     }

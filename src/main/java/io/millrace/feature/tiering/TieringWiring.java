@@ -64,7 +64,6 @@ final class TieringWiring implements BrokerFeature {
                         broker.scheduler(),
                         new SocketWorkers(broker.vertx()).contextOn("millrace-store"),
                         broker.nodeId(),
-                        broker.config().cluster().isStandalone(),
                         context.controller(),
                         context.controller(),
                         context.partitions(),

@@ -59,8 +59,8 @@ public final class AdminTransactionResource {
             .thenComparing(TransactionRow::transactionalId);
 
     /**
-     * With this query parameter a node returns only the rows up to the end of the requested page, and counts the others in a last
-     * entry. An older node neither sends nor reads it.
+     * A broker returns only the rows up to the end of the requested page, and counts the others in a last entry. Brokers of 0.2 need
+     * this query parameter for that.
      */
     private static final String PAGED = "paged";
 
@@ -210,7 +210,7 @@ public final class AdminTransactionResource {
                         -1,
                         Optional.empty(),
                         id -> isWanted(id, page, permissions),
-                        request.query().containsKey(PAGED) ? page.end() : ListTransactions.NO_LIMIT))
+                        page.end()))
                 .compose(outcome -> {
                     ListTransactions.Reply reply = Problems.valueOf(outcome);
                     List<Listed> listed = reply.transactions();

@@ -127,7 +127,7 @@ public final class ConsumerHub {
         });
     }
 
-    /** Loads the consumer snapshots of the other brokers before they restart too. Older brokers do not provide them. */
+    /** Loads the consumer snapshots of the other brokers before they restart too. */
     private void loadSnapshots(int attempts) {
         List<Future<Responses>> asked = IntStream.range(0, ConsumerSnapshots.CHUNKS)
                 .mapToObj(snapshots::requestChunk)

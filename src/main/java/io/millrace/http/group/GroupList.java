@@ -41,10 +41,7 @@ final class GroupList {
     private static final String LIST_HERE = "groups";
     private static final List<String> SORTED_BY = List.of("name", "members", "lag", "lag_ms");
 
-    /**
-     * The query parameter with which a node requests one object with {@code total} and {@code rows}. An older node ignores it and
-     * returns an object for each of its groups, and gets the same when it sends a request without it.
-     */
+    /** Brokers of 0.2 return {@link BrokerRows} only if the request has this query parameter. */
     private static final String AS_ROWS = "as_rows";
 
     private final GroupService groups;
@@ -88,12 +85,7 @@ final class GroupList {
                     List<Row> rows = new ArrayList<>();
                     int total = 0;
                     for (JsonObject result : responses.results()) {
-                        BrokerRows found = result.containsKey("rows")
-                                ? ApiJson.convert(result, BrokerRows.class)
-                                : new BrokerRows(
-                                        1,
-                                        List.of(ApiJson.convert(result, Row.class)
-                                                .toArray()));
+                        BrokerRows found = ApiJson.convert(result, BrokerRows.class);
                         // An older broker does not apply every filter, and its total then counts too many groups.
                         List<Row> matching = found.rows().stream()
                                 .map(Row::fromArray)
@@ -119,9 +111,6 @@ final class GroupList {
                             Row.of(group, latest.get(group.groupId()), unknown, request.permissions()::canSeeTopic))
                     .filter(filter(request))
                     .toList();
-            if (!request.query().containsKey(AS_ROWS)) {
-                return ApiReply.ok(rows);
-            }
             List<Row> first = TopN.of(rows.stream(), Page.of(request).end(), order(request));
             return ApiReply.ok(List.of(
                     new BrokerRows(rows.size(), first.stream().map(Row::toArray).toList())));

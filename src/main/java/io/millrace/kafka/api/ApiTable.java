@@ -9,7 +9,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -56,12 +55,12 @@ public final class ApiTable {
 
     /** Returns the entry for a key; empty if this broker does not serve it. */
     public Optional<Entry> find(ApiKeys key) {
-        return Optional.ofNullable(entries.get(key)).filter(Entry::isAdvertised);
+        return Optional.ofNullable(entries.get(key));
     }
 
     /** All entries, by ascending key. */
     public List<Entry> entries() {
-        return entries.values().stream().filter(Entry::isAdvertised).toList();
+        return List.copyOf(entries.values());
     }
 
     /** One API with its versions and handler. Immutable. */
@@ -71,16 +70,13 @@ public final class ApiTable {
         private final short maxVersion;
         private final ApiHandler<ApiMessage, ? extends ApiMessage> handler;
         private final RequiredPermission<ApiMessage> requiredPermission;
-        private final BooleanSupplier advertised;
 
         private Entry(
                 ApiKeys key,
                 int minVersion,
                 int maxVersion,
                 RequiredPermission<ApiMessage> requiredPermission,
-                ApiHandler<ApiMessage, ? extends ApiMessage> handler,
-                BooleanSupplier advertised) {
-            this.advertised = advertised;
+                ApiHandler<ApiMessage, ? extends ApiMessage> handler) {
             this.requiredPermission = requiredPermission;
             this.key = key;
             this.minVersion = (short) minVersion;
@@ -98,11 +94,6 @@ public final class ApiTable {
 
         public short maxVersion() {
             return maxVersion;
-        }
-
-        /** Returns whether the API is available, which requires that every broker in the cluster supports it. */
-        private boolean isAdvertised() {
-            return advertised.getAsBoolean();
         }
 
         /** Returns whether this version is supported. */
@@ -144,31 +135,6 @@ public final class ApiTable {
                 int maxVersion,
                 RequiredPermission<Q> requiredPermission,
                 ApiHandler<Q, R> handler) {
-            return put(key, minVersion, maxVersion, requiredPermission, handler, () -> true);
-        }
-
-        /**
-         * Registers a handler for an API that is not always advertised.
-         *
-         * @param offered whether it is currently advertised; evaluated for each request
-         */
-        public <Q extends ApiMessage, R extends ApiMessage> Builder addConditional(
-                BooleanSupplier offered,
-                ApiKeys key,
-                int minVersion,
-                int maxVersion,
-                RequiredPermission<Q> requiredPermission,
-                ApiHandler<Q, R> handler) {
-            return put(key, minVersion, maxVersion, requiredPermission, handler, offered);
-        }
-
-        private Builder put(
-                ApiKeys key,
-                int minVersion,
-                int maxVersion,
-                RequiredPermission<? extends ApiMessage> requiredPermission,
-                ApiHandler<? extends ApiMessage, ? extends ApiMessage> handler,
-                BooleanSupplier offered) {
             Invariants.check(!entries.containsKey(key), "%s is listed twice", key);
             Invariants.check(
                     minVersion <= maxVersion
@@ -179,9 +145,7 @@ public final class ApiTable {
                     minVersion,
                     maxVersion);
             entries.put(
-                    key,
-                    new Entry(
-                            key, minVersion, maxVersion, erasePermission(requiredPermission), erase(handler), offered));
+                    key, new Entry(key, minVersion, maxVersion, erasePermission(requiredPermission), erase(handler)));
             return this;
         }
 

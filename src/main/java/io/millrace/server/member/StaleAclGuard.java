@@ -161,7 +161,7 @@ public final class StaleAclGuard implements Supplier<Optional<OperationError>> {
         isSurvivor = !mayCommit && !wasLongIsolated;
     }
 
-    /** Older brokers do not support this commit. */
+    /** The no-op rewrites the feature level, so the cluster must have recorded one. */
     private Future<?> catchUp() {
         boolean confirms = cluster.featureLevel() >= ChangeKind.LEADER_EPOCH_CHECKS.number();
         return metadata.submit(state ->

@@ -28,7 +28,6 @@ import java.util.function.Supplier;
 
 /** Serves links to other clusters and their mirror topics. Thread-safe because its dependencies are. */
 public final class MirrorResource {
-    private static final String POSITIONS = "mirror-positions";
     private static final String VERIFY_SHARED = "mirror-verify-shared-records";
     private static final String REWIND_GROUPS = "mirror-rewind-groups";
 
@@ -67,9 +66,6 @@ public final class MirrorResource {
                 REWIND_GROUPS,
                 request -> mirrors.reversal()
                         .rewindGroups(request.bodyAs(NewLink.class).toLink()));
-        patient.serve(
-                POSITIONS,
-                request -> mirrors.syncOffsets(request.pathParameter("link")).map(done -> List.of()));
     }
 
     public void addTo(RouteTable.Builder routes) {

@@ -20,9 +20,7 @@ import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.transaction.TransactionMarkers;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.internal.ContextInternal;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -127,18 +125,6 @@ public final class MirrorService {
         boolean makesTopic = image.controllerId() == nodeId
                 && image.topic(InternalTopics.CONSUMER_OFFSETS).isEmpty();
         return makesTopic ? Future.join(aborted, positionsTopic.get()).mapEmpty() : aborted;
-    }
-
-    /** Mirrors the committed offsets of this broker's groups now, for a cut-over that a broker of an older version runs. */
-    public Future<Void> syncOffsets(String link) {
-        Promise<Void> done = ((ContextInternal) vertx.getOrCreateContext()).promise();
-        context.runOnContext(ignored -> rounds.runNow(link, true)
-                .compose(synced -> open.require(link).health().offsetErrors().stream()
-                        .findFirst()
-                        .map(error -> Future.<Void>failedFuture(new MirrorSourceException(error)))
-                        .orElseGet(Future::succeededFuture))
-                .onComplete(done));
-        return done.future();
     }
 
     // ---- admin operations

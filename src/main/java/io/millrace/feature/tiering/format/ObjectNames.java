@@ -141,11 +141,6 @@ public record ObjectNames(String prefix, String clusterId) {
         return HexFormat.of().toHexDigits(random);
     }
 
-    /** Returns the second number in an object name, which increases with each manifest of a leader epoch. */
-    public static long sequenceOf(String name) {
-        return Long.parseLong(name.split("-", 3)[1]);
-    }
-
     /** Returns the leader epoch in which an object was written, or -1 for a foreign name. */
     public static int leaderEpochOf(String name) {
         boolean ours = name.matches("\\d{10}-\\d{19}-[0-9a-f]{16}\\.(seg|manifest|piece|list)");

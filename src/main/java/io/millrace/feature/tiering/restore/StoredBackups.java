@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** The backups of compacted partitions in both formats, which a rolling upgrade leaves side by side. Confined to a thread that may block. */
+/** The backups of compacted partitions in both formats, which an upgrade from 0.1 leaves side by side. Confined to a thread that may block. */
 final class StoredBackups {
     private final Bucket bucket;
     private final Map<Integer, NodeBundles> nodes = new TreeMap<>();

@@ -10,7 +10,6 @@ import io.millrace.feature.tiering.format.ObjectNames;
 import io.millrace.feature.tiering.s3.ObjectStore.ListedObject;
 import io.millrace.feature.tiering.s3.Steps;
 import io.millrace.feature.tiering.s3.StoreFailure;
-import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.ClusterView;
@@ -25,12 +24,9 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -54,8 +50,6 @@ final class Backups {
     private final HostedPartitions directory;
     private final ClusterView cluster;
     private final TieringContext tieringContext;
-    private final Map<HostedPartition, LeaderBackup> leaders = new HashMap<>();
-    private final BooleanSupplier bundlesSupported;
     private final BundleBackups bundles;
     private final BackupCleanup cleanup;
     private final Promise<Void> ended = Promise.promise();
@@ -67,14 +61,12 @@ final class Backups {
     /** Failing backups, keyed by partition for a single log and by this object for the whole round. */
     private final StallTracker<Object> stallTracker;
 
-    /** @param standalone whether the broker runs without a cluster, and so has no feature level to wait for */
     Backups(
             Vertx vertx,
             Context control,
             HostedPartitions directory,
             ClusterView cluster,
-            TieringContext tieringContext,
-            boolean standalone) {
+            TieringContext tieringContext) {
         BackupContext backupContext = new BackupContext(
                 tieringContext.nodeId(),
                 tieringContext.store(),
@@ -83,7 +75,6 @@ final class Backups {
                 tieringContext.clock(),
                 tieringContext.random(),
                 tieringContext.mayDelete());
-        this.bundlesSupported = () -> standalone || cluster.featureLevel() >= ChangeKind.BACKUP_BUNDLES.number();
         this.bundles = new BundleBackups(backupContext);
         this.cleanup = new BackupCleanup(backupContext, bundles, tieringContext.orphanAgeMs() / 24);
         this.vertx = vertx;
@@ -132,15 +123,13 @@ final class Backups {
                 .filter(hosted -> isBackedUp(hosted) && isLed(image, hosted))
                 .collect(Collectors.toSet());
         stallTracker.keepOnly(work -> work.equals(this) || led.contains(work));
-        boolean bundled = bundlesSupported.getAsBoolean();
-        return (bundled ? inBundles(led) : oneByOne(led))
+        return inBundles(led)
                 .compose(done -> metadata())
-                .compose(done -> bundled ? cleanBundles() : Future.succeededFuture())
+                .compose(done -> cleanBundles())
                 .compose(done -> sweep());
     }
 
     private Future<Void> inBundles(Set<HostedPartition> led) {
-        leaders.clear();
         List<CommittedLog> logs =
                 led.stream().flatMap(hosted -> CommittedLog.of(hosted).stream()).toList();
         return bundles.round(logs).map(failures -> {
@@ -157,26 +146,6 @@ final class Backups {
                         node -> cluster.image().controllerId() == tieringContext.nodeId()
                                 && !cluster.image().brokers().containsKey(node)))
                 .recover(StoreFailure::deferIfRetained);
-    }
-
-    /** A log that cannot be read does not stop the others; an unavailable store does. */
-    private Future<Void> oneByOne(Set<HostedPartition> led) {
-        leaders.keySet().retainAll(led);
-        return Steps.forEach(led, hosted -> {
-            if (stopped) {
-                return Future.failedFuture("the broker is shutting down");
-            }
-            LeaderBackup leader = leaders.computeIfAbsent(hosted, first -> new LeaderBackup(hosted, tieringContext));
-            return Steps.guarded(leader::round).transform(done -> {
-                if (done.failed()
-                        && (stopped
-                                || (done.cause() instanceof StoreFailure && !StoreFailure.ofObject(done.cause())))) {
-                    return Future.failedFuture(done.cause());
-                }
-                recordResult(hosted, done.cause());
-                return Future.succeededFuture();
-            });
-        });
     }
 
     private void recordResult(HostedPartition hosted, @Nullable Throwable failure) {

@@ -90,14 +90,12 @@ public final class Tiering {
      *
      * @param control a context with a dedicated thread for the S3 connections, so that their traffic does not delay
      *     clients
-     * @param standalone whether the broker runs without a cluster
      */
     public record Dependencies(
             Vertx vertx,
             BackgroundScheduler scheduler,
             Context control,
             int nodeId,
-            boolean standalone,
             ClusterView cluster,
             MetadataCommands metadata,
             HostedPartitions directory,
@@ -184,13 +182,8 @@ public final class Tiering {
         this.checks = new RemoteSegmentVerifier(dependencies.directory(), loads, tools);
         this.scheduler = new TieringScheduler(
                 dependencies.vertx(), control, dependencies.directory(), dependencies.cluster(), tools, checks);
-        this.backups = new Backups(
-                dependencies.vertx(),
-                control,
-                dependencies.directory(),
-                dependencies.cluster(),
-                tools,
-                dependencies.standalone());
+        this.backups =
+                new Backups(dependencies.vertx(), control, dependencies.directory(), dependencies.cluster(), tools);
     }
 
     private TransferThrottle throttle(LongSupplier bytesPerSecond) {

@@ -7,7 +7,6 @@ import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.kafka.api.ApiTable;
 import io.millrace.kafka.api.RequiredPermission;
 import io.millrace.metadata.service.TopicService;
-import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 
@@ -18,21 +17,15 @@ import org.apache.kafka.common.protocol.ApiKeys;
 public final class StreamsApis {
     private StreamsApis() {}
 
-    /**
-     * Adds the streams group handlers.
-     *
-     * @param known whether every broker that may coordinate a group supports streams groups
-     */
-    public static void addTo(ApiTable.Builder apis, GroupService groups, TopicService topics, BooleanSupplier known) {
-        apis.addConditional(
-                        known,
+    /** Adds the streams group handlers. */
+    public static void addTo(ApiTable.Builder apis, GroupService groups, TopicService topics) {
+        apis.add(
                         ApiKeys.STREAMS_GROUP_HEARTBEAT,
                         0,
                         1,
                         RequiredPermission.on(READ, GROUP, StreamsGroupHeartbeatRequestData::groupId),
                         new StreamsGroupHeartbeatHandler(groups, new ApplicationTopics(topics)))
-                .addConditional(
-                        known,
+                .add(
                         ApiKeys.STREAMS_GROUP_DESCRIBE,
                         0,
                         1,

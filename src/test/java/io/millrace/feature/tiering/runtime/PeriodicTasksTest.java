@@ -43,7 +43,6 @@ class PeriodicTasksTest {
                             Schedulers.on(vertx),
                             vertx.getOrCreateContext(),
                             1,
-                            true,
                             throwing(ClusterView.class),
                             throwing(MetadataCommands.class),
                             new HostedPartitions(),

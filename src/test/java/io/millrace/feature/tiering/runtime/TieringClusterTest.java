@@ -112,7 +112,6 @@ class TieringClusterTest {
                         Schedulers.on(node.vertx),
                         node.vertx.getOrCreateContext(),
                         id,
-                        false,
                         node.cluster(),
                         nodes.metadata(id),
                         node.directory(),

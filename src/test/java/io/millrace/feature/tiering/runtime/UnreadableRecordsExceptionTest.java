@@ -92,7 +92,6 @@ class UnreadableRecordsExceptionTest {
                         Schedulers.on(node.vertx),
                         node.vertx.getOrCreateContext(),
                         1,
-                        false,
                         node.cluster(),
                         nodes.metadata(1),
                         node.directory(),
