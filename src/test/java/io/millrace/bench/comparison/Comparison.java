@@ -78,7 +78,7 @@ public final class Comparison implements AutoCloseable {
                 complete = false;
             }
         }
-        progress("done");
+        progress("done with " + options.rows().size() + " rows, " + (complete ? "none" : "some") + " failed");
         OUT.println(describeRun() + "\n" + diskDescription + "\n");
         OUT.print(table);
         return complete;
