@@ -75,6 +75,16 @@ public final class ConfigPage {
             | A config for Kafka's internals or ZooKeeper, an obsolete one, or a vendor's, such as `confluent.*` | A warning with the reason |
             | Any other name in an environment variable, or in the image's mounted file | A warning, unless it is a `MILLRACE_*` variable that resembles no config |
             | Any other name in `--config` or `--set` | An error that suggests the closest match. Among Kafka's own configs, a name that is neither a typo nor related to security only causes a warning. |
+
+            ## Reasons for defaults
+
+            The CPU times were measured on two cores when each default was chosen. [Design decisions](inside/choices.md#jvm-settings) explains the JVM options.
+
+            | Default | Reason |
+            | --- | --- |
+            | `socket.send.buffer.bytes=102400` | Fetches of 1 MB take 0.17 CPU seconds per GB, and 0.5 with the OS default. |
+            | `socket.receive.buffer.bytes=-1` | Receiving produce requests takes 0.2 CPU seconds per GB, and 0.35 with 100 KB. |
+            | `replication.transport=auto` | Three brokers take 35 CPU seconds per GB in total with dedicated sockets, and 56 with the event bus. |
             """;
 
     private ConfigPage() {}
