@@ -43,8 +43,14 @@ public record ClusterImage(
     /** Key of the cluster-wide dynamic default in {@link DynamicConfigs#brokers}. */
     public static final int CLUSTER_DEFAULT = -1;
 
+    /**
+     * The broker ID under whose configs the metadata log stores revoked sessions. Older versions retain and ignore them,
+     * so logging out works before all brokers are upgraded. It is never a key in {@link DynamicConfigs#brokers}.
+     */
+    public static final int REVOKED_SESSIONS = -2;
+
     /** Key in {@link DynamicConfigs#brokers} of the values that replace built-in defaults. Users cannot alter them. */
-    public static final int RECORDED_DEFAULTS = -2;
+    public static final int RECORDED_DEFAULTS = -3;
 
     /** Creates an image without mirrors. */
     public ClusterImage(

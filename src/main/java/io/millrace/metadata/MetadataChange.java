@@ -83,6 +83,9 @@ public sealed interface MetadataChange {
     /** Replaces the dynamic configs of a broker, or the cluster-wide defaults. */
     record BrokerConfigChanged(int nodeId, Map<String, String> overrides) implements MetadataChange {
         public BrokerConfigChanged {
+            if (nodeId == ClusterImage.REVOKED_SESSIONS) {
+                throw new IllegalArgumentException("Broker ID " + nodeId + " is reserved for revoked sessions");
+            }
             overrides = Map.copyOf(overrides);
         }
 

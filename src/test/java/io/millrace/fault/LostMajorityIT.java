@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -36,8 +37,16 @@ class LostMajorityIT {
         try (FatJarCluster cluster = new FatJarCluster(home, 3, Map.of())) {
             cluster.start(1, 2, 3);
             cluster.createTopics(
-                    new NewTopic("orders", 2, (short) 3), new NewTopic("single", Map.of(0, List.of(1), 1, List.of(3))));
+                    new NewTopic("orders", Optional.of(2), Optional.empty()),
+                    new NewTopic("single", Map.of(0, List.of(1), 1, List.of(3))));
             cluster.awaitInSync("orders");
+            assertThat(FatJarCluster.toldBy(cluster.node(3), List.of("orders"))
+                            .topics()
+                            .find("orders")
+                            .partitions())
+                    .as("the default replication factor of a new cluster")
+                    .allSatisfy(
+                            partition -> assertThat(partition.replicaNodes()).containsOnly(1, 2, 3));
             produce(cluster, 0, RECORDS);
             String data = cluster.node(3).logDir().toString();
             cluster.node(3).process().kill();

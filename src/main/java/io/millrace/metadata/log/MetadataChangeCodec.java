@@ -2,6 +2,7 @@ package io.millrace.metadata.log;
 
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ChangeKind;
+import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.BrokerConfigChanged;
 import io.millrace.metadata.MetadataChange.BrokerRegistered;
@@ -50,12 +51,6 @@ final class MetadataChangeCodec {
     private static final byte BROKER_UNREGISTERED = 17;
     private static final byte CONTROLLER_ELECTED = 18;
     private static final byte GROUP_CONFIG_CHANGED = 19;
-
-    /**
-     * Revoked sessions are stored as the configs of a node ID that cannot exist. Older versions retain and ignore them,
-     * so logging out works before all brokers are upgraded.
-     */
-    private static final int SESSIONS_NODE_ID = -2;
 
     private MetadataChangeCodec() {}
 
@@ -109,7 +104,7 @@ final class MetadataChangeCodec {
             Fields.writeConfigs(out, config.overrides());
         } else if (change instanceof SessionsRevoked sessions) {
             out.writeByte(BROKER_CONFIG_CHANGED);
-            out.writeInt(SESSIONS_NODE_ID);
+            out.writeInt(ClusterImage.REVOKED_SESSIONS);
             Fields.writeConfigs(out, SessionFields.toConfigs(sessions.revoked()));
         } else if (change instanceof GroupConfigChanged config) {
             out.writeByte(GROUP_CONFIG_CHANGED);
@@ -169,7 +164,7 @@ final class MetadataChangeCodec {
             case BROKER_CONFIG_CHANGED -> {
                 int node = in.readInt();
                 Map<String, String> configs = Fields.readConfigs(in);
-                yield node == SESSIONS_NODE_ID
+                yield node == ClusterImage.REVOKED_SESSIONS
                         ? new SessionsRevoked(SessionFields.fromConfigs(configs))
                         : new BrokerConfigChanged(node, configs);
             }

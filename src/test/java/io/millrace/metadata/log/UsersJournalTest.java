@@ -3,6 +3,7 @@ package io.millrace.metadata.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.Secret;
+import io.millrace.common.config.BrokerConfig;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.ImportedKafkaMetadata;
 import io.millrace.metadata.KafkaRecord;
@@ -11,6 +12,7 @@ import io.millrace.metadata.MetadataChange.KafkaImported;
 import io.millrace.metadata.MetadataChange.SessionsRevoked;
 import io.millrace.metadata.MetadataChange.SharedSecretSet;
 import io.millrace.metadata.MetadataChange.UserChanged;
+import io.millrace.metadata.controller.DefaultReplication;
 import io.millrace.metadata.controller.security.UserChange;
 import io.millrace.metadata.controller.security.UserDecisions;
 import io.millrace.security.login.ScramCredential;
@@ -77,6 +79,21 @@ class UsersJournalTest {
         MetadataChangeCodec.write(
                 new DataOutputStream(written), new SessionsRevoked(users(state).revokedSessions()));
         assertThat(written.toByteArray()).as("settings of node -2").startsWith(8, -1, -1, -1, -2);
+    }
+
+    @Test
+    void recordedDefaultsAndRevokedSessionsAreStoredSeparately() throws IOException {
+        ClusterState empty = ClusterState.empty(1);
+        ClusterState revoked = empty.apply(
+                UserDecisions.revokeSessions(empty, "user ann", 100, 0).changes());
+
+        ClusterState replayed = revoked.apply(copy(List.of(DefaultReplication.set(3))));
+
+        for (ClusterState state : List.of(replayed, empty.apply(copy(replayed.toChanges())))) {
+            assertThat(DefaultReplication.of(BrokerConfig.defaults(), state.image()))
+                    .isEqualTo(3);
+            assertThat(users(state).revokedSessions()).isEqualTo(users(revoked).revokedSessions());
+        }
     }
 
     @Test
