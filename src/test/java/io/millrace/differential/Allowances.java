@@ -11,6 +11,13 @@ import java.util.Optional;
 /** The rows of the manual that a sequence can run into. {@code AllowancesTest} checks that each row exists. */
 final class Allowances {
     static final List<Allowance> ALL = List.of(
+            Allowance.of("can omit aborted transactions", FIELD, "fetch", "unusedAbort.*: listed / absent"),
+            Allowance.of("instead of null", FIELD, "fetch", "unusedAbort.*: null / absent"),
+            Allowance.of(
+                    "A batch that the broker compresses with Snappy",
+                    FIELD,
+                    "record-config set=compression.type:snappy.*; fetch[^;]*(bytes=200|session=next)",
+                    "(batch|record)\\[.*: absent / .*"),
             Allowance.of(
                     "A lookup by timestamp continues in the next segment",
                     STEP,

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.utils.Utils;
@@ -104,6 +105,13 @@ final class Brokers implements AutoCloseable {
         }
         kafka.terminate(STOP_TIMEOUT);
         start();
+    }
+
+    /** Prints the output of a broker that has exited, which explains why a run could not continue. */
+    void printExited() {
+        Stream.of(kafka.process(), millrace.process())
+                .filter(process -> !process.isAlive())
+                .forEach(process -> System.out.println(process.story()));
     }
 
     int restarts() {

@@ -8,27 +8,32 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Runs one sequence on both brokers, step by step, until it ends, differs or needs a restart. */
 final class Comparison {
     static final String RESTART = "restart";
 
-    /** How long a read may differ before that counts. A longer lag is a difference that does not repeat. */
-    private static final Duration READ_LAG = Duration.ofSeconds(1);
+    /** How often a read that differs is repeated. Unlike a deadline, a count is not used up by one slow response. */
+    private static final int READ_RETRIES = 4;
+
+    private static final Duration READ_BACKOFF = Duration.ofMillis(250);
 
     private final List<Step> steps;
     private final Session kafka;
     private final Session millrace;
     private final Coverage coverage;
+    private final Consumer<Difference> onDifference;
     private Optional<Difference> difference = Optional.empty();
     private int position;
 
-    Comparison(Brokers brokers, List<Step> steps, Coverage coverage) {
+    Comparison(Brokers brokers, List<Step> steps, Coverage coverage, Consumer<Difference> onDifference) {
         List<Session> sessions = brokers.newSessions();
         this.kafka = sessions.get(0);
         this.millrace = sessions.get(1);
         this.steps = steps;
         this.coverage = coverage;
+        this.onDifference = onDifference;
     }
 
     /** Returns false if it has stopped at a restart. The caller then restarts the brokers and calls it again. */
@@ -57,9 +62,8 @@ final class Comparison {
 
     /** Returns whether both brokers still have the same state. */
     private boolean compare(Step step) {
-        long deadlineNanos = System.nanoTime() + READ_LAG.toNanos();
         boolean readOnly = Operation.named(step.operation()).readOnly();
-        while (true) {
+        for (int retries = 0; ; retries++) {
             Observation expected = kafka.run(step);
             List<Difference.Field> unlisted = new ArrayList<>();
             Set<Allowance> used = new HashSet<>();
@@ -73,14 +77,15 @@ final class Comparison {
                 coverage.count(step, expected, used);
                 return !diverged;
             }
-            if (!readOnly || System.nanoTime() > deadlineNanos) {
+            if (!readOnly || retries == READ_RETRIES) {
                 // An error code explains the other fields, so it comes first.
                 unlisted.sort(Comparator.comparing(field -> !field.path().endsWith("rrorCode")));
                 difference =
                         Optional.of(new Difference(Step.parseAll(Step.print(steps.subList(0, position))), unlisted));
+                difference.ifPresent(onDifference);
                 return false;
             }
-            Await.passing(READ_LAG.dividedBy(4));
+            Await.passing(READ_BACKOFF);
         }
     }
 }

@@ -40,41 +40,58 @@ public final class DifferentialSearch {
         this.brokers = brokers;
     }
 
-    /** Arguments: a directory, and either a duration and the first seed, or the steps to replay. */
+    /** Arguments: a directory, and either a duration and the first seed, or the sequences to replay, one per line. */
     public static void main(String[] args) throws Exception {
         boolean passed;
         try (Brokers brokers = new Brokers(Path.of(args[0]))) {
             brokers.start();
             DifferentialSearch search = new DifferentialSearch(brokers);
-            if (args.length == 2) {
-                Optional<Difference> difference = search.replay(Step.parseAll(args[1]));
-                if (difference.isEmpty() && brokers.restarts() > 0) {
-                    search.kill = false;
-                    difference = search.replay(Step.parseAll(args[1]));
-                }
-                System.out.println(
-                        difference.map(found -> "DIFFERENCE\n" + found).orElse("No unlisted difference."));
-                passed = difference.isEmpty();
-            } else {
-                long endNanos = System.nanoTime()
-                        + Duration.parse("PT" + args[1].toUpperCase(Locale.ROOT))
-                                .toNanos();
-                long seed = Long.parseLong(args[2]);
-                int rounds = 0;
-                do {
-                    if (++rounds % ROUNDS_PER_BROKERS == 0) {
-                        brokers.replace();
-                    }
-                    search.round(seed, SEQUENCES_PER_ROUND, endNanos);
-                    seed += SEQUENCES_PER_ROUND;
-                } while (System.nanoTime() < endNanos);
-                System.out.print(search.coverage);
-                System.out.printf("Did not repeat: %d %s%n", search.unrepeated.size(), search.unrepeated);
-                System.out.printf("Unlisted differences: %d %s%n", search.confirmed.size(), search.confirmed.keySet());
-                passed = search.differences().isEmpty();
-            }
+            passed = args.length == 2
+                    ? search.replayAndPrint(args[1])
+                    : search.search(Duration.parse("PT" + args[1].toUpperCase(Locale.ROOT)), Long.parseLong(args[2]));
         }
         System.exit(passed ? 0 : 1);
+    }
+
+    private boolean search(Duration duration, long firstSeed) throws IOException, InterruptedException {
+        long endNanos = System.nanoTime() + duration.toNanos();
+        long seed = firstSeed;
+        int rounds = 0;
+        do {
+            if (++rounds % ROUNDS_PER_BROKERS == 0) {
+                brokers.replace();
+            }
+            try {
+                round(seed, SEQUENCES_PER_ROUND, endNanos);
+            } finally {
+                brokers.printExited();
+            }
+            seed += SEQUENCES_PER_ROUND;
+        } while (System.nanoTime() < endNanos);
+        System.out.print(coverage);
+        System.out.printf("Did not repeat: %d %s%n", unrepeated.size(), unrepeated);
+        System.out.printf("Unlisted differences: %d %s%n", confirmed.size(), confirmed.keySet());
+        return confirmed.isEmpty();
+    }
+
+    /** A sequence with a restart runs twice: with Millrace killed, and with a clean shutdown. */
+    private boolean replayAndPrint(String lines) {
+        List<String> all = lines.lines().filter(line -> !line.isBlank()).toList();
+        List<Optional<Difference>> results =
+                new ArrayList<>(replayAll(all.stream().map(Step::parseAll).toList()));
+        kill = false;
+        results.addAll(replayAll(all.stream()
+                .map(Step::parseAll)
+                .filter(steps ->
+                        steps.stream().anyMatch(step -> step.operation().equals(Comparison.RESTART)))
+                .toList()));
+        List<String> found = results.stream()
+                .flatMap(Optional::stream)
+                .map(difference -> "DIFFERENCE\n" + difference)
+                .distinct()
+                .toList();
+        System.out.println(found.isEmpty() ? "No unlisted difference." : String.join("\n", found));
+        return found.isEmpty();
     }
 
     Collection<Difference> differences() {
@@ -91,7 +108,12 @@ public final class DifferentialSearch {
         List<Comparison> waiting = new CopyOnWriteArrayList<>();
         inParallel(LongStream.range(firstSeed, firstSeed + count).boxed().toList(), seed -> {
             if (System.nanoTime() - endNanos < 0) {
-                Comparison comparison = new Comparison(brokers, Scenario.sequence(seed), coverage);
+                Comparison comparison = new Comparison(
+                        brokers,
+                        Scenario.sequence(seed),
+                        coverage,
+                        found ->
+                                System.out.println("CANDIDATE from seed " + seed + ": " + found.kind() + "\n" + found));
                 comparisons.add(comparison);
                 if (!comparison.advance()) {
                     waiting.add(comparison);
@@ -113,14 +135,11 @@ public final class DifferentialSearch {
         List<Difference> candidates = found.stream()
                 .filter(difference -> !confirmed.containsKey(difference.kind()))
                 .toList();
-        List<Comparison> replays = candidates.stream()
-                .map(difference -> new Comparison(brokers, difference.steps(), new Coverage()))
-                .toList();
-        finish(advance(replays));
+        List<Optional<Difference>> replays =
+                replayAll(candidates.stream().map(Difference::steps).toList());
         for (int i = 0; i < candidates.size(); i++) {
             Difference first = candidates.get(i);
             if (replays.get(i)
-                    .difference()
                     .filter(again -> again.kind().equals(first.kind()))
                     .isEmpty()) {
                 unrepeated.add(first.kind());
@@ -134,9 +153,16 @@ public final class DifferentialSearch {
     }
 
     private Optional<Difference> replay(List<Step> steps) {
-        Comparison comparison = new Comparison(brokers, steps, new Coverage());
-        finish(advance(List.of(comparison)));
-        return comparison.difference();
+        return replayAll(List.of(steps)).get(0);
+    }
+
+    /** Returns the result of each sequence, in their order. The sequences share their restarts. */
+    List<Optional<Difference>> replayAll(List<List<Step>> all) {
+        List<Comparison> replays = all.stream()
+                .map(steps -> new Comparison(brokers, steps, new Coverage(), found -> {}))
+                .toList();
+        finish(advance(replays));
+        return replays.stream().map(Comparison::difference).toList();
     }
 
     /** Restarts the brokers until all comparisons that wait for a restart have ended. */

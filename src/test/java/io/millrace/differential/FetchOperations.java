@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.StreamSupport;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
@@ -65,7 +66,7 @@ final class FetchOperations {
             request.setSessionId(continues ? session.fetchSessionId : 0)
                     .setSessionEpoch(continues ? session.fetchSessionEpoch + step.rareInt("session-epoch", 0, 1) : 0);
         }
-        FetchResponseData response = session.call(request, version, FetchResponseData.class);
+        FetchResponseData response = session.query(request, version, FetchResponseData.class);
         if (request.sessionEpoch() >= 0 && response.errorCode() == 0) {
             session.fetchSessionId = response.sessionId();
             session.fetchSessionEpoch = request.sessionEpoch() + 1;
@@ -73,12 +74,35 @@ final class FetchOperations {
         }
         for (var topicResponse : response.responses()) {
             for (PartitionData data : topicResponse.partitions()) {
+                if (request.isolationLevel() == 1 && data.errorCode() == 0) {
+                    separateUnusedAborts(session, data);
+                }
                 for (RecordBatch batch : FetchResponse.recordsOrFail(data).batches()) {
                     session.observe("batch[" + batch.baseOffset() + "]", Batches.describe(session, batch));
                     batch.forEach(record -> session.observe(
                             "record[" + record.offset() + "]", Batches.describe(session, batch, record)));
                 }
             }
+        }
+        session.observe(response, version);
+    }
+
+    /** Moves aborted transactions that cannot affect the returned records to their own path, so that an allowance can name them. */
+    private static void separateUnusedAborts(Session session, PartitionData data) {
+        long lastOffset = StreamSupport.stream(
+                        FetchResponse.recordsOrFail(data).batches().spliterator(), false)
+                .mapToLong(RecordBatch::lastOffset)
+                .max()
+                .orElse(-1);
+        if (data.abortedTransactions() != null) {
+            var unused = data.abortedTransactions().stream()
+                    .filter(txn -> txn.firstOffset() > lastOffset)
+                    .toList();
+            unused.forEach(txn -> session.observe("unusedAbort[" + txn.firstOffset() + "]", "listed"));
+            data.abortedTransactions().removeAll(unused);
+        } else if (lastOffset < 0) {
+            session.observe("unusedAbort", "null");
+            data.setAbortedTransactions(List.of());
         }
     }
 

@@ -47,6 +47,7 @@ final class Session implements AutoCloseable {
     private final String prefix;
     private final long startMs;
     private final Map<String, String> aliases = new HashMap<>();
+    private final Map<String, Integer> creationsByTopic = new HashMap<>();
     private Observation observation = new Observation(this::normalize);
     private @Nullable WireClient connection;
     private int counter;
@@ -97,8 +98,11 @@ final class Session implements AutoCloseable {
                 .putLong(id.getMostSignificantBits())
                 .putLong(id.getLeastSignificantBits())
                 .array();
-        aliases.put(id.toString(), topic);
-        aliases.put(Base64.getEncoder().encodeToString(bytes), topic);
+        // A fetch session can hold the IDs of a deleted topic and of its successor.
+        int creation = creationsByTopic.merge(topic, 1, Integer::sum);
+        String alias = creation == 1 ? topic : topic + "~" + creation;
+        aliases.put(id.toString(), alias);
+        aliases.put(Base64.getEncoder().encodeToString(bytes), alias);
     }
 
     /** Gives a value that the broker chose a name that is the same on both brokers. */
