@@ -398,6 +398,18 @@ class ClassicGroupTest {
     }
 
     @Test
+    void loadsTheLatestProtocolAndSubscriptionOfAMember() {
+        formGroup(first.with(protocol("range", "orders"), protocol("sticky", "orders")));
+        formGroup(first.with(protocol("sticky", "orders")));
+        formGroup(first.with(protocol("sticky", "payments")));
+        var before = driver.send(new DescribeGroup(GROUP)).reply();
+
+        driver.failOver();
+
+        assertThat(driver.send(new DescribeGroup(GROUP)).reply()).isEqualTo(before);
+    }
+
+    @Test
     void expiresMembersThatDoNotComeBackAfterAFailover() {
         formGroup(first);
         driver.failOver();

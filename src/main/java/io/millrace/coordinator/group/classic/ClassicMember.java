@@ -242,6 +242,12 @@ public final class ClassicMember {
                 withAssignment);
     }
 
+    /** Returns whether a stored member has this member's protocol, subscription and timeouts. */
+    boolean matches(ClassicGroupSnapshot.Member stored, String protocolName) {
+        return protocols.stream().anyMatch(protocol -> protocol.name().equals(protocolName))
+                && snapshot(protocolName, stored.assignment()).equals(stored);
+    }
+
     long heapBytes() {
         return GroupSizes.ofMember(id, instanceId, client)
                 + GroupSizes.ofProtocols(protocols)

@@ -91,7 +91,10 @@ public final class ClassicMembers {
         }
     }
 
-    /** Restores the members of a stored generation. Existing members are left unchanged. */
+    /**
+     * Restores the members of a stored generation. A member that matches its record is kept, with its pending responses
+     * and its other protocols. During replay, a member from an earlier generation can be outdated, and is replaced.
+     */
     void restore(List<ClassicGroupSnapshot.Member> stored, String protocolName, String newLeaderId) {
         Map<String, ClassicMember> before = Map.copyOf(byId);
         before.values().forEach(member -> heapBytes -= member.heapBytes());
@@ -99,7 +102,9 @@ public final class ClassicMembers {
         idsByInstance.clear();
         for (ClassicGroupSnapshot.Member snapshot : stored) {
             ClassicMember kept = before.get(snapshot.memberId());
-            ClassicMember member = kept == null ? ClassicMember.stored(snapshot, protocolName) : kept;
+            ClassicMember member = kept != null && kept.matches(snapshot, protocolName)
+                    ? kept
+                    : ClassicMember.stored(snapshot, protocolName);
             member.assign(snapshot.assignment());
             add(member);
         }
