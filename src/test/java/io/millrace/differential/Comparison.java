@@ -44,8 +44,8 @@ final class Comparison {
             while (comparable && position < steps.size()) {
                 Step step = steps.get(position++);
                 if (step.operation().equals(RESTART)) {
-                    kafka.restarted = true;
-                    millrace.restarted = true;
+                    kafka.onRestart();
+                    millrace.onRestart();
                     return false;
                 }
                 comparable = compare(step);

@@ -21,6 +21,7 @@ final class Producer {
 
     private final Map<String, List<Sent>> sentByPartition = new HashMap<>();
     private final Set<Attempt> accepted = new HashSet<>();
+    private final Set<Attempt> acceptedBeforeRestart = new HashSet<>();
     private final Set<Attempt> rejected = new HashSet<>();
     long id = -1;
     short epoch = -1;
@@ -50,14 +51,22 @@ final class Producer {
         (success ? accepted : rejected).add(attempt);
     }
 
+    /** A broker forgets rejected batches. It can also forget the producer, whose next batch is then its first. */
+    void onRestart() {
+        acceptedBeforeRestart.addAll(accepted);
+        accepted.clear();
+        rejected.clear();
+    }
+
     /** Describes a batch by its place among the earlier ones. Empty for the batch that is due. */
     String classify(Attempt attempt, int nextSequence) {
-        if (accepted.contains(attempt)) {
+        if (accepted.contains(attempt) || acceptedBeforeRestart.contains(attempt)) {
             return "retry";
         }
         if (accepted.stream().noneMatch(attempt::hasSameWriter)
                 && rejected.stream()
                         .anyMatch(first -> first.hasSameWriter(attempt)
+                                && !acceptedBeforeRestart.contains(first)
                                 && first.epoch == attempt.epoch
                                 && first.sequence < attempt.sequence)) {
             return "overtaking";

@@ -73,6 +73,11 @@ final class Session implements AutoCloseable {
         return observation;
     }
 
+    void onRestart() {
+        restarted = true;
+        producers.values().forEach(Producer::onRestart);
+    }
+
     /** The name of a topic, group or transactional ID, which no other sequence uses. */
     String name(String shortName) {
         return prefix + shortName;
