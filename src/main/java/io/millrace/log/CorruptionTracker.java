@@ -1,5 +1,6 @@
 package io.millrace.log;
 
+import io.millrace.log.checkpoint.MissingRecordsMarker;
 import io.millrace.log.segment.LogSegment;
 import io.millrace.log.segment.SegmentFile;
 import java.io.IOException;

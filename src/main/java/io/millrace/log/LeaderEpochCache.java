@@ -50,7 +50,7 @@ public final class LeaderEpochCache {
     }
 
     /** Reads {@code file}, which may be missing. Throws {@code CheckpointFile.Damaged} if it is corrupt. */
-    static LeaderEpochCache load(Path file) throws IOException {
+    public static LeaderEpochCache load(Path file) throws IOException {
         List<String> lines = CheckpointFile.readLines(file);
         Entry[] entries = new Entry[lines.size()];
         for (int index = 0; index < entries.length; index++) {
@@ -96,7 +96,7 @@ public final class LeaderEpochCache {
     }
 
     /** As {@link #assign} for records that are already in the log. The file is written once the log is loaded. */
-    void assignRecovered(int leaderEpoch, long startOffset) {
+    public void assignRecovered(int leaderEpoch, long startOffset) {
         Entry[] next = with(leaderEpoch, startOffset);
         writeDeferred |= next != entries;
         entries = next;
@@ -124,7 +124,7 @@ public final class LeaderEpochCache {
      * Removes the epochs that start beyond the end of a log that is being loaded. One that starts at the end stays, because elections
      * compare it. Succeeds on a full disk.
      */
-    void removeEpochsAfter(long logEndOffset) {
+    public void removeEpochsAfter(long logEndOffset) {
         starting = true;
         replaceOrDefer(before(logEndOffset + 1));
     }
@@ -211,13 +211,13 @@ public final class LeaderEpochCache {
     }
 
     /** Any thread. */
-    OptionalInt latestEpoch() {
+    public OptionalInt latestEpoch() {
         Entry[] now = entries;
         return now.length == 0 ? OptionalInt.empty() : OptionalInt.of(now[now.length - 1].leaderEpoch);
     }
 
     /** Any thread. */
-    OptionalInt epochOf(long offset) {
+    public OptionalInt epochOf(long offset) {
         Entry[] now = entries;
         for (int index = now.length - 1; index >= 0; index--) {
             if (now[index].startOffset <= offset) {
@@ -231,7 +231,7 @@ public final class LeaderEpochCache {
      * Returns the expected epoch if a batch's epoch contradicts this cache, otherwise empty. A batch without an epoch,
      * as written by older Kafka versions, never contradicts it. Any thread.
      */
-    OptionalInt expectedEpochIfMismatch(RecordBatch batch) {
+    public OptionalInt expectedEpochIfMismatch(RecordBatch batch) {
         OptionalInt due = epochOf(batch.baseOffset());
         boolean agrees = due.isEmpty()
                 || batch.leaderEpoch() == RecordBatch.NO_LEADER_EPOCH
@@ -296,7 +296,7 @@ public final class LeaderEpochCache {
     }
 
     /** Removes the epochs that end at or before {@code startOffset}. The epoch that contains it then starts there. */
-    void truncateFromStart(long startOffset) throws IOException {
+    public void truncateFromStart(long startOffset) throws IOException {
         Entry[] now = entries;
         int covering = now.length - 1;
         while (covering >= 0 && now[covering].startOffset > startOffset) {
@@ -315,7 +315,7 @@ public final class LeaderEpochCache {
         }
     }
 
-    void clear() {
+    public void clear() {
         if (entries.length > 0) {
             replaceOrDefer(new Entry[0]);
         }

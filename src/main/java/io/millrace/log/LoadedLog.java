@@ -13,7 +13,7 @@ import java.util.OptionalLong;
  *
  * @param firstMissing the first offset that the log has lost; normally empty
  */
-record LoadedLog(
+public record LoadedLog(
         TopicPartition topicPartition,
         TopicId topicId,
         Path directory,

@@ -6,6 +6,8 @@ import io.millrace.common.concurrent.BackgroundBudget;
 import io.millrace.common.memory.HeapAccount;
 import io.millrace.common.memory.HeapBudget;
 import io.millrace.common.memory.HeapUse;
+import io.millrace.log.checkpoint.Checkpoints;
+import io.millrace.log.checkpoint.RecoveryBacklog;
 import io.millrace.log.file.DeletionQueue;
 import io.millrace.log.file.FileOpener;
 import io.millrace.log.file.OpenFiles;
@@ -58,7 +60,7 @@ public record LogEnvironment(
     }
 
     /** An empty producer state for a log. */
-    ProducerStateManager newProducers(TopicPartition partition, Path directory) {
+    public ProducerStateManager newProducers(TopicPartition partition, Path directory) {
         return new ProducerStateManager(partition, directory, producerIdExpirationMs, producerMemory);
     }
 

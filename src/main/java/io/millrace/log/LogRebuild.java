@@ -21,7 +21,7 @@ import java.util.Optional;
  *
  * <p>Confined to the loading worker or the partition's owner.
  */
-final class LogRebuild {
+public final class LogRebuild {
     private LogRebuild() {}
 
     /**
@@ -30,7 +30,7 @@ final class LogRebuild {
      *
      * @return the offset after its last batch, or its base offset if it is empty
      */
-    static long resume(LogSegment segment, ByteBuffer window) throws IOException {
+    public static long resume(LogSegment segment, ByteBuffer window) throws IOException {
         segment.beginRescan();
         try {
             return rescan(segment, window);
@@ -62,7 +62,7 @@ final class LogRebuild {
         return nextOffset;
     }
 
-    static long firstTimestampMs(LogSegment segment, ByteBuffer window) throws IOException {
+    public static long firstTimestampMs(LogSegment segment, ByteBuffer window) throws IOException {
         ByteBuffer header = window.slice(0, RecordBatch.HEADER_BYTES); // Limits the window to a single header.
         BatchCursor cursor =
                 new BatchCursor(segment.records(), 0, segment.records().sizeBytes(), header);
@@ -78,7 +78,7 @@ final class LogRebuild {
      *
      * @param segments in offset order
      */
-    static void rebuildProducerState(
+    public static void rebuildProducerState(
             ProducerStateManager rebuildProducerState,
             List<LogSegment> segments,
             long logStartOffset,

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /** Seals the active segment and starts a new one. Owned by the partition's context. */
-final class LogRoller {
+public final class LogRoller {
     private final LogState state;
 
     LogRoller(LogState state) {
@@ -76,7 +76,7 @@ final class LogRoller {
     }
 
     /** Creates an empty active segment and its log file. */
-    static LogSegment create(
+    public static LogSegment create(
             LogEnvironment environment, Path directory, long baseOffset, TopicConfig config, long nowMs)
             throws IOException {
         LogSegment segment = newSegment(environment, directory, baseOffset, config, nowMs);

@@ -99,7 +99,7 @@ public final class LogState {
         this.topicId = topicId;
     }
 
-    LogEnvironment environment() {
+    public LogEnvironment environment() {
         return environment;
     }
 

@@ -39,7 +39,7 @@ public final class PartitionLog {
     private final OptionalLong firstMissing;
     private volatile long fullyReplicatedOffset;
 
-    PartitionLog(LoadedLog loaded, TopicConfig config, LogEnvironment environment) {
+    public PartitionLog(LoadedLog loaded, TopicConfig config, LogEnvironment environment) {
         firstMissing = loaded.firstMissing();
         components = LogComponents.of(loaded, config, environment);
     }

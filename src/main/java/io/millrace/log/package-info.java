@@ -1,5 +1,5 @@
 /**
- * The log of one partition: append, read, flush, recovery, retention and truncation, with a single owner per log. Plain
+ * The log of one partition: append, read, flush, retention and truncation, with a single owner per log. Plain
  * Java on file channels. Pure. May use common.
  */
 @NullMarked

@@ -3,6 +3,7 @@ package io.millrace.metadata;
 import io.millrace.common.Invariants;
 import io.millrace.common.Secret;
 import io.millrace.common.TopicId;
+import io.millrace.metadata.imported.ImportedKafkaMetadata;
 import io.millrace.metadata.move.MoveRegistration;
 import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.ResourcePattern;

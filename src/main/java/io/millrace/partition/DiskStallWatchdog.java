@@ -3,6 +3,7 @@ package io.millrace.partition;
 import io.millrace.common.PartitionId;
 import io.millrace.common.StallCounter;
 import io.millrace.common.text.Amounts;
+import io.millrace.partition.waiting.FileIoTracker;
 import io.vertx.core.Vertx;
 import java.util.HashMap;
 import java.util.Map;

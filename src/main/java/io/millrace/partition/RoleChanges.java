@@ -5,6 +5,7 @@ import io.millrace.log.PartitionLog;
 import io.millrace.metadata.RemoteLogRange;
 import io.millrace.partition.flush.StorageHealth;
 import io.millrace.partition.role.PartitionLeadership;
+import io.millrace.partition.role.RemoteLogAlignment;
 import io.millrace.partition.role.ReplicaState;
 import java.io.IOException;
 import java.util.Optional;

@@ -1,5 +1,7 @@
 package io.millrace.partition;
 
+import io.millrace.partition.transaction.VerificationRequest;
+
 /**
  * Verifies with the transaction coordinator that a partition belongs to a transaction. Implementations must be
  * thread-safe.

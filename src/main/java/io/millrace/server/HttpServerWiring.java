@@ -20,7 +20,7 @@ import io.millrace.http.server.HttpServerState;
 import io.millrace.http.server.HttpTls;
 import io.millrace.http.server.HttpVerticle;
 import io.millrace.http.server.RestartChecks;
-import io.millrace.kafka.net.TlsPort;
+import io.millrace.kafka.net.security.TlsPort;
 import io.millrace.log.directory.LogManager.LogDirState;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.service.UserService;

@@ -30,19 +30,19 @@ import java.util.function.Function;
 
 /** One log in a directory of its own, with what a test does to it all the time. */
 public final class LogFixture implements AutoCloseable {
-    static final TopicPartition PARTITION = new TopicPartition("orders", 0);
+    public static final TopicPartition PARTITION = new TopicPartition("orders", 0);
     static final TopicId TOPIC_ID = new TopicId(1, 2);
-    static final int PAGE_BYTES = 4096;
-    static final long START_MS = 1_700_000_000_000L;
+    public static final int PAGE_BYTES = 4096;
+    public static final long START_MS = 1_700_000_000_000L;
 
-    final ManualClock clock = new ManualClock(START_MS);
+    public final ManualClock clock = new ManualClock(START_MS);
     private Path directory;
     private final Opening opening;
     private TopicConfig config;
     private LogManager manager;
     private PartitionLog log;
 
-    LogFixture(Path directory, TopicConfig config) throws IOException {
+    public LogFixture(Path directory, TopicConfig config) throws IOException {
         this(directory, config, FileOpener.SYSTEM);
     }
 
@@ -82,15 +82,15 @@ public final class LogFixture implements AutoCloseable {
         log = manager.create(PARTITION, TOPIC_ID, config);
     }
 
-    PartitionLog log() {
+    public PartitionLog log() {
         return log;
     }
 
-    LogManager manager() {
+    public LogManager manager() {
         return manager;
     }
 
-    Path partitionDirectory() {
+    public Path partitionDirectory() {
         return directory.resolve(PARTITION.toString());
     }
 
@@ -100,19 +100,19 @@ public final class LogFixture implements AutoCloseable {
     }
 
     /** Stops as a clean stop does and starts again. */
-    void restart() throws IOException {
+    public void restart() throws IOException {
         restart(partition -> {});
     }
 
     /** Stops as a clean stop does and starts again on what {@code damage} leaves of it. */
-    void restart(Damage damage) throws IOException {
+    public void restart(Damage damage) throws IOException {
         manager.close();
         damage.to(partitionDirectory());
         open();
     }
 
     /** Starts again on what a kill at this moment leaves behind, on a copy that {@code damage} may change first. */
-    void crash(Path copy, Damage damage) throws IOException {
+    public void crash(Path copy, Damage damage) throws IOException {
         copyTree(directory, copy);
         damage.to(copy.resolve(PARTITION.toString()));
         manager.close();
@@ -120,7 +120,7 @@ public final class LogFixture implements AutoCloseable {
         open();
     }
 
-    interface Damage {
+    public interface Damage {
         void to(Path partitionDirectory) throws IOException;
     }
 
@@ -151,7 +151,7 @@ public final class LogFixture implements AutoCloseable {
     }
 
     /** An idempotent producer's batch. */
-    ByteBuffer producerBatch(long producerId, int epoch, int sequence, int count) {
+    public ByteBuffer producerBatch(long producerId, int epoch, int sequence, int count) {
         RecordBatchBuilder builder =
                 RecordBatchBuilder.uncompressed().baseOffset(0).producer(producerId, (short) epoch, sequence);
         for (int i = 0; i < count; i++) {
@@ -168,24 +168,24 @@ public final class LogFixture implements AutoCloseable {
         return ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    AppendOutcome.Appended append(int count) throws IOException {
+    public AppendOutcome.Appended append(int count) throws IOException {
         return append(batch(count, 20));
     }
 
-    AppendOutcome.Appended append(ByteBuffer batch) throws IOException {
+    public AppendOutcome.Appended append(ByteBuffer batch) throws IOException {
         AppendOutcome outcome = log.append(batch, 0, AppendOrigin.CLIENT);
         assertThat(outcome).isInstanceOf(AppendOutcome.Appended.class);
         return (AppendOutcome.Appended) outcome;
     }
 
-    void flush() throws IOException {
+    public void flush() throws IOException {
         FlushTicket ticket = log.prepareFlush();
         ticket.fsync();
         log.onFlushed(ticket);
     }
 
     /** Has space prepared for appends as a log that is forced often has it; at least {@code sizeBytes}. */
-    static void prepareSpace(PartitionLog log, int sizeBytes) throws IOException {
+    public static void prepareSpace(PartitionLog log, int sizeBytes) throws IOException {
         SegmentFile records = log.components().state().segments().active().records();
         records.preallocationTask(records.sizeBytes() + sizeBytes + 2 * PAGE_BYTES)
                 .run();
@@ -193,11 +193,11 @@ public final class LogFixture implements AutoCloseable {
     }
 
     /** First and last offset of each batch from {@code offset} to the log end, after checking every checksum. */
-    List<String> batchesFrom(long offset) throws IOException {
+    public List<String> batchesFrom(long offset) throws IOException {
         return batchesFrom(log, offset);
     }
 
-    static List<String> batchesFrom(PartitionLog log, long offset) throws IOException {
+    public static List<String> batchesFrom(PartitionLog log, long offset) throws IOException {
         List<String> found = new ArrayList<>();
         readFrom(log, offset, batch -> found.add(batch.baseOffset() + "-" + batch.lastOffset()));
         return found;
@@ -257,7 +257,7 @@ public final class LogFixture implements AutoCloseable {
         return outcome.orElseThrow();
     }
 
-    List<String> files() throws IOException {
+    public List<String> files() throws IOException {
         try (var files = Files.list(partitionDirectory())) {
             return files.map(file -> file.getFileName().toString()).sorted().toList();
         }

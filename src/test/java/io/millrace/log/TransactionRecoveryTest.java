@@ -11,6 +11,7 @@ import io.millrace.log.file.FileOpener;
 import io.millrace.log.producer.AppendOrigin;
 import io.millrace.log.record.ControlRecord;
 import io.millrace.log.record.RecordBatch;
+import io.millrace.log.recovery.LogLoader;
 import io.millrace.testkit.ManualClock;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -23,6 +23,7 @@ import io.millrace.metadata.NameFilter;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.RemoteLogRange;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.partition.dispatch.QueueBudget;
 import io.millrace.partition.flush.Flusher;
 import io.millrace.partition.replica.FetchPoint;
 import io.millrace.partition.role.AppendSource;

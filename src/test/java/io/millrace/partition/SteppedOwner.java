@@ -11,6 +11,7 @@ import io.millrace.log.PartitionLog;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.controller.IsrMember;
 import io.millrace.metadata.controller.IsrOutcome;
+import io.millrace.partition.dispatch.QueueBudget;
 import io.millrace.partition.flush.Flusher;
 import io.millrace.partition.role.PartitionLeadership;
 import io.millrace.partition.waiting.BlockingPool;

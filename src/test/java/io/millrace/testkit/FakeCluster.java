@@ -2,10 +2,10 @@ package io.millrace.testkit;
 
 import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterState;
-import io.millrace.metadata.ClusterStore;
-import io.millrace.metadata.CommitOutcome;
 import io.millrace.metadata.Membership;
 import io.millrace.metadata.MetadataChange;
+import io.millrace.metadata.store.ClusterStore;
+import io.millrace.metadata.store.CommitOutcome;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

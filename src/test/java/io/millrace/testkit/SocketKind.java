@@ -1,6 +1,6 @@
 package io.millrace.testkit;
 
-import io.millrace.kafka.net.GuardedTransport;
+import io.millrace.kafka.net.http.GuardedTransport;
 import io.vertx.core.Vertx;
 
 /** What a node's sockets may be, for tests whose subject differs between them. */

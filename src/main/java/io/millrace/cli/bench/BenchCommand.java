@@ -10,7 +10,7 @@ import io.millrace.cli.terminal.DurationText;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.JsonOption;
 import io.millrace.common.Clock;
-import io.millrace.common.config.Quantity;
+import io.millrace.common.config.source.Quantity;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

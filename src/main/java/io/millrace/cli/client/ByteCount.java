@@ -1,6 +1,6 @@
 package io.millrace.cli.client;
 
-import io.millrace.common.config.Quantity;
+import io.millrace.common.config.source.Quantity;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 

@@ -8,7 +8,7 @@ import io.millrace.cli.terminal.DurationText;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.JsonOption;
 import io.millrace.common.config.ConfigSource;
-import io.millrace.common.config.Quantity;
+import io.millrace.common.config.source.Quantity;
 import io.millrace.common.text.Amounts;
 import java.nio.file.Path;
 import java.util.Comparator;

@@ -7,7 +7,7 @@ import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.JsonOption;
 import io.millrace.cli.topic.TopicAlterCommand;
-import io.millrace.common.config.Quantity;
+import io.millrace.common.config.source.Quantity;
 import io.millrace.common.config.topic.RetentionChange;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.millrace.cli.config;
 
 import io.millrace.cli.terminal.CommandFailure;
-import io.millrace.common.config.Quantity;
 import io.millrace.common.config.key.ConfigTable;
+import io.millrace.common.config.source.Quantity;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

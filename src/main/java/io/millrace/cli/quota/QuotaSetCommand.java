@@ -4,7 +4,7 @@ import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
-import io.millrace.common.config.Quantity;
+import io.millrace.common.config.source.Quantity;
 import io.millrace.common.text.Whitespace;
 import java.util.ArrayList;
 import java.util.List;

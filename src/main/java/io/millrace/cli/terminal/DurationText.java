@@ -1,6 +1,6 @@
 package io.millrace.cli.terminal;
 
-import io.millrace.common.config.Quantity;
+import io.millrace.common.config.source.Quantity;
 import io.millrace.common.text.Durations;
 import java.time.Duration;
 import java.util.Arrays;

@@ -6,7 +6,7 @@ import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
-import io.millrace.common.config.Quantity;
+import io.millrace.common.config.source.Quantity;
 import io.millrace.common.config.topic.ScheduleSettings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -5,6 +5,8 @@ import io.millrace.common.config.key.ConfigKey;
 import io.millrace.common.config.key.ConfigTable;
 import io.millrace.common.config.key.NodeKeys;
 import io.millrace.common.config.key.PortKeys;
+import io.millrace.common.config.source.KafkaSynonyms;
+import io.millrace.common.config.source.TrailingComments;
 import io.millrace.common.memory.HeapUse;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;

@@ -1,6 +1,6 @@
 package io.millrace.http.proxy;
 
-import io.millrace.common.config.Quantity;
+import io.millrace.common.config.source.Quantity;
 import io.millrace.metadata.controller.ConfigOperation;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,7 @@ import static io.millrace.security.access.Operation.ALTER_CONFIGS;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
 import io.millrace.common.Clock;
-import io.millrace.common.config.Quantity;
+import io.millrace.common.config.source.Quantity;
 import io.millrace.common.text.Whitespace;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;

@@ -5,6 +5,8 @@ import io.millrace.kafka.api.ClientSoftware;
 import io.millrace.kafka.api.RequestContext;
 import io.millrace.kafka.api.SaslExchange;
 import io.millrace.kafka.net.memory.MemoryPool;
+import io.millrace.kafka.net.security.ConnectionAuthenticator;
+import io.millrace.kafka.net.security.Peer;
 import io.millrace.kafka.net.tracking.ConnectionTracker;
 import io.millrace.kafka.protocol.DecodedRequest;
 import io.millrace.kafka.protocol.ResponseEncoder;

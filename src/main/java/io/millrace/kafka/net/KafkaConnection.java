@@ -2,6 +2,8 @@ package io.millrace.kafka.net;
 
 import io.millrace.kafka.api.RequestDeniedException;
 import io.millrace.kafka.net.memory.NetworkMemory;
+import io.millrace.kafka.net.security.ConnectionAuthenticator;
+import io.millrace.kafka.net.security.Peer;
 import io.millrace.kafka.net.slice.SliceWriter;
 import io.millrace.kafka.net.tracking.ConnectionTracker;
 import io.millrace.kafka.protocol.DecodedRequest;

@@ -8,6 +8,7 @@ import io.millrace.kafka.api.ApiTable;
 import io.millrace.kafka.api.RequestObserver;
 import io.millrace.kafka.net.memory.ConnectionCapacity;
 import io.millrace.kafka.net.memory.NetworkMemory;
+import io.millrace.kafka.net.security.ListenerSecurity;
 import io.millrace.kafka.net.tracking.ConnectionTracker;
 import io.millrace.kafka.protocol.ResponseEncoder;
 import io.millrace.monitoring.clients.ClientRegistry;

@@ -2,7 +2,6 @@ package io.millrace.metadata.log;
 
 import io.millrace.common.Secret;
 import io.millrace.metadata.ChangeKind;
-import io.millrace.metadata.ImportedKafkaMetadata;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.AclsChanged;
 import io.millrace.metadata.MetadataChange.ClientMetricsChanged;
@@ -22,6 +21,7 @@ import io.millrace.metadata.MetadataChange.TokenChanged;
 import io.millrace.metadata.MetadataChange.TopicSoftDeleted;
 import io.millrace.metadata.MetadataChange.UserChanged;
 import io.millrace.metadata.MetadataChange.ViewChanged;
+import io.millrace.metadata.imported.ImportedKafkaMetadata;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;

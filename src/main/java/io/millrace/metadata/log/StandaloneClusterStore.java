@@ -1,11 +1,11 @@
 package io.millrace.metadata.log;
 
 import io.millrace.metadata.ClusterState;
-import io.millrace.metadata.ClusterStore;
-import io.millrace.metadata.CommitOutcome;
-import io.millrace.metadata.CommitOutcome.Committed;
-import io.millrace.metadata.CommitOutcome.Conflict;
 import io.millrace.metadata.MetadataChange;
+import io.millrace.metadata.store.ClusterStore;
+import io.millrace.metadata.store.CommitOutcome;
+import io.millrace.metadata.store.CommitOutcome.Committed;
+import io.millrace.metadata.store.CommitOutcome.Conflict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package io.millrace.metadata.quorum;
 
 import io.millrace.common.Invariants;
-import io.millrace.metadata.CommitOutcome.Committed;
-import io.millrace.metadata.CommitOutcome.Conflict;
 import io.millrace.metadata.quorum.Proposal.Decided;
 import io.millrace.metadata.quorum.Proposal.Result;
 import io.millrace.metadata.quorum.Proposal.Undecided;
+import io.millrace.metadata.store.CommitOutcome.Committed;
+import io.millrace.metadata.store.CommitOutcome.Conflict;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

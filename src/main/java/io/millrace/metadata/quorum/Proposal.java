@@ -1,7 +1,7 @@
 package io.millrace.metadata.quorum;
 
-import io.millrace.metadata.CommitOutcome;
 import io.millrace.metadata.MetadataChange;
+import io.millrace.metadata.store.CommitOutcome;
 import java.util.List;
 import java.util.function.Consumer;
 

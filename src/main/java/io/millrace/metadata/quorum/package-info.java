@@ -1,6 +1,6 @@
 /**
  * The metadata quorum: a Raft-like consensus protocol that replicates the metadata log. The code does no I/O itself,
- * and tolerates network partitions and lost messages. Pure. May use common and metadata.
+ * and tolerates network partitions and lost messages. Pure. May use common, metadata and metadata.store.
  *
  * <p><b>Log and commit.</b> An entry is atomic, holds any number of changes, and has a position ({@link
  * io.millrace.metadata.quorum.EntryId}): term, version (Raft's index), proposer and sequence. It is committed
@@ -19,8 +19,10 @@
  * appends the first entry of its term to it. Clocks and the member list determine only when a node runs for election;
  * safety never depends on them.
  *
- * <p><b>Catch-up.</b> A node that has missed entries fetches them. If the other node no longer retains them, or the logs
- * have diverged, it fetches a snapshot in chunks. Either way its log advances only to a position in a term that is not stale.
+ * <p><b>Catch-up.</b> A node that has missed entries fetches them. If the other node no longer retains them, or the
+ * logs
+ * have diverged, it fetches a snapshot in chunks. Either way its log advances only to a position in a term that is not
+ * stale.
  *
  * <p><b>Check-quorum.</b> A leader steps down if no majority has responded for two seconds, or if it cannot write its
  * log.

@@ -1,7 +1,6 @@
 package io.millrace.partition.flush;
 
 import io.millrace.common.config.TopicConfig;
-import io.millrace.log.FlushPolicy;
 import io.millrace.log.FlushTicket;
 import io.millrace.log.PartitionLog;
 import java.util.Optional;

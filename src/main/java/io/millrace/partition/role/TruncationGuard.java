@@ -2,7 +2,7 @@ package io.millrace.partition.role;
 
 import io.millrace.common.OperationError;
 import io.millrace.log.PartitionLog;
-import io.millrace.log.TruncatedTails;
+import io.millrace.log.recovery.TruncatedTails;
 import io.millrace.partition.replica.FetchPoint;
 import java.io.IOException;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.millrace.partition.service;
 import io.millrace.common.OperationError;
 import io.millrace.common.TopicId;
 import io.millrace.log.record.RecordBatch;
-import io.millrace.partition.RejectedBatchTracker;
+import io.millrace.partition.dispatch.RejectedBatchTracker;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,8 +1,8 @@
 package io.millrace.server.adoption;
 
 import io.millrace.common.TopicPartition;
-import io.millrace.metadata.KafkaRecord;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.imported.KafkaRecord;
 import java.util.List;
 import java.util.Map;
 

@@ -4,7 +4,7 @@ import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordReader;
 import io.millrace.log.record.TornWriteDetector;
-import io.millrace.metadata.KafkaRecord;
+import io.millrace.metadata.imported.KafkaRecord;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

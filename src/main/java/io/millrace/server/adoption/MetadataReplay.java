@@ -2,9 +2,9 @@ package io.millrace.server.adoption;
 
 import io.millrace.common.TopicId;
 import io.millrace.log.record.CorruptRecordException;
-import io.millrace.metadata.KafkaRecord;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.imported.KafkaRecord;
 import io.millrace.server.adoption.KafkaMetadata.ConfigResource;
 import java.util.ArrayList;
 import java.util.HashMap;

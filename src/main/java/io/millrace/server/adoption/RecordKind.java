@@ -1,7 +1,7 @@
 package io.millrace.server.adoption;
 
 import io.millrace.log.record.CorruptRecordException;
-import io.millrace.metadata.KafkaRecord;
+import io.millrace.metadata.imported.KafkaRecord;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

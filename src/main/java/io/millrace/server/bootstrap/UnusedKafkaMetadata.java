@@ -1,13 +1,13 @@
 package io.millrace.server.bootstrap;
 
 import io.millrace.common.config.key.ConfigTable;
-import io.millrace.metadata.ImportedAcls;
-import io.millrace.metadata.ImportedQuotas;
-import io.millrace.metadata.ImportedTokens;
-import io.millrace.metadata.ImportedUsers;
-import io.millrace.metadata.KafkaRecord;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.BrokerConfigChanged;
+import io.millrace.metadata.imported.ImportedAcls;
+import io.millrace.metadata.imported.ImportedQuotas;
+import io.millrace.metadata.imported.ImportedTokens;
+import io.millrace.metadata.imported.ImportedUsers;
+import io.millrace.metadata.imported.KafkaRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

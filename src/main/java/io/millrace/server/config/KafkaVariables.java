@@ -2,9 +2,9 @@ package io.millrace.server.config;
 
 import io.millrace.common.config.ConfigException;
 import io.millrace.common.config.ConfigSources;
-import io.millrace.common.config.KafkaSynonyms;
 import io.millrace.common.config.key.ConfigTable;
 import io.millrace.common.config.source.Assignment;
+import io.millrace.common.config.source.KafkaSynonyms;
 import io.millrace.common.config.source.UnusedConfigs;
 import java.io.IOException;
 import java.io.StringReader;

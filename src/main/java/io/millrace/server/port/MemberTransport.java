@@ -1,8 +1,8 @@
 package io.millrace.server.port;
 
 import io.millrace.cluster.tls.MemberSockets;
-import io.millrace.kafka.net.GuardedTransport;
-import io.millrace.kafka.net.HttpsAcceptor;
+import io.millrace.kafka.net.http.GuardedTransport;
+import io.millrace.kafka.net.http.HttpsAcceptor;
 import io.millrace.kafka.net.memory.ConnectionCapacity;
 import io.millrace.security.tls.SocketPurpose;
 import io.netty.bootstrap.Bootstrap;

@@ -2,10 +2,10 @@ package io.millrace.cluster.hazelcast;
 
 import io.millrace.common.SystemClock;
 import io.millrace.metadata.BrokerRegistration;
-import io.millrace.metadata.CommitOutcome.Committed;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.BrokerRegistered;
 import io.millrace.metadata.log.FileMetadataLog;
+import io.millrace.metadata.store.CommitOutcome.Committed;
 import io.millrace.testkit.Await;
 import io.vertx.core.Vertx;
 import java.io.IOException;

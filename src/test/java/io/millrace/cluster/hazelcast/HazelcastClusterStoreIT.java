@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.metadata.BrokerRegistration;
-import io.millrace.metadata.CommitUnknownException;
 import io.millrace.metadata.MetadataChange.BrokerRegistered;
 import io.millrace.metadata.MetadataChange.ClusterIdSet;
 import io.millrace.metadata.MetadataChange.ProducerIdsAllocated;
@@ -12,6 +11,7 @@ import io.millrace.metadata.log.FileMetadataLog;
 import io.millrace.metadata.log.StandaloneClusterStore;
 import io.millrace.metadata.quorum.Entry;
 import io.millrace.metadata.quorum.EntryId;
+import io.millrace.metadata.store.CommitUnknownException;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.FreePorts;
 import java.io.IOException;

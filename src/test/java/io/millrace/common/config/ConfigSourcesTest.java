@@ -3,6 +3,8 @@ package io.millrace.common.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.millrace.common.config.reference.ConfigFile;
+import io.millrace.common.config.source.ExposedPasswordCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -9,6 +9,7 @@ import io.millrace.common.config.key.ConfigType;
 import io.millrace.common.config.key.KafkaKeys;
 import io.millrace.common.config.source.Assignment;
 import io.millrace.common.config.source.KafkaDefaults;
+import io.millrace.common.config.source.KafkaSynonyms;
 import io.millrace.common.config.source.UnusedConfigs;
 import java.io.IOException;
 import java.io.InputStream;

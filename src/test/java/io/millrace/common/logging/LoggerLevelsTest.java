@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class LoggerLevelsTest {
     private final LoggerContext loggers = new LoggerContext();
     private final LoggerLevels levels = new LoggerLevels(loggers);
-    private final Logger recovery = loggers.getLogger("io.millrace.log.LogRecovery");
+    private final Logger recovery = loggers.getLogger("io.millrace.log.recovery.LogRecovery");
     private final Logger broker = loggers.getLogger("io.millrace.server.MillraceBroker");
 
     @BeforeEach

@@ -11,6 +11,8 @@ import io.millrace.common.SystemClock;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.metrics.RequestMeters;
 import io.millrace.kafka.api.ApiTable;
+import io.millrace.kafka.net.security.ConnectionAuthenticator;
+import io.millrace.kafka.net.security.Peer;
 import io.millrace.kafka.protocol.DecodedRequest;
 import io.millrace.kafka.protocol.EncodedResponse;
 import io.millrace.kafka.protocol.ResponseEncoder;

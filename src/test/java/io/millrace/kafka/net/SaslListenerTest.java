@@ -10,6 +10,8 @@ import io.millrace.common.metrics.RequestMeters;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ApiTable;
 import io.millrace.kafka.api.connection.ConnectionApis;
+import io.millrace.kafka.net.security.ListenerSecurity;
+import io.millrace.kafka.net.security.SaslPolicy;
 import io.millrace.metadata.ClusterState;
 import io.millrace.monitoring.clients.ClientRegistry;
 import io.millrace.security.login.JaasFile;

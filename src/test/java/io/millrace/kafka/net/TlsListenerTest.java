@@ -13,6 +13,8 @@ import io.millrace.common.config.Listener;
 import io.millrace.common.metrics.RequestMeters;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ApiTable;
+import io.millrace.kafka.net.security.ListenerSecurity;
+import io.millrace.kafka.net.security.TlsPort;
 import io.millrace.kafka.protocol.SliceRecords;
 import io.millrace.monitoring.clients.ClientRegistry;
 import io.millrace.security.keys.CertificateAuthority;

@@ -3,12 +3,12 @@ package io.millrace.metadata.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.metadata.ClusterState;
-import io.millrace.metadata.ImportedKafkaMetadata;
-import io.millrace.metadata.KafkaRecord;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.AclsChanged;
 import io.millrace.metadata.MetadataChange.KafkaImported;
 import io.millrace.metadata.controller.security.AclDecisions;
+import io.millrace.metadata.imported.ImportedKafkaMetadata;
+import io.millrace.metadata.imported.KafkaRecord;
 import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.metadata.ClusterState;
-import io.millrace.metadata.CommitOutcome;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.ProducerIdsAllocated;
 import io.millrace.metadata.controller.Changes;
+import io.millrace.metadata.store.CommitOutcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.log.record.CorruptRecordException;
-import io.millrace.metadata.KafkaRecord;
+import io.millrace.metadata.imported.KafkaRecord;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.Map;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.metadata.ClusterState;
-import io.millrace.metadata.ClusterStore;
-import io.millrace.metadata.CommitOutcome;
-import io.millrace.metadata.CommitUnknownException;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.ProducerIdsAllocated;
 import io.millrace.metadata.controller.Decision;
+import io.millrace.metadata.store.ClusterStore;
+import io.millrace.metadata.store.CommitOutcome;
+import io.millrace.metadata.store.CommitUnknownException;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;

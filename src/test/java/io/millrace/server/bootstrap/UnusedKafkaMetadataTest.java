@@ -2,8 +2,8 @@ package io.millrace.server.bootstrap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.metadata.KafkaRecord;
 import io.millrace.metadata.MetadataChange.BrokerConfigChanged;
+import io.millrace.metadata.imported.KafkaRecord;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -7,7 +7,7 @@ import io.millrace.common.Secret;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.Listener;
 import io.millrace.common.config.PortConfig;
-import io.millrace.kafka.net.SaslPolicy;
+import io.millrace.kafka.net.security.SaslPolicy;
 import io.millrace.security.login.JaasFile;
 import io.millrace.security.login.TokenDirectory;
 import io.millrace.security.login.Users;

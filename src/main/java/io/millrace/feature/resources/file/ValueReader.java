@@ -1,8 +1,8 @@
 package io.millrace.feature.resources.file;
 
 import io.millrace.common.Secret;
-import io.millrace.common.config.Quantity;
 import io.millrace.common.config.key.ConfigKey;
+import io.millrace.common.config.source.Quantity;
 import io.millrace.common.text.WireStrings;
 import io.millrace.feature.resources.yaml.Fields;
 import io.millrace.feature.resources.yaml.YamlNode;

@@ -3,9 +3,9 @@ package io.millrace.common.config.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.config.BrokerConfig;
-import io.millrace.common.config.ConfigFile;
-import io.millrace.common.config.ConfigPage;
 import io.millrace.common.config.TopicConfig;
+import io.millrace.common.config.reference.ConfigFile;
+import io.millrace.common.config.reference.ConfigPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

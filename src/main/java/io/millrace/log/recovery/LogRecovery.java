@@ -1,0 +1,319 @@
+package io.millrace.log.recovery;
+
+import io.millrace.common.TopicPartition;
+import io.millrace.log.LeaderEpochCache;
+import io.millrace.log.LogEnvironment;
+import io.millrace.log.LogRebuild;
+import io.millrace.log.checkpoint.MissingRecordsMarker;
+import io.millrace.log.file.LogFiles;
+import io.millrace.log.record.RecordBatch;
+import io.millrace.log.salvage.RecordSalvager;
+import io.millrace.log.salvage.UnsyncedTail;
+import io.millrace.log.segment.BatchCursor;
+import io.millrace.log.segment.LogSegment;
+import io.millrace.log.segment.SegmentFile;
+import io.millrace.log.segment.SegmentIndexes;
+import io.millrace.log.segment.TimeIndex;
+import io.millrace.log.segment.TransactionIndex;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Recovers a log after an unclean shutdown. Validates every batch after the recovery point and truncates the log at the
+ * first torn or corrupt one. Data before the recovery point was fsynced and is not read.
+ *
+ * <p>Confined to the loading worker.
+ */
+final class LogRecovery {
+    private static final Logger LOG = LoggerFactory.getLogger(LogRecovery.class);
+
+    private final TopicPartition topicPartition;
+    private final Path directory;
+    private final LogEnvironment environment;
+    private final LeaderEpochCache epochs;
+    /**
+     * Whether the leader epoch checkpoint is usable. If it is lost or foreign, epochs are taken from the batches
+     * without validation.
+     */
+    private final boolean epochsKnown;
+
+    private final long recoveryPoint;
+    private final Gaps gaps;
+    private final ByteBuffer window;
+
+    /** Where offsets may be missing without a loss. */
+    enum Gaps {
+        NONE,
+        WITHIN_SEGMENTS,
+        ANYWHERE
+    }
+
+    LogRecovery(
+            TopicPartition topicPartition,
+            Path directory,
+            LogEnvironment environment,
+            LeaderEpochCache epochs,
+            long recoveryPoint,
+            Gaps gaps,
+            ByteBuffer window) {
+        this.topicPartition = topicPartition;
+        this.directory = directory;
+        this.environment = environment;
+        this.epochs = epochs;
+        this.epochsKnown = epochs.latestEpoch().isPresent();
+        this.recoveryPoint = recoveryPoint;
+        this.gaps = gaps;
+        this.window = window;
+    }
+
+    /**
+     * The recovered log, which is durable. The last segment is active.
+     *
+     * @param corrupt whether data that had once been durable was truncated
+     * @param torn whether data that had never been fsynced was truncated
+     */
+    record Recovered(List<LogSegment> segments, long nextOffset, boolean corrupt, boolean torn) {}
+
+    Recovered recover(List<LogSegment> segments) throws IOException {
+        int first = segments.size() - 1;
+        while (first > 0 && segments.get(first).baseOffset() > recoveryPoint) {
+            first--;
+        }
+        for (int i = first; true; i++) {
+            LogSegment segment = segments.get(i);
+            boolean last = i == segments.size() - 1;
+            Scan scan = scan(
+                    segment,
+                    last
+                            ? OptionalLong.empty()
+                            : OptionalLong.of(segments.get(i + 1).baseOffset()));
+            if (scan.corruption() == null
+                    && !last
+                    && scan.nextOffset() > segments.get(i + 1).baseOffset()) {
+                throw new IOException(
+                        "Segment " + segment.records().path() + " overlaps the next segment, up to offset "
+                                + scan.nextOffset() + "; restore the replica or delete the partition");
+            }
+            if (scan.corruption() != null || last) {
+                if (!last) {
+                    scheduleDeletion(segments.subList(i + 1, segments.size()), scan.nextOffset());
+                }
+                fsync(segment, scan);
+                return new Recovered(
+                        segments.subList(0, i + 1),
+                        scan.nextOffset(),
+                        scan.corruption() != null && !scan.torn(),
+                        scan.torn());
+            }
+            segment.sealRebuilt();
+            fsync(segment, scan);
+            segment.indexes().fsync(environment.opener());
+        }
+    }
+
+    /** Data after the recovery point may be only in the page cache. Data before it needs no second fsync. */
+    private void fsync(LogSegment segment, Scan scan) throws IOException {
+        if (scan.truncated() || scan.nextOffset() > recoveryPoint) {
+            segment.records().fsync(false);
+        }
+    }
+
+    /**
+     * The result of recovering one segment.
+     *
+     * @param truncated whether the file was truncated, which can also happen without corruption
+     * @param torn whether the corruption is a torn write of unsynced batches, as left by a power failure
+     */
+    private record Scan(
+            long nextOffset,
+            boolean truncated,
+            boolean torn,
+            @Nullable String corruption) {}
+
+    /**
+     * Scans a segment to its end.
+     *
+     * @param due the base offset of the next segment, if any
+     */
+    private Scan scan(LogSegment segment, OptionalLong due) throws IOException {
+        SegmentFile records = segment.records();
+        int from = trustedPosition(segment);
+        TimeIndex.Entry lastTime = segment.indexes().lastTime();
+        segment.activate();
+        if (from > 0) {
+            segment.resume(LogRebuild.firstTimestampMs(segment, window), lastTime.timestampMs(), lastTime.offset());
+        }
+        BatchCursor cursor = new BatchCursor(records, from, records.sizeBytes(), window);
+        long nextOffset = segment.baseOffset();
+        String damage = null;
+        while (damage == null && cursor.next()) {
+            damage = check(cursor, nextOffset);
+            if (damage == null) {
+                segment.indexBatch(cursor.batch(), cursor.position());
+                recordEpoch(cursor.batch());
+                nextOffset = cursor.batch().nextOffset();
+            }
+        }
+        boolean prepared = damage == null && cursor.corruption() != null && isPreallocatedTail(cursor, nextOffset, due);
+        damage = damage == null && !prepared ? cursor.corruption() : damage;
+        if (damage == null && endsBefore(due, nextOffset)) {
+            truncateTransactionIndex(segment, nextOffset);
+            return new Scan(nextOffset, false, false, "the next segment starts at offset " + due.getAsLong());
+        }
+        // If another segment follows, a torn write is indistinguishable from corruption and counts as such.
+        boolean torn = damage != null && due.isEmpty() && UnsyncedTail.startsAt(records, cursor.position(), nextOffset);
+        if (prepared) {
+            records.truncateTo(cursor.position());
+        } else if (damage != null) {
+            LOG.warn(
+                    "{}: truncating at offset {}, byte {} of {}, and discarding {} bytes{}: {}",
+                    topicPartition,
+                    nextOffset,
+                    cursor.position(),
+                    records.path().getFileName(),
+                    records.sizeBytes() - cursor.position(),
+                    torn ? " that had not been fsynced" : "",
+                    damage);
+            if (!torn && due.isEmpty()) {
+                RecordSalvager.salvage(topicPartition, records, cursor.position(), nextOffset);
+            }
+            records.truncateTo(cursor.position());
+        }
+        truncateTransactionIndex(segment, nextOffset);
+        return new Scan(nextOffset, prepared || damage != null, torn, damage);
+    }
+
+    /**
+     * Returns whether a power failure has kept the next segment but not the last batches of this one. A follower that continued after the
+     * gap would never fetch them. Gaps below the recovery point are left to {@link SegmentGapDetector}, and a log that may have gaps
+     * fsyncs a segment before it creates the next.
+     */
+    private boolean endsBefore(OptionalLong due, long nextOffset) throws IOException {
+        boolean gap = gaps != Gaps.ANYWHERE
+                && due.isPresent()
+                && due.getAsLong() > recoveryPoint
+                && nextOffset < due.getAsLong();
+        // The segments after a deleted one may hold the only copy of acknowledged records.
+        return gap && !MissingRecordsMarker.read(directory).equals(OptionalLong.of(nextOffset));
+    }
+
+    /**
+     * Returns whether the batches are followed only by preallocated space, which is not corruption. That space cannot
+     * hide an acknowledged record: the fsync before the acknowledgment persisted all of its pages, and zeros are never
+     * written over records.
+     *
+     * <p>If the fsync of a group commit had not returned, any subset of its pages may have been persisted. A missing
+     * page reads as zeros, so its batch fails the checksum. This holds only if the space contained nothing but zeros:
+     * the checksum excludes offset and length, so the rest of an old batch could complete the head of a new one. For
+     * this reason the files of deleted segments are never recycled.
+     *
+     * <p>A segment other than the last must end exactly where the next one starts, because it was trimmed before any
+     * later record was written.
+     */
+    private static boolean isPreallocatedTail(BatchCursor cursor, long nextOffset, OptionalLong due)
+            throws IOException {
+        return (due.isEmpty() || due.getAsLong() == nextOffset) && cursor.onlyZerosLeft();
+    }
+
+    /**
+     * Uses the index to find the position of a valid batch at or before the recovery point, or 0 if there is none. Only
+     * the index entries before that position are kept.
+     */
+    private int trustedPosition(LogSegment segment) throws IOException {
+        SegmentIndexes indexes = segment.indexes();
+        if (recoveryPoint > segment.baseOffset()) {
+            indexes.activate();
+            indexes.truncateTo(recoveryPoint);
+            int position = indexes.positionOf(recoveryPoint, segment.records());
+            if (position > 0 && position < segment.records().sizeBytes() && isValid(segment, position)) {
+                return position;
+            }
+        }
+        indexes.clear();
+        return 0;
+    }
+
+    private boolean isValid(LogSegment segment, int position) throws IOException {
+        BatchCursor cursor =
+                new BatchCursor(segment.records(), position, segment.records().sizeBytes(), window);
+        return cursor.next()
+                && cursor.batch().baseOffset() > segment.baseOffset()
+                && cursor.batch().lastOffset() == segment.indexes().lastIndexedOffset()
+                && cursor.crcIsValid();
+    }
+
+    private @Nullable String check(BatchCursor cursor, long nextOffset) throws IOException {
+        RecordBatch batch = cursor.batch();
+        if (batch.lastOffsetDelta() < 0) {
+            return "the last offset of the batch is below its base offset";
+        }
+        boolean wasDurable = batch.lastOffset() < recoveryPoint;
+        if (batch.baseOffset() < nextOffset || (gaps == Gaps.NONE && !wasDurable && batch.baseOffset() > nextOffset)) {
+            return "found offset " + batch.baseOffset() + ", expected " + nextOffset;
+        }
+        if (wasDurable) {
+            return null;
+        }
+        if (!cursor.crcIsValid()) {
+            return "the checksum does not match";
+        }
+        if (!epochsKnown) {
+            return null;
+        }
+        // The checksum excludes the epoch, but the epoch checkpoint was written before the batch.
+        OptionalInt epoch = epochs.expectedEpochIfMismatch(batch);
+        return epoch.isPresent()
+                ? "found leader epoch " + batch.leaderEpoch() + ", expected " + epoch.getAsInt()
+                : null;
+    }
+
+    private void recordEpoch(RecordBatch batch) throws IOException {
+        if (batch.leaderEpoch() >= 0
+                && batch.leaderEpoch() > epochs.latestEpoch().orElse(-1)) {
+            epochs.assignRecovered(batch.leaderEpoch(), batch.baseOffset());
+        }
+    }
+
+    /** Truncates the transaction index to the remaining data. A corrupt index is rebuilt. */
+    private void truncateTransactionIndex(LogSegment segment, long nextOffset) throws IOException {
+        TransactionIndex transactions = segment.indexes().transactions();
+        Optional<String> damage = transactions.corruption();
+        if (damage.isPresent()) {
+            LOG.warn(
+                    "{}: rebuilding {}, which {}",
+                    topicPartition,
+                    transactions.file().getFileName(),
+                    damage.get());
+            transactions.deleteIfExists();
+            LogFiles.removeSnapshotsAfter(directory, segment.baseOffset());
+        } else {
+            transactions.truncateTo(nextOffset);
+        }
+    }
+
+    /** Deletes the segments after the truncation point, in the same way as other deleted segments. */
+    private void scheduleDeletion(List<LogSegment> segments, long endOffset) throws IOException {
+        for (int i = segments.size() - 1; i >= 0; i--) { // Newest first, so that a crash midway leaves no gap.
+            LogSegment segment = segments.get(i);
+            LOG.warn(
+                    "{}: deleting segment {} ({} bytes), because the log ends before it at offset {}",
+                    topicPartition,
+                    segment.baseOffset(),
+                    segment.records().sizeBytes(),
+                    endOffset);
+            segment.renameForDeletion(directory);
+            for (Path path : segment.paths()) {
+                environment.deletions().add(path, 0);
+            }
+            segment.close();
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package io.millrace.log.recovery;
+
+import io.millrace.log.LeaderEpochCache;
+import io.millrace.log.checkpoint.MissingRecordsMarker;
+import io.millrace.log.file.LogFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Finds segments whose log file was removed outside of the broker. The broker creates a segment's offset index after its log file and
+ * removes it first, so an index without a log file proves a loss, even in a compacted log or after the last checkpoint. Stateless.
+ */
+final class MissingSegments {
+    private MissingSegments() {}
+
+    /** Returns the first offset of a missing segment, and records it durably. Call before leftover files are removed. */
+    static OptionalLong detect(Path directory, List<String> names, LogLoader.Checkpoints checkpoints)
+            throws IOException {
+        NavigableSet<Long> present = baseOffsets(names, LogFiles.RECORDS);
+        present.addAll(baseOffsets(names, LogFiles.RECORDS + LogFiles.SWAP));
+        // Kafka and earlier versions rename the log file first.
+        Set<Long> halfDeleted = baseOffsets(names, LogFiles.RECORDS + LogFiles.DELETED);
+        halfDeleted.removeAll(baseOffsets(names, LogFiles.OFFSET_INDEX + LogFiles.DELETED));
+        for (long base : baseOffsets(names, LogFiles.OFFSET_INDEX)) {
+            Long next = present.higher(base);
+            boolean needed = next == null || next > checkpoints.logStartOffset();
+            if (needed && !present.contains(base) && !halfDeleted.contains(base)) {
+                long first = Math.max(base, checkpoints.logStartOffset());
+                MissingRecordsMarker.write(directory, first);
+                return OptionalLong.of(first);
+            }
+        }
+        // A log's only segment may have no index yet. An interrupted truncation leaves the same files.
+        if (present.isEmpty() && !checkpoints.clean() && names.contains(LeaderEpochCache.FILE_NAME)) {
+            MissingRecordsMarker.write(directory, MissingRecordsMarker.POSSIBLY_AT_END);
+        }
+        return OptionalLong.empty();
+    }
+
+    private static NavigableSet<Long> baseOffsets(List<String> names, String suffix) {
+        return names.stream()
+                .filter(name -> name.endsWith(suffix))
+                .flatMapToLong(name -> LogFiles.offsetOf(name).stream())
+                .boxed()
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+}
