@@ -22,6 +22,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -225,14 +226,15 @@ public final class FutureReplica {
                 segment.records().release();
             }
             known = new CopiedSegment(segment, limit, false);
-            copied.put(segment.baseOffset(), known);
         }
         if (sealed) {
             copyIndexes(segment, known);
         }
     }
 
+    /** Records its progress at each step, so that a partial copy is dropped too if the segment is deleted. */
     private void append(LogSegment segment, int from, int limit, Pacer pacer) throws IOException {
+        copied.put(segment.baseOffset(), new CopiedSegment(segment, from, false));
         Path file = targetPath(segment.records().path());
         endOffset = Math.max(endOffset, segment.baseOffset());
         try (FileChannel out = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
@@ -247,6 +249,7 @@ public final class FutureReplica {
                 }
                 position += count;
                 copiedBytes.addAndGet(count);
+                copied.put(segment.baseOffset(), new CopiedSegment(segment, (int) position, false));
                 if (position < limit) {
                     out.force(false);
                     pacer.pause();
@@ -271,9 +274,13 @@ public final class FutureReplica {
             copyIfExists(path);
         }
         Path records = segment.records().path();
-        if (Files.exists(records)) {
-            Files.setLastModifiedTime(targetPath(records), Files.getLastModifiedTime(records));
+        FileTime modified;
+        try {
+            modified = Files.getLastModifiedTime(records);
+        } catch (NoSuchFileException deleted) {
+            return; // The next pass drops the copy.
         }
+        Files.setLastModifiedTime(targetPath(records), modified);
         copied.put(segment.baseOffset(), new CopiedSegment(segment, known.bytes(), true));
     }
 
@@ -302,7 +309,8 @@ public final class FutureReplica {
         }
     }
 
+    /** Retention and compaction can rename a segment's files at any time. Their copies keep the original names. */
     private Path targetPath(Path file) {
-        return directory.resolve(file.getFileName().toString());
+        return directory.resolve(file.getFileName().toString().replace(LogFiles.DELETED, ""));
     }
 }

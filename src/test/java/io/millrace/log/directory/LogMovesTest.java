@@ -20,6 +20,7 @@ import io.millrace.log.record.RecordBatchBuilder;
 import io.millrace.log.record.RecordSlice;
 import io.millrace.testkit.ManualClock;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,6 +96,41 @@ class LogMovesTest {
         assertThat(rounds).isEqualTo((whole + 699) / 700);
         copy.catchUp(1, Pacer.NONE);
         assertThat(copy.endOffset()).isEqualTo(log.logEnd().offset());
+    }
+
+    @Test
+    void survivesTheDeletionOfASegmentThatIsBeingCopied() throws IOException {
+        Path target = target();
+        FutureReplica copy = manager.moves().begin(log, target);
+        log.onHighWatermark(log.logEnd().offset());
+
+        copy.catchUp(Long.MAX_VALUE, new DeletingPacer());
+
+        assertThat(manager.moves().finish(copy)).isTrue();
+        assertThat(log.directory()).hasParent(target).isDirectoryNotContaining("glob:**.deleted");
+        assertThat(log.segmentCount()).isOne();
+        assertThat(recordBytesIn(log.directory())).isEqualTo(log.sizeBytes()).isEqualTo(copy.sizeBytes());
+    }
+
+    /** Deletes the sealed segments between two steps of a copy. */
+    private final class DeletingPacer implements Pacer {
+        @Override
+        public void pause() {
+            try {
+                log.advanceLogStart(log.logEnd().segmentBaseOffset());
+                log.applyRetention(log.logEnd().offset());
+            } catch (IOException failed) {
+                throw new UncheckedIOException(failed);
+            }
+        }
+
+        @Override
+        public void charge() {}
+
+        @Override
+        public int stepBytes() {
+            return STEP_BYTES;
+        }
     }
 
     @Test
