@@ -79,13 +79,7 @@ public final class LogCleaner {
         long dirtyCount = plan.endOffset() - plan.firstDirtyOffset();
         KeyOffsetMap map = new KeyOffsetMap(Math.min(mapBytes, KeyOffsetMap.bytesFor(dirtyCount)));
         buildOffsetMap(plan, map);
-        long endOffset = map.latestOffset() + 1;
-        if (endOffset <= plan.firstDirtyOffset()) {
-            throw new IOException("The keys of a single batch in " + plan.log().topicPartition()
-                    + " do not fit in the dedupe buffer of " + mapBytes
-                    + " bytes. Increase log.cleaner.dedupe.buffer.size.");
-        }
-        return new Pass(plan, map, endOffset);
+        return new Pass(plan, map, map.latestOffset() + 1);
     }
 
     private void buildOffsetMap(CleaningPlan plan, KeyOffsetMap map) throws IOException, CorruptRecordException {
@@ -116,7 +110,7 @@ public final class LogCleaner {
         }
     }
 
-    /** Returns false if the map is full, in which case the round ends before this batch. */
+    /** Returns false if the map is full, in which case the round ends before the record that does not fit. */
     private static boolean buildOffsetMap(
             RecordBatch batch, long firstDirtyOffset, TransactionTracker transactions, KeyOffsetMap map)
             throws CorruptRecordException {
@@ -132,6 +126,7 @@ public final class LogCleaner {
                 ByteBuffer key = reader.key();
                 // The log may start inside this batch, and the map has no room for the records before that.
                 if (key != null && reader.offset() >= firstDirtyOffset && !map.put(key, reader.offset())) {
+                    map.latestOffset(reader.offset() - 1);
                     return false;
                 }
             }

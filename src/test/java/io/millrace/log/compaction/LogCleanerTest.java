@@ -37,6 +37,22 @@ class LogCleanerTest {
     }
 
     @Test
+    void compactsABatchWithMoreKeysThanTheMapHolds() throws Exception {
+        String[] keys = {"a", "b", "c", "d", "e", "f", "g", "a"};
+        try (CompactedLog log = new CompactedLog(directory, CompactedLog.config(), CompactedLog.START_MS)) {
+            log.put(0, false, keys, keys);
+            log.put(0, false, keys, keys);
+            fill(log, "z");
+
+            for (int round = 0; log.compact(KeyOffsetMap.bytesFor(2)); round++) {
+                assertThat(round).isLessThan(2 * keys.length);
+            }
+
+            assertThat(keys(log)).containsOnlyOnce("a=a", "b=b", "c=c", "d=d", "e=e", "f=f", "g=g");
+        }
+    }
+
+    @Test
     void compactsALogThatStartsInsideItsLastSealedBatch() throws Exception {
         String[] keys = {"a", "b", "c", "d", "e", "f", "g", "g"};
         try (CompactedLog log = new CompactedLog(directory, CompactedLog.config(), CompactedLog.START_MS)) {
@@ -94,7 +110,7 @@ class LogCleanerTest {
                 }
                 log.clock.advanceMs(random.nextInt(100));
                 if (random.nextInt(60) == 0) {
-                    long bytes = random.nextBoolean() ? MAP_BYTES : KeyOffsetMap.bytesFor(6);
+                    long bytes = random.nextBoolean() ? MAP_BYTES : KeyOffsetMap.bytesFor(1 + random.nextInt(6));
                     log.compact(bytes);
                     assertThat(committedOf(log, written, open)).isEqualTo(twin);
                 }
