@@ -259,7 +259,7 @@ public final class RecordBatchValidator {
         InvalidRecordCollector faults = new InvalidRecordCollector();
         int expected = 0;
         long maxTimestampMs = RecordBatch.NO_TIMESTAMP;
-        try (RecordReader reader = RecordReader.open(batch, rules.maxRecordBytes)) {
+        try (RecordReader reader = RecordReader.openStrict(batch, rules.maxRecordBytes)) {
             while (reader.next()) {
                 long delta = reader.offset() - batch.baseOffset();
                 if (delta != expected) {

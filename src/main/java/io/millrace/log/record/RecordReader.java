@@ -32,6 +32,7 @@ public final class RecordReader implements AutoCloseable {
     private final boolean logAppendTime;
     private final int recordCount;
     private final int maxRecordBytes;
+    private final boolean strict;
     /** Null for uncompressed records, which are read in place. */
     private final @Nullable InputStream input;
 
@@ -47,13 +48,15 @@ public final class RecordReader implements AutoCloseable {
     private boolean hasValue;
     private int headersAt;
 
-    private RecordReader(RecordBatch batch, int maxRecordBytes, @Nullable InputStream input, ByteBuffer bytes) {
+    private RecordReader(
+            RecordBatch batch, int maxRecordBytes, boolean strict, @Nullable InputStream input, ByteBuffer bytes) {
         this.baseOffset = batch.baseOffset();
         this.baseTimestampMs = batch.baseTimestampMs();
         this.maxTimestampMs = batch.maxTimestampMs();
         this.logAppendTime = batch.isLogAppendTime();
         this.recordCount = batch.recordCount();
         this.maxRecordBytes = maxRecordBytes;
+        this.strict = strict;
         this.input = input;
         this.bytes = bytes;
         this.keyView = bytes.duplicate();
@@ -65,11 +68,16 @@ public final class RecordReader implements AutoCloseable {
      * Opens a reader before the first record of {@code batch}, whose bytes must not change until the reader is closed.
      */
     public static RecordReader open(RecordBatch batch) throws CorruptRecordException {
-        return open(batch, MAX_RECORD_BYTES);
+        return open(batch, MAX_RECORD_BYTES, false);
     }
 
-    /** As {@link #open(RecordBatch)}, rejecting records that decompress to more than {@code maxRecordBytes}. */
-    static RecordReader open(RecordBatch batch, int maxRecordBytes) throws CorruptRecordException {
+    /** Opens a produced batch. Also rejects varints that overflow, and records that decompress beyond the limit. */
+    static RecordReader openStrict(RecordBatch batch, int maxRecordBytes) throws CorruptRecordException {
+        return open(batch, maxRecordBytes, true);
+    }
+
+    private static RecordReader open(RecordBatch batch, int maxRecordBytes, boolean strict)
+            throws CorruptRecordException {
         int from = batch.start() + RecordBatch.HEADER_BYTES;
         int to = batch.start() + batch.sizeBytes();
         if (to < from || to > batch.buffer().capacity()) {
@@ -80,13 +88,14 @@ public final class RecordReader implements AutoCloseable {
         Compression compression = Compression.ofId(batch.compressionId())
                 .orElseThrow(() -> new CorruptRecordException("unknown compression type ID " + batch.compressionId()));
         if (compression == Compression.NONE || batch.recordCount() == 0) {
-            return new RecordReader(batch, maxRecordBytes, null, records);
+            return new RecordReader(batch, maxRecordBytes, strict, null, records);
         }
         try {
             InputStream input = compression.decompress(records);
             return new RecordReader(
                     batch,
                     maxRecordBytes,
+                    strict,
                     input,
                     ByteBuffer.allocate(INITIAL_SCRATCH_BYTES).limit(0));
         } catch (IOException badFrame) {
@@ -107,7 +116,7 @@ public final class RecordReader implements AutoCloseable {
         }
         if (input == null) {
             bytes.position(recordEnd);
-            int length = Varint.readInt(bytes);
+            int length = Varint.readInt(bytes, strict);
             if (length < 0 || length > bytes.remaining()) {
                 throw new CorruptRecordException("record " + recordsRead + " has invalid length " + length);
             }
@@ -133,7 +142,7 @@ public final class RecordReader implements AutoCloseable {
 
     private void fill(InputStream source) throws CorruptRecordException {
         try {
-            int length = Varint.readInt(source);
+            int length = Varint.readInt(source, strict);
             if (length < 0) {
                 throw new CorruptRecordException("record " + recordsRead + " has invalid length " + length);
             }
@@ -176,7 +185,7 @@ public final class RecordReader implements AutoCloseable {
         bytes.get(); // Attributes: none are defined.
         long timestampDelta = Varint.readLong(bytes);
         timestampMs = logAppendTime ? maxTimestampMs : baseTimestampMs + timestampDelta;
-        offset = baseOffset + Varint.readInt(bytes);
+        offset = baseOffset + Varint.readInt(bytes, strict);
         hasKey = view(keyView);
         hasValue = view(valueView);
         headersAt = bytes.position();
@@ -187,7 +196,7 @@ public final class RecordReader implements AutoCloseable {
 
     /** Points {@code target} at the current field. Returns false if the field is null. */
     private boolean view(ByteBuffer target) throws CorruptRecordException {
-        int length = Varint.readInt(bytes);
+        int length = Varint.readInt(bytes, strict);
         if (length < -1 || length > recordEnd - bytes.position()) {
             throw new CorruptRecordException("record " + recordsRead + " has a field with invalid length " + length);
         }
@@ -234,7 +243,7 @@ public final class RecordReader implements AutoCloseable {
 
     /** @param minLength -1 if the field may be null */
     private void skipHeaderField(int minLength) throws CorruptRecordException {
-        int length = Varint.readInt(bytes);
+        int length = Varint.readInt(bytes, strict);
         if (length < minLength || Math.max(length, 0) > recordEnd - bytes.position()) {
             throw new CorruptRecordException(
                     "record " + (recordsRead - 1) + " has a header field with invalid length " + length);
@@ -258,15 +267,15 @@ public final class RecordReader implements AutoCloseable {
     }
 
     private int headerCount(ByteBuffer source) throws CorruptRecordException {
-        int count = Varint.readInt(source);
+        int count = Varint.readInt(source, strict);
         if (count < 0 || count > recordEnd - source.position()) {
             throw new CorruptRecordException("record " + (recordsRead - 1) + " has invalid header count " + count);
         }
         return count;
     }
 
-    private static @Nullable ByteBuffer field(ByteBuffer source) throws CorruptRecordException {
-        int length = Varint.readInt(source);
+    private @Nullable ByteBuffer field(ByteBuffer source) throws CorruptRecordException {
+        int length = Varint.readInt(source, strict);
         if (length < -1 || length > source.remaining()) {
             throw new CorruptRecordException("a header has a field with invalid length " + length);
         }

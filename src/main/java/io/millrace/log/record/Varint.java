@@ -29,8 +29,8 @@ final class Varint {
         return next;
     }
 
-    static int readInt(ByteBuffer source) throws CorruptRecordException {
-        return decodeInt(readZigzag(source, MAX_INT_BYTES));
+    static int readInt(ByteBuffer source, boolean strict) throws CorruptRecordException {
+        return decodeInt(readZigzag(source, MAX_INT_BYTES), strict);
     }
 
     static long readLong(ByteBuffer source) throws CorruptRecordException {
@@ -38,8 +38,15 @@ final class Varint {
         return (zigzag >>> 1) ^ -(zigzag & 1);
     }
 
-    /** Five bytes hold 35 bits. Consumers drop the highest three, so the broker must see the same value. */
-    private static int decodeInt(long zigzag) {
+    /**
+     * Five bytes hold 35 bits. The Java consumer drops the highest three, but librdkafka does not.
+     *
+     * @param strict whether to reject a value on which they disagree, instead of reading it as the Java consumer does
+     */
+    private static int decodeInt(long zigzag, boolean strict) throws CorruptRecordException {
+        if (strict && zigzag >>> Integer.SIZE != 0) {
+            throw new CorruptRecordException("a varint in a record exceeds 32 bits");
+        }
         int low = (int) zigzag;
         return (low >>> 1) ^ -(low & 1);
     }
@@ -59,7 +66,7 @@ final class Varint {
         throw new CorruptRecordException("a varint in a record is longer than " + maxBytes + " bytes");
     }
 
-    static int readInt(InputStream source) throws IOException, CorruptRecordException {
+    static int readInt(InputStream source, boolean strict) throws IOException, CorruptRecordException {
         long zigzag = 0;
         for (int count = 0; count < MAX_INT_BYTES; count++) {
             int next = source.read();
@@ -68,7 +75,7 @@ final class Varint {
             }
             zigzag |= (long) (next & 0x7f) << (7 * count);
             if ((next & 0x80) == 0) {
-                return decodeInt(zigzag);
+                return decodeInt(zigzag, strict);
             }
         }
         throw new CorruptRecordException("a varint in a record is longer than " + MAX_INT_BYTES + " bytes");

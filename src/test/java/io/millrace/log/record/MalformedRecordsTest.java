@@ -63,6 +63,10 @@ class MalformedRecordsTest {
         "negative record length, 01 00 00 00 026b 0276 00",
         "key exceeds the record, 10 00 00 00 406b 0276 00",
         "wrong offset delta, 10 00 00 0a 026b 0276 00",
+        "record length exceeds 32 bits, 9080808010 00 00 00 026b 0276 00",
+        "offset delta exceeds 32 bits, 18 00 00 8080808010 026b 0276 00",
+        "value length exceeds 32 bits, 18 00 00 00 026b 828080801076 00",
+        "header count exceeds 32 bits, 18 00 00 00 026b 0276 8080808010",
         "negative header count, 10 00 00 00 026b 0276 35",
         "missing header, 10 00 00 00 026b 0276 02",
         "null header key, 14 00 00 00 026b 0276 02 01 01",
@@ -76,6 +80,16 @@ class MalformedRecordsTest {
             assertThat(append(codec, compress(codec, VALID))).isInstanceOf(AppendOutcome.Appended.class);
 
             assertInvalid(append(codec, compress(codec, hex)), fault + " with " + codec);
+        }
+    }
+
+    @Test
+    void readsStoredVarintThatExceeds32BitsAsTheJavaConsumerDoes() throws Exception {
+        ByteBuffer stored = batch(Compression.NONE, compress(Compression.NONE, "18 00 00 00 026b 828080801076 00"));
+
+        try (RecordReader reader = RecordReader.open(new RecordBatch().wrap(stored, 0))) {
+            assertThat(reader.next()).isTrue();
+            assertThat(reader.value()).isEqualTo(ByteBuffer.wrap(new byte[] {'v'}));
         }
     }
 
