@@ -107,7 +107,8 @@ final class ConfigDecisions {
                 ConfigTable.TOPIC, before, TopicConfig.of(broker, before).describe(), command);
         ViewRegistration view = image.views().byName().get(name);
         if (view != null) {
-            return after.flatMap(overrides -> ViewDecisions.alter(view, overrides, command.mayRead()));
+            return after.map(overrides -> ViewDecisions.withoutDescribedDefaults(broker, image, view, overrides))
+                    .flatMap(overrides -> ViewDecisions.alter(view, overrides, command.mayRead()));
         }
         if (after instanceof Outcome.Done<Map<String, String>> done) {
             Optional<String> complaint = InternalTopicDefinition.configError(name, done.value())

@@ -57,12 +57,28 @@ final class ViewDecisions {
                 .flatMap(ConfigOperation::value)
                 .orElse("")
                 .strip();
-        Map<String, Optional<String>> described = new HashMap<>();
-        EffectiveConfigs.describe(EffectiveConfigs.ofBroker(startup, image), image, Map.of(OF, topic))
-                .forEach(config -> described.put(config.key().name(), config.value()));
+        Map<String, Optional<String>> described = described(EffectiveConfigs.ofBroker(startup, image), image, topic);
         return command.withConfigs(command.configs().stream()
                 .filter(config -> !isStorageKey(config.key()) || !config.value().equals(described.get(config.key())))
                 .toList());
+    }
+
+    /** Does the same for a change, because tools also write all described configs back in order to edit one. */
+    static Map<String, String> withoutDescribedDefaults(
+            BrokerConfig broker, ClusterImage image, ViewRegistration view, Map<String, String> configs) {
+        Map<String, Optional<String>> described = described(broker, image, view.topic());
+        Map<String, String> kept = new HashMap<>(configs);
+        kept.entrySet()
+                .removeIf(config -> isStorageKey(config.getKey())
+                        && Optional.of(config.getValue()).equals(described.get(config.getKey())));
+        return kept;
+    }
+
+    private static Map<String, Optional<String>> described(BrokerConfig broker, ClusterImage image, String topic) {
+        Map<String, Optional<String>> described = new HashMap<>();
+        EffectiveConfigs.describe(broker, image, Map.of(OF, topic))
+                .forEach(config -> described.put(config.key().name(), config.value()));
+        return described;
     }
 
     /** Evaluates a command whose name and config values are valid. */

@@ -350,6 +350,18 @@ class ViewsTest {
     }
 
     @Test
+    void acceptsADescribedStorageConfigThatIsWrittenBackToAView() throws Exception {
+        client.createWithView("edited");
+        Map<String, String> before = describedConfigs("edited-view");
+
+        client.alter("edited-view", "retention.ms", before.getOrDefault("retention.ms", ""));
+
+        assertThat(describedConfigs("edited-view")).isEqualTo(before);
+        assertThatThrownBy(() -> client.alter("edited-view", "retention.ms", "5"))
+                .hasMessageContaining("stores no records");
+    }
+
+    @Test
     void acceptsEveryDescribedConfigOfTopicOrViewForNewOne() throws Exception {
         client.createWithView("described");
         client.alter("described", "retention.ms", "123456789");
