@@ -88,6 +88,10 @@ public final class ClientErrors {
         if (cause instanceof ApiException) {
             return "The broker rejected the request: " + message(cause);
         }
+        if (cause instanceof UnsatisfiedLinkError) {
+            return "Cannot load a native library. Set -Djava.io.tmpdir, for example in MILLRACE_EXTRA_JAVA_OPTS, to a"
+                    + " writable directory that is not mounted noexec. Cause: " + message(cause);
+        }
         if (cause instanceof IOException io) {
             return "I/O error: " + reason(io);
         }

@@ -1,9 +1,11 @@
 package io.millrace.cli.records;
 
+import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.log.record.Compression;
 import io.millrace.log.record.ControlRecord;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.LegacyRecordReader;
+import io.millrace.log.record.NativeCodecs;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordHeader;
 import io.millrace.log.record.RecordReader;
@@ -191,6 +193,10 @@ final class SegmentDump {
     }
 
     private void printRecords(long position) {
+        Optional<String> unavailable = Compression.ofId(batch.compressionId()).flatMap(NativeCodecs::loadError);
+        if (unavailable.isPresent()) {
+            throw CommandFailure.failed(unavailable.get()); // The batch may well be intact.
+        }
         try (RecordReader records = RecordReader.open(batch)) {
             while (records.next()) {
                 out.accept(new DumpEntry.LogRecord(

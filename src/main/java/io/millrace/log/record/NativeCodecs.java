@@ -21,6 +21,7 @@ import org.xerial.snappy.SnappyError;
  */
 public final class NativeCodecs {
     private static final Logger LOG = LoggerFactory.getLogger(NativeCodecs.class);
+    private static final long REQUIRED_BYTES = 2 << 20;
     private static final String PREFIX = "millrace-native-";
     private static final List<String> DIRECTORY_PROPERTIES = List.of("org.xerial.snappy.tempdir", "ZstdTempFolder");
     private static final Map<Compression, Optional<String>> LOAD_ERRORS = new ConcurrentHashMap<>();
@@ -28,12 +29,12 @@ public final class NativeCodecs {
     private NativeCodecs() {}
 
     /**
-     * If the temporary directory is read-only or mounted {@code noexec}, loads the libraries now from the first usable
+     * If the temporary directory is full, read-only or mounted {@code noexec}, loads the libraries now from the first usable
      * fallback, or logs why they cannot be loaded. Otherwise each is loaded on first use.
      */
     public static void prepare(List<Path> fallbacks) throws IOException {
         Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
-        if (allowsExecution(temporary)) {
+        if (isUsable(temporary)) {
             return;
         }
         Optional<Path> usable = firstUsable(fallbacks);
@@ -54,13 +55,17 @@ public final class NativeCodecs {
     private static Optional<Path> firstUsable(List<Path> directories) {
         return directories.stream()
                 .map(NativeCodecs::nearestExisting)
-                .filter(NativeCodecs::allowsExecution)
+                .filter(NativeCodecs::isUsable)
                 .findFirst();
     }
 
     private static Path nearestExisting(Path directory) {
         Path parent = directory.toAbsolutePath().getParent();
         return parent == null || Files.exists(directory) ? directory : nearestExisting(parent);
+    }
+
+    private static boolean isUsable(Path directory) {
+        return directory.toFile().getUsableSpace() >= REQUIRED_BYTES && allowsExecution(directory);
     }
 
     private static boolean allowsExecution(Path directory) {
@@ -108,7 +113,7 @@ public final class NativeCodecs {
     }
 
     /** Returns why a codec cannot be used in this process; normally empty. */
-    static Optional<String> loadError(Compression codec) {
+    public static Optional<String> loadError(Compression codec) {
         Optional<String> known = LOAD_ERRORS.get(codec);
         return known != null ? known : LOAD_ERRORS.computeIfAbsent(codec, NativeCodecs::load);
     }

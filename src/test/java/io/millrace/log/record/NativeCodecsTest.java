@@ -2,10 +2,14 @@ package io.millrace.log.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.Main;
+import io.millrace.log.file.LogFiles;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,19 +39,36 @@ class NativeCodecsTest {
                 .containsPattern("ZSTD: .*java.io.tmpdir");
     }
 
-    private static String run(Path temporary, Path logDirectory) throws Exception {
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-Djava.io.tmpdir=" + temporary,
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Loader.class.getName(),
-                        logDirectory.toString())
-                .redirectErrorStream(true)
-                .start();
+    @Test
+    void dumpLogDoesNotReportAnUnavailableCodecAsCorruption(@TempDir Path directory) throws Exception {
+        Path unusable = Files.createFile(directory.resolve("file"));
+        ByteBuffer batch = new RecordBatchBuilder(Compression.ZSTD, Compression.DEFAULT_LEVEL)
+                .append(1, null, null)
+                .build();
+        byte[] bytes = new byte[batch.remaining()];
+        batch.get(bytes);
+        Path segment = Files.write(LogFiles.of(directory, 0, LogFiles.RECORDS), bytes);
+
+        String output = run(unusable, 1, Main.class.getName(), "dump-log", "--deep", segment.toString());
+
+        assertThat(output).contains("java.io.tmpdir").doesNotContain("CORRUPT");
+    }
+
+    static String run(Path temporary, Path logDirectory) throws Exception {
+        return run(temporary, 0, Loader.class.getName(), logDirectory.toString());
+    }
+
+    private static String run(Path temporary, int exitCode, String... arguments) throws Exception {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-Djava.io.tmpdir=" + temporary,
+                "-cp",
+                System.getProperty("java.class.path")));
+        command.addAll(List.of(arguments));
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(output).isZero();
+        assertThat(process.waitFor()).as(output).isEqualTo(exitCode);
         return output;
     }
 

@@ -58,8 +58,9 @@ public final class TlsPort {
     public static boolean isNative() {
         if (!OpenSsl.isAvailable()) {
             log.warn(
-                    "Cannot load BoringSSL on this platform. Falling back to the JDK's TLS implementation, which"
-                            + " has a tenth of the throughput: {}",
+                    "Cannot load BoringSSL. Falling back to the JDK's TLS implementation, which"
+                            + " has a tenth of the throughput. If the temporary directory is mounted noexec, set"
+                            + " -Djava.io.tmpdir to another one. Cause: {}",
                     String.valueOf(OpenSsl.unavailabilityCause()));
         }
         return OpenSsl.isAvailable();
