@@ -20,6 +20,7 @@ public final class KafkaKeys {
     private static final String UNHURRIED = "this work runs on demand, not at a configured interval";
     private static final String METRICS =
             "metrics are exported at /metrics, and Kafka metrics reporters are not supported";
+    private static final String ALWAYS_ENABLED = "this feature is always enabled";
     private static final String LIMITS = "this limit is not supported";
     private static final String ONE_ASSIGNOR = "streams groups have a single assignor";
 
@@ -88,7 +89,6 @@ public final class KafkaKeys {
                 add.partitions.to.txn.retry.backoff.ms INT 20
                 delete.records.purgatory.purge.interval.requests INT 1
                 fetch.purgatory.purge.interval.requests INT 1000
-                log.cleaner.enable BOOLEAN true
                 log.cleaner.io.buffer.load.factor DOUBLE 0.9
                 log.cleaner.io.buffer.size INT 524288
                 log.dir.failure.timeout.ms LONG 30000
@@ -97,6 +97,9 @@ public final class KafkaKeys {
                 producer.purgatory.purge.interval.requests INT 1000
                 replica.high.watermark.checkpoint.interval.ms LONG 5000
                 transaction.abort.timed.out.transaction.cleanup.interval.ms INT 10000
+                """),
+            new Subsystem(ALWAYS_ENABLED, """
+                log.cleaner.enable BOOLEAN true
                 transaction.partition.verification.enable BOOLEAN true
                 """),
             new Subsystem(METRICS, """
