@@ -3,6 +3,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -54,6 +55,9 @@ public final class ExactlyOnceJob {
     private static final AtomicInteger RESTARTS = new AtomicInteger();
     private static final AtomicLong CHECKPOINT = new AtomicLong();
 
+    /** The output that a read_uncommitted consumer has seen before the first restart. */
+    private static final Map<Integer, Integer> WRITTEN = new ConcurrentHashMap<>();
+
     private final String bootstrap;
     private final TransactionNamingStrategy naming;
     private final String input;
@@ -90,8 +94,14 @@ public final class ExactlyOnceJob {
             Traffic traffic = new Traffic(job, producer, consumer);
             traffic.untilCommitted("checkpoints");
 
-            FAIL_IN_TRANSACTION.set(true);
-            traffic.until("the first restart", true, () -> !FAIL_IN_TRANSACTION.get());
+            try (KafkaConsumer<String, String> uncommitted = consumer("read_uncommitted")) {
+                int before = RESTARTS.get();
+                FAIL_IN_TRANSACTION.set(true);
+                traffic.until("the first restart", true, () -> {
+                    count(uncommitted.poll(Duration.ofMillis(10)), WRITTEN);
+                    return !FAIL_IN_TRANSACTION.get() && RESTARTS.get() > before;
+                });
+            }
             traffic.untilCommitted("a job failure in a transaction");
 
             int restarts = RESTARTS.get();
@@ -156,6 +166,7 @@ public final class ExactlyOnceJob {
     public static final class Failures extends RichMapFunction<String, String> implements CheckpointedFunction, CheckpointListener {
         private static final long serialVersionUID = 1L;
         private int sinceCheckpoint;
+        private int previous;
         private long blockingCheckpoint;
 
         @Override
@@ -166,7 +177,10 @@ public final class ExactlyOnceJob {
         @Override
         public String map(String number) throws InterruptedException {
             if (++sinceCheckpoint > 3 && FAIL_IN_TRANSACTION.compareAndSet(true, false)) {
-                Thread.sleep(2_000); // The producer sends the records of the transaction meanwhile.
+                // This task takes no snapshot while it waits, so the previous record will be aborted.
+                while (!WRITTEN.containsKey(previous)) {
+                    Thread.sleep(10);
+                }
                 throw new IllegalStateException("requested failure in a transaction");
             }
             if (blockingCheckpoint > 0) {
@@ -176,6 +190,7 @@ public final class ExactlyOnceJob {
                 }
                 throw new IllegalStateException("requested failure before the commit of checkpoint " + blockingCheckpoint);
             }
+            previous = Integer.parseInt(number);
             return number;
         }
 
