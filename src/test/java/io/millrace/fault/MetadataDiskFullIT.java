@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.junit.jupiter.api.Tag;
@@ -22,8 +24,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("fault")
 @Tag("root")
 class MetadataDiskFullIT {
-    /** The last page of the journal has room for some commits before the disk is asked for another. */
     private static final int COMMITS_MAX = 100;
+
+    /** About 30 KB, so that fewer than {@link #COMMITS_MAX} topics use up the metadata log's preallocated space. */
+    private static final Map<String, String> LARGE_CONFIG = Map.of(
+            "leader.replication.throttled.replicas",
+            IntStream.range(0, 4_400).mapToObj(broker -> "0:" + broker).collect(Collectors.joining(",")));
 
     @Test
     void refusesNewTopicsGoesOnWithTheOldAndRecoversByItself(@TempDir Path home) throws Exception {
@@ -73,7 +79,7 @@ class MetadataDiskFullIT {
 
     /** What became of one more topic; null when it was created. */
     private static Object create(ClientSession session) throws Exception {
-        NewTopic topic = new NewTopic("more-" + UUID.randomUUID(), 1, (short) 1);
+        NewTopic topic = new NewTopic("more-" + UUID.randomUUID(), 1, (short) 1).configs(LARGE_CONFIG);
         return Await.completed(session.admin().createTopics(List.of(topic)).all());
     }
 }

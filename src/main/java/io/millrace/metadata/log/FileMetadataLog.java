@@ -43,8 +43,8 @@ public final class FileMetadataLog implements MetadataLog, AutoCloseable {
     private static final long COMPACTION_MIN_BYTES = 1 << 20;
 
     /**
-     * Space preallocated with zeros after the end of a cluster member's metadata log; enough for thousands of commits.
-     * A broker with a full disk must still replicate metadata, or it could not even hand over its leaderships.
+     * Space preallocated with zeros after the end of the log; enough for thousands of commits. A broker with a full
+     * disk must still commit metadata in order to start, to delete a topic, or to hand over its leaderships.
      */
     private static final int PREALLOCATE_BYTES = 1 << 20;
 
@@ -108,12 +108,12 @@ public final class FileMetadataLog implements MetadataLog, AutoCloseable {
 
     /** Like {@link #open(Path)}, with the initial state for an empty log. */
     static FileMetadataLog open(Path directory, ClusterState empty) throws IOException {
-        return open(directory, empty, COMPACTION_MIN_BYTES);
+        return open(directory, empty, COMPACTION_MIN_BYTES, PREALLOCATE_BYTES);
     }
 
     /**
-     * Like {@link #open(Path, ClusterState)}, with compaction allowed once the commits reach {@code
-     * compactionMinBytes}.
+     * Like {@link #open(Path, ClusterState)}, without preallocation, and with compaction allowed once the commits reach
+     * {@code compactionMinBytes}.
      */
     static FileMetadataLog open(Path directory, ClusterState empty, long compactionMinBytes) throws IOException {
         return open(directory, empty, compactionMinBytes, 0);
@@ -423,6 +423,7 @@ public final class FileMetadataLog implements MetadataLog, AutoCloseable {
             rewrite(tail);
             LOG.info("{}: compacted from {} to {} bytes", path, before, end);
             repair();
+            preallocate();
         } catch (IOException failed) {
             LOG.warn("{}: compaction failed, will retry: {}", path, failed.getMessage());
         }

@@ -1,5 +1,6 @@
 package io.millrace.server.bootstrap;
 
+import io.millrace.common.FileErrorMessages;
 import io.millrace.common.Outcome;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.TopicConfig;
@@ -117,9 +118,20 @@ final class MetadataStartup {
     }
 
     private void commit(Decision<List<String>> decision) throws IOException {
-        if (!decision.changes().isEmpty()
-                && !(store.commit(decision.changes(), store.state().image().version())
-                        instanceof CommitOutcome.Committed)) {
+        if (decision.changes().isEmpty()) {
+            return;
+        }
+        CommitOutcome outcome;
+        try {
+            outcome = store.commit(decision.changes(), store.state().image().version());
+        } catch (IOException failed) {
+            throw new StorageException(
+                    "Cannot write the metadata log in " + config.logDirs().get(0) + ": "
+                            + FileErrorMessages.describe(failed)
+                            + ". Free up space or repair the disk, and start the broker again.",
+                    failed);
+        }
+        if (!(outcome instanceof CommitOutcome.Committed)) {
             throw new StorageException("The metadata changed while this broker was starting. Start the broker again.");
         }
     }

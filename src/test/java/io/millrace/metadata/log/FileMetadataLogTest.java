@@ -76,14 +76,14 @@ class FileMetadataLogTest {
 
         for (int length = before; length < whole.length; length++) {
             Files.write(file, Arrays.copyOf(whole, length));
-            try (FileMetadataLog journal = FileMetadataLog.open(dir, EMPTY)) {
+            try (FileMetadataLog journal = openWithoutPreallocation()) {
                 assertThat(journal.state().nextProducerId())
                         .as("cut at %d", length)
                         .isEqualTo(2);
                 assertThat(Files.size(file)).isEqualTo(before);
                 journal.append(List.of(new ProducerIdsAllocated(77)));
             }
-            try (FileMetadataLog journal = FileMetadataLog.open(dir, EMPTY)) {
+            try (FileMetadataLog journal = openWithoutPreallocation()) {
                 assertThat(journal.state().nextProducerId()).isEqualTo(77);
             }
         }
@@ -98,7 +98,7 @@ class FileMetadataLogTest {
             byte[] damaged = whole.clone();
             damaged[position] ^= 0x40;
             Files.write(file, damaged);
-            try (FileMetadataLog journal = FileMetadataLog.open(dir, EMPTY)) {
+            try (FileMetadataLog journal = openWithoutPreallocation()) {
                 assertThat(journal.state().nextProducerId())
                         .as("flipped at %d", position)
                         .isEqualTo(2);
@@ -115,7 +115,7 @@ class FileMetadataLogTest {
             byte[] damaged = whole.clone();
             damaged[position] ^= 0x40;
             Files.write(file, damaged);
-            assertThatThrownBy(() -> FileMetadataLog.open(dir, EMPTY))
+            assertThatThrownBy(() -> openWithoutPreallocation())
                     .as("flipped at %d", position)
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("Restore it from a backup");
@@ -128,8 +128,37 @@ class FileMetadataLogTest {
         writeCommits(2);
         Files.write(file.resolveSibling(FileMetadataLog.FILE_NAME + ".tmp"), new byte[] {1, 2, 3});
 
-        try (FileMetadataLog journal = FileMetadataLog.open(dir, EMPTY)) {
+        try (FileMetadataLog journal = openWithoutPreallocation()) {
             assertThat(journal.state().nextProducerId()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void standaloneStoreCommitsWithoutGrowingItsFile() throws IOException {
+        StandaloneClusterStore.open(dir, 1).close();
+        long size = Files.size(file);
+
+        for (int restart = 0; restart < 3; restart++) {
+            try (StandaloneClusterStore store = StandaloneClusterStore.open(dir, 1)) {
+                assertThat(store.commit(claim(restart + 1), restart)).isInstanceOf(CommitOutcome.Committed.class);
+            }
+        }
+
+        assertThat(file).hasSize(size);
+    }
+
+    @Test
+    void dropsACommitThatIsTornAtAnyByteInPreallocatedSpace() throws IOException {
+        List<Long> ends = writeCommits(3);
+        byte[] whole = Files.readAllBytes(file);
+
+        for (int length = ends.get(1).intValue(); length < whole.length; length++) {
+            Files.write(file, Arrays.copyOf(Arrays.copyOf(whole, length), 4096));
+            try (StandaloneClusterStore store = StandaloneClusterStore.open(dir, 1)) {
+                assertThat(store.state().nextProducerId())
+                        .as("torn at %d", length)
+                        .isEqualTo(2);
+            }
         }
     }
 
@@ -145,9 +174,13 @@ class FileMetadataLogTest {
         }
     }
 
+    private FileMetadataLog openWithoutPreallocation() throws IOException {
+        return FileMetadataLog.open(dir, EMPTY, Long.MAX_VALUE);
+    }
+
     private List<Long> writeCommits(int count) throws IOException {
         List<Long> ends = new ArrayList<>();
-        try (FileMetadataLog journal = FileMetadataLog.open(dir, EMPTY)) {
+        try (FileMetadataLog journal = openWithoutPreallocation()) {
             for (int commit = 1; commit <= count; commit++) {
                 journal.append(claim(commit));
                 ends.add(Files.size(file));
