@@ -67,7 +67,7 @@ public final class HostedNode implements AutoCloseable {
     public final HostedLogDirService logDirs;
     public final LogManager logs;
     private final PartitionReconciler hosting;
-    private final ReplicaMoves moves;
+    public final ReplicaMoves moves;
     private final BlockingPool coldReads;
     private final Map<String, TopicRegistration> topics = new HashMap<>();
     private volatile ClusterImage image = image();

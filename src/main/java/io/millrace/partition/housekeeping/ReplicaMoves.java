@@ -95,12 +95,20 @@ public final class ReplicaMoves {
 
     private Future<Void> begin(HostedPartition hosted, Path target) {
         Optional<FutureReplica> present = moves.find(hosted.topicPartition());
-        if (present.isPresent()
-                && present.get().target().equals(target)
-                && !present.get().isCancelled()) {
+        if (present.isEmpty()) {
+            return replace(hosted, target);
+        }
+        if (present.get().target().equals(target) && !present.get().isCancelled()) {
             return Future.succeededFuture();
         }
-        present.ifPresent(FutureReplica::cancel);
+        present.get().cancel();
+        // The owner may already be switching to the copy, which a cancellation cannot stop.
+        return hosted.maintenance().awaitEarlierSteps(context).compose(settled -> replace(hosted, target));
+    }
+
+    /** Starts a move in place of the canceled one, if any. */
+    private Future<Void> replace(HostedPartition hosted, Path target) {
+        Optional<FutureReplica> present = moves.find(hosted.topicPartition());
         if (target.equals(hosted.log().directory().getParent())) {
             return present.isEmpty() ? Future.succeededFuture() : persistCancellation(present.get());
         }
