@@ -32,7 +32,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,10 +53,9 @@ public final class LogManager implements AutoCloseable {
     private final Map<TopicPartition, PartitionLog> logs;
     /** Logs that could not be opened. Their checkpoint entries are kept until they can be. */
     private final Map<TopicPartition, LogDirectory> unreadable;
-    /** Serializes checkpoints by the timer, log creation and close. They are rare and take milliseconds. */
-    private final ReentrantLock checkpointLock = new ReentrantLock();
 
     private final LogMoves moves;
+    private final LogCheckpointer checkpointer;
     private volatile Set<Path> cordoned = Set.of();
 
     private LogManager(
@@ -74,6 +72,7 @@ public final class LogManager implements AutoCloseable {
         this.logs = loaded.logs();
         this.unreadable = loaded.unreadable();
         this.moves = new LogMoves(environment, online, interruptedMoves);
+        this.checkpointer = new LogCheckpointer(environment, online, logs, unreadable, moves);
     }
 
     /**
@@ -139,9 +138,9 @@ public final class LogManager implements AutoCloseable {
             load.load(directories.online(), config.numRecoveryThreadsPerDataDir());
             load.resolveDuplicates(directories.online());
             LogManager manager = new LogManager(environment, settled, directories, load, interrupted);
-            environment.checkpoints().writers(manager::checkpointDirectory, manager::checkpointLogStarts);
+            environment.checkpoints().writers(manager::checkpointDirectory, manager.checkpointer::checkpointLogStarts);
             manager.markMissingRecords(); // The checkpoint overwrites the recovery points that revealed them.
-            manager.checkpointAfterLoad();
+            manager.checkpointer.checkpointAfterLoad();
             return manager;
         } catch (StorageException refused) {
             directories.close();
@@ -175,18 +174,6 @@ public final class LogManager implements AutoCloseable {
 
     public UnreadableLogs unreadableLogs() {
         return new UnreadableLogs(unreadable, environment);
-    }
-
-    /** A full disk must not prevent the startup, unless a checkpoint claims records that a log no longer has. */
-    private void checkpointAfterLoad() throws IOException {
-        try {
-            checkpoint();
-        } catch (IOException failed) {
-            if (online.stream().anyMatch(dir -> logsIn(dir).stream().anyMatch(dir.initialCheckpoints()::isAheadOf))) {
-                throw failed;
-            }
-            LOG.warn("Cannot write the log checkpoints, will retry: {}", FileErrorMessages.describe(failed));
-        }
     }
 
     /** Returns the cluster ID in {@code meta.properties}, which is written at the first startup. */
@@ -385,75 +372,16 @@ public final class LogManager implements AutoCloseable {
 
     /** Writes the checkpoints unless no log has changed since the last time. Called by a timer. */
     public void checkpointIfStale() throws IOException {
-        if (environment.checkpoints().isStale() || !moves.all().isEmpty()) {
-            checkpoint();
-            return;
-        }
-        checkpointLock.lock();
-        try {
-            for (LogDirectory directory : online) {
-                DiskSpaceReserve.replenish(directory.path());
-            }
-        } finally {
-            checkpointLock.unlock();
-        }
+        checkpointer.checkpointIfStale();
     }
 
     /** Writes the checkpoints of every directory. */
     public void checkpoint() throws IOException {
-        checkpointLock.lock();
-        try {
-            environment.checkpoints().clearStale();
-            long backlogBytes = environment.backlog().bytes();
-            LogDirectory.forEach(online, directory -> {
-                writeCheckpoints(directory);
-                DiskSpaceReserve.replenish(directory.path());
-            });
-            environment.backlog().onCheckpointed(backlogBytes);
-        } catch (IOException | RuntimeException failed) {
-            environment.checkpoints().markStale();
-            throw failed;
-        } finally {
-            checkpointLock.unlock();
-        }
+        checkpointer.checkpoint();
     }
 
     private void checkpointDirectory(Path path) throws IOException {
-        checkpointLock.lock();
-        try {
-            writeCheckpoints(directoryAt(path));
-        } finally {
-            checkpointLock.unlock();
-        }
-    }
-
-    private void writeCheckpoints(LogDirectory directory) throws IOException {
-        DirectoryCheckpoints marks = new DirectoryCheckpoints();
-        List<PartitionLog> held = logsIn(directory);
-        held.forEach(marks::add);
-        moves.all().stream()
-                .filter(move -> move.isComplete() && move.targetDirectory() == directory)
-                .forEach(move -> marks.add(move.log()));
-        unreadable.forEach((partition, of) -> {
-            if (of == directory) {
-                marks.copyFrom(partition, directory.initialCheckpoints());
-            }
-        });
-        directory.checkpoint(marks, held);
-    }
-
-    /** Checkpoints only the log start offsets, because a request is waiting. */
-    private void checkpointLogStarts() throws IOException {
-        checkpointLock.lock();
-        try {
-            LogDirectory.forEach(online, directory -> directory.checkpointLogStarts(logsIn(directory)));
-        } finally {
-            checkpointLock.unlock();
-        }
-    }
-
-    private List<PartitionLog> logsIn(LogDirectory directory) {
-        return logs.values().stream().filter(directory::contains).toList();
+        checkpointer.checkpointDirectory(directoryAt(path));
     }
 
     /**

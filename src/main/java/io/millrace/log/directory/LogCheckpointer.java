@@ -1,0 +1,124 @@
+package io.millrace.log.directory;
+
+import io.millrace.common.FileErrorMessages;
+import io.millrace.common.TopicPartition;
+import io.millrace.log.LogEnvironment;
+import io.millrace.log.PartitionLog;
+import io.millrace.log.file.DiskSpaceReserve;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.ReentrantLock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Writes the checkpoint files of the log directories from the live maps of a {@link LogManager}. Thread-safe. */
+final class LogCheckpointer {
+    private static final Logger LOG = LoggerFactory.getLogger(LogCheckpointer.class);
+
+    private final LogEnvironment environment;
+    private final List<LogDirectory> online;
+    private final Map<TopicPartition, PartitionLog> logs;
+    private final Map<TopicPartition, LogDirectory> unreadable;
+    private final LogMoves moves;
+    /** Serializes checkpoints by the timer, log creation and close. They are rare and take milliseconds. */
+    private final ReentrantLock checkpointLock = new ReentrantLock();
+
+    LogCheckpointer(
+            LogEnvironment environment,
+            List<LogDirectory> online,
+            Map<TopicPartition, PartitionLog> logs,
+            Map<TopicPartition, LogDirectory> unreadable,
+            LogMoves moves) {
+        this.environment = environment;
+        this.online = online;
+        this.logs = logs;
+        this.unreadable = unreadable;
+        this.moves = moves;
+    }
+
+    /** A full disk must not prevent the startup, unless a checkpoint claims records that a log no longer has. */
+    void checkpointAfterLoad() throws IOException {
+        try {
+            checkpoint();
+        } catch (IOException failed) {
+            if (online.stream().anyMatch(dir -> logsIn(dir).stream().anyMatch(dir.initialCheckpoints()::isAheadOf))) {
+                throw failed;
+            }
+            LOG.warn("Cannot write the log checkpoints, will retry: {}", FileErrorMessages.describe(failed));
+        }
+    }
+
+    /** Writes the checkpoints unless no log has changed since the last time. Called by a timer. */
+    void checkpointIfStale() throws IOException {
+        if (environment.checkpoints().isStale() || !moves.all().isEmpty()) {
+            checkpoint();
+            return;
+        }
+        checkpointLock.lock();
+        try {
+            for (LogDirectory directory : online) {
+                DiskSpaceReserve.replenish(directory.path());
+            }
+        } finally {
+            checkpointLock.unlock();
+        }
+    }
+
+    /** Writes the checkpoints of every directory. */
+    void checkpoint() throws IOException {
+        checkpointLock.lock();
+        try {
+            environment.checkpoints().clearStale();
+            long backlogBytes = environment.backlog().bytes();
+            LogDirectory.forEach(online, directory -> {
+                writeCheckpoints(directory);
+                DiskSpaceReserve.replenish(directory.path());
+            });
+            environment.backlog().onCheckpointed(backlogBytes);
+        } catch (IOException | RuntimeException failed) {
+            environment.checkpoints().markStale();
+            throw failed;
+        } finally {
+            checkpointLock.unlock();
+        }
+    }
+
+    void checkpointDirectory(LogDirectory directory) throws IOException {
+        checkpointLock.lock();
+        try {
+            writeCheckpoints(directory);
+        } finally {
+            checkpointLock.unlock();
+        }
+    }
+
+    /** Checkpoints only the log start offsets, because a request is waiting. */
+    void checkpointLogStarts() throws IOException {
+        checkpointLock.lock();
+        try {
+            LogDirectory.forEach(online, directory -> directory.checkpointLogStarts(logsIn(directory)));
+        } finally {
+            checkpointLock.unlock();
+        }
+    }
+
+    private void writeCheckpoints(LogDirectory directory) throws IOException {
+        DirectoryCheckpoints marks = new DirectoryCheckpoints();
+        List<PartitionLog> held = logsIn(directory);
+        held.forEach(marks::add);
+        moves.all().stream()
+                .filter(move -> move.isComplete() && move.targetDirectory() == directory)
+                .forEach(move -> marks.add(move.log()));
+        unreadable.forEach((partition, of) -> {
+            if (of == directory) {
+                marks.copyFrom(partition, directory.initialCheckpoints());
+            }
+        });
+        directory.checkpoint(marks, held);
+    }
+
+    private List<PartitionLog> logsIn(LogDirectory directory) {
+        return logs.values().stream().filter(directory::contains).toList();
+    }
+}
