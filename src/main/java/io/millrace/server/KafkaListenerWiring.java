@@ -21,8 +21,8 @@ import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -72,18 +72,15 @@ final class KafkaListenerWiring {
         ConnectionConfig config = broker.config().connections();
         FrameSpool spool = new FrameSpool(broker.config().logDirs(), config.maxSpoolBytes());
         // Not a Vert.x worker, whose interrupt would close the file. Each connection has at most one operation queued.
-        ExecutorService thread = Executors.newSingleThreadExecutor(task -> {
-            Thread made = new Thread(task, "millrace-spool");
-            made.setDaemon(true);
-            return made;
-        });
+        Executor lane = broker.scheduler().executor(1);
+        AtomicBoolean closed = new AtomicBoolean();
         broker.steps().done("the request spool", () -> {
-            thread.shutdown();
+            closed.set(true);
             spool.close();
         });
         return NetworkMemory.of(config, broker.heap().maxHeapBytes(), spool, task -> {
-            if (!thread.isShutdown()) { // The spool is closed, and with it all its entries.
-                thread.execute(task);
+            if (!closed.get()) { // The spool is closed, and with it all its entries.
+                lane.execute(task);
             }
         });
     }

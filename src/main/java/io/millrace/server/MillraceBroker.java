@@ -179,10 +179,9 @@ public final class MillraceBroker implements RunningNode {
     }
 
     private BrokerResources bootstrapStandalone() throws IOException {
-        Vertx vertx = telemetry
-                .vertx(EventLoops.options(config))
-                .withTransport(new GuardedTransport(connections))
-                .build();
+        Vertx vertx = EventLoops.bootstrap(EventLoops.options(config), telemetry, new GuardedTransport(connections))
+                .init()
+                .vertx();
         steps.doneAsync("the event loops", vertx::close);
         listenForHttp(vertx);
         return StandaloneBootstrap.bootstrap(vertx, config, clock, random, heap, steps);

@@ -67,7 +67,8 @@ final class ResourcesWiring implements BrokerFeature {
 
     @Override
     public void addRoutes(RouteTable.Builder routes, HttpContext http) {
-        ResourceWorker thread = new ResourceWorker(broker.vertx());
+        ResourceWorker thread =
+                new ResourceWorker(broker.vertx(), broker.scheduler().executor(1));
         broker.steps().done("declared resources", thread::stop);
         Optional<SubjectRegistry> registry = context.extensions().find(SubjectRegistry.class);
         Planner planner = new Planner(

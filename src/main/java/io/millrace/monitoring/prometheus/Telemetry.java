@@ -12,8 +12,8 @@ import io.millrace.common.metrics.LatencyHistogram;
 import io.millrace.common.metrics.MetricsSource;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.vertx.core.Vertx;
-import io.vertx.core.VertxBuilder;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.internal.VertxBootstrap;
 import io.vertx.micrometer.Label;
 import io.vertx.micrometer.MetricsDomain;
 import io.vertx.micrometer.MicrometerMetricsFactory;
@@ -39,8 +39,8 @@ public final class Telemetry implements LatencyHistogram.Factory {
     /** Listens to the JVM's garbage collectors until closed. Created late because it is slow to initialize. */
     private final AtomicReference<@Nullable JvmGcMetrics> gcMetrics = new AtomicReference<>();
 
-    /** Returns a builder for a Vert.x instance that reports to this registry. */
-    public VertxBuilder vertx(VertxOptions options) {
+    /** Returns a bootstrap for a Vert.x instance that reports to this registry. */
+    public VertxBootstrap vertx(VertxOptions options) {
         MicrometerMetricsOptions metrics = new MicrometerMetricsOptions()
                 .setEnabled(true)
                 .setRegistryName(
@@ -50,9 +50,9 @@ public final class Telemetry implements LatencyHistogram.Factory {
                 .addDisabledMetricsCategory(MetricsDomain.DATAGRAM_SOCKET)
                 .setLabels(
                         EnumSet.of(Label.HTTP_CODE, Label.POOL_TYPE, Label.POOL_NAME, Label.CLASS_NAME, Label.EB_SIDE));
-        return Vertx.builder()
-                .with(options.setMetricsOptions(metrics))
-                .withMetrics(new MicrometerMetricsFactory(registry));
+        return VertxBootstrap.create()
+                .options(options.setMetricsOptions(metrics))
+                .metricsFactory(new MicrometerMetricsFactory(registry));
     }
 
     /** Starts the clock that expires the maximums of the timers. Call once. */

@@ -31,7 +31,7 @@ public final class BlockingPool {
     }
 
     /**
-     * Creates a pool with its own threads, for work that requests wait for. Other work uses a {@link BackgroundScheduler#lane}. Callers
+     * Creates a Vert.x worker pool, for work that requests wait for. Other work uses a {@link BackgroundScheduler#lane}. Callers
      * must bound the number of tasks that they queue.
      */
     public BlockingPool(Vertx vertx, String name, int threads) {

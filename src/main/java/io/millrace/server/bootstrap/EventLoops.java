@@ -1,8 +1,11 @@
 package io.millrace.server.bootstrap;
 
 import io.millrace.common.config.BrokerConfig;
+import io.millrace.monitoring.prometheus.Telemetry;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
+import io.vertx.core.internal.VertxBootstrap;
+import io.vertx.core.transport.Transport;
 
 /** Configures the Vert.x threads of a broker. Stateless. */
 public final class EventLoops {
@@ -16,6 +19,14 @@ public final class EventLoops {
             new FileSystemOptions().setClassPathResolvingEnabled(false).setFileCachingEnabled(false);
 
     private EventLoops() {}
+
+    /** Prepares a Vert.x instance whose worker pools share their threads. */
+    public static VertxBootstrap bootstrap(VertxOptions options, Telemetry telemetry, Transport transport) {
+        return telemetry
+                .vertx(options)
+                .transport(transport.implementation())
+                .executorServiceFactory(new SharedWorkers());
+    }
 
     public static VertxOptions options(BrokerConfig config) {
         return new VertxOptions()

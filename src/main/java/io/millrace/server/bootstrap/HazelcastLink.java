@@ -104,12 +104,12 @@ public final class HazelcastLink {
                 .setClusterPingInterval(PING_MS)
                 .setClusterPingReplyInterval(PONG_MS);
         sockets.ifPresent(known -> node.announceTls(eventBus, known::isSecured));
-        Vertx vertx = node.awaitJoined(telemetry
-                .vertx(options)
-                .withTransport(sockets.<GuardedTransport>map(known -> new MemberTransport(known, connections))
-                        .orElseGet(() -> new GuardedTransport(connections)))
-                .withClusterManager(node.clusterManager())
-                .buildClustered()
+        GuardedTransport transport = sockets.<GuardedTransport>map(known -> new MemberTransport(known, connections))
+                .orElseGet(() -> new GuardedTransport(connections));
+        Vertx vertx = node.awaitJoined(EventLoops.bootstrap(options, telemetry, transport)
+                .clusterManager(node.clusterManager())
+                .init()
+                .clusteredVertx()
                 .recover(failure -> Future.failedFuture(
                         failure instanceof IOException
                                 ? new ListenException(

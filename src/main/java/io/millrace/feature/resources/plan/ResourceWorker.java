@@ -2,6 +2,7 @@ package io.millrace.feature.resources.plan;
 
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
+import io.millrace.common.concurrent.ExecutorLane;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
@@ -9,51 +10,53 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /**
- * The one thread on which a broker plans, applies and exports, started by the first use. Thread-safe. It is never
+ * Runs the plans, applies and exports of a broker, one at a time. Thread-safe. A task is never
  * interrupted: stopping fails the call that it waits for.
  */
 public final class ResourceWorker {
     private static final int MAX_QUEUED = 4;
-    private static final long IDLE_SECONDS = 60;
     private static final long STOP_TIMEOUT_SECONDS = 30;
 
     private final Context eventLoop;
-    private final ThreadPoolExecutor thread = new ThreadPoolExecutor(
-            0,
-            1,
-            IDLE_SECONDS,
-            TimeUnit.SECONDS,
-            new ArrayBlockingQueue<>(MAX_QUEUED),
-            task -> new Thread(task, "millrace-resources"));
+    private final ExecutorLane lane;
+    private final Semaphore capacity = new Semaphore(1 + MAX_QUEUED);
     private volatile Promise<?> awaited = Promise.promise();
 
-    public ResourceWorker(Vertx vertx) {
+    /** @param threads must run one task at a time, and not on a Vert.x thread, where a future cannot be awaited */
+    public ResourceWorker(Vertx vertx, Executor threads) {
+        this.lane = new ExecutorLane(threads);
         this.eventLoop = vertx.getOrCreateContext();
     }
 
-    /** Runs a task on the thread. The future fails at once if too many tasks are waiting. */
+    /** Runs a task in the lane. The future fails at once if too many tasks are waiting. */
     public <T> Future<T> run(Supplier<T> task) {
+        if (!capacity.tryAcquire()) {
+            return Future.failedFuture(new RequestRejectedException(
+                    ProblemCode.THROTTLED, "This broker is busy with other resource files. Try again later."));
+        }
         Promise<T> result = Promise.promise();
         try {
-            thread.execute(() -> {
+            lane.execute(() -> {
                 try {
                     requireRunning();
                     result.complete(task.get());
                 } catch (RuntimeException failure) {
                     result.fail(failure);
+                } finally {
+                    capacity.release();
                 }
             });
-        } catch (RejectedExecutionException full) {
-            result.fail(new RequestRejectedException(
-                    ProblemCode.THROTTLED, "This broker is busy with other resource files. Try again later."));
+        } catch (RejectedExecutionException stopped) {
+            capacity.release();
+            result.fail(stopping());
         }
         return result.future();
     }
@@ -69,7 +72,7 @@ public final class ResourceWorker {
     }
 
     public boolean isStopped() {
-        return thread.isShutdown();
+        return lane.isShutdown();
     }
 
     private void requireRunning() {
@@ -85,9 +88,9 @@ public final class ResourceWorker {
 
     /** Fails the running and the waiting tasks, and waits until they have ended. */
     public void stop() throws InterruptedException, TimeoutException {
-        thread.shutdown();
+        lane.shutdown();
         awaited.tryFail(stopping());
-        if (!thread.awaitTermination(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+        if (!lane.awaitTermination(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             throw new TimeoutException("a resource file is still being processed");
         }
     }
