@@ -34,6 +34,9 @@ final class Bystanders implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(200);
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
+    /** Every search reads the whole topic and every move copies a partition, so without retention the load grows throughout a run. */
+    private static final Map<String, String> BOUNDED = Map.of("segment.bytes", "1048576", "retention.bytes", "4194304");
+
     private final FaultCluster cluster;
     private final List<Thread> threads = new ArrayList<>();
     private final Map<String, Integer> served = new ConcurrentHashMap<>();
@@ -46,7 +49,7 @@ final class Bystanders implements AutoCloseable {
 
     Bystanders(FaultCluster cluster) throws Exception {
         this.cluster = cluster;
-        cluster.createTopics(new NewTopic(MOVED, 2, (short) Math.min(2, cluster.size())));
+        cluster.createTopics(new NewTopic(MOVED, 2, (short) Math.min(2, cluster.size())).configs(BOUNDED));
         try (Admin admin = cluster.admin()) {
             admin.alterClientQuotas(List.of(new ClientQuotaAlteration(
                             new ClientQuotaEntity(Map.of(ClientQuotaEntity.CLIENT_ID, LIMITED)),

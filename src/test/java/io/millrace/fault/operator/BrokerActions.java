@@ -66,9 +66,16 @@ final class BrokerActions {
 
     /** Kills a new broker when it has found its peers, or when the cluster first lists it. Afterwards the quorum must tolerate a failure. */
     static void removeAfterFailedStart(Operator op) throws Exception {
+        // The later kill can miss the startup, and a run in which every kill misses it fails.
+        if (!killAndRemove(op, op.random.nextBoolean())) {
+            killAndRemove(op, true);
+        }
+    }
+
+    /** Returns whether the new broker was still starting when it was killed. */
+    private static boolean killAndRemove(Operator op, boolean early) throws Exception {
         int added = op.cluster.launchNewNode();
         FatJarNode node = op.cluster.node(added);
-        boolean early = op.random.nextBoolean();
         try {
             Await.until(
                     "broker " + added + " has found its peers",
@@ -82,9 +89,23 @@ final class BrokerActions {
             Operator.log("kill broker " + added);
             node.kill();
         }
-        op.aim.note(!node.story().contains(" ready in "));
+        boolean starting = !node.story().contains(" ready in ");
+        op.aim.note(starting);
         op.awaitWrites();
-        // Its registration can still be in flight, and clients can create topics on it until it is fenced.
+        removeIfListed(op, added);
+        op.cluster.discard(added);
+        Operator.log("kill broker " + op.c);
+        op.cluster.node(op.c).kill();
+        op.awaitOutOfSync(WATCHED, op.c);
+        op.awaitWrites();
+        op.cluster.startMissing();
+        // A registration that was in flight at the kill may have become visible only after the first attempt.
+        removeIfListed(op, added);
+        return starting;
+    }
+
+    /** Drains the broker first, because clients can create topics on it until it is fenced. */
+    private static void removeIfListed(Operator op, int added) {
         Await.slowlyUntil("broker " + added + " is removed", Operator.PATIENCE, () -> {
             if (registered(op).contains(added)) {
                 op.command("cluster shrink " + added + " --yes");
@@ -93,11 +114,6 @@ final class BrokerActions {
             }
             return !members(op).contains(added);
         });
-        op.cluster.discard(added);
-        Operator.log("kill broker " + op.c);
-        op.cluster.node(op.c).kill();
-        op.awaitOutOfSync(WATCHED, op.c);
-        op.awaitWrites();
     }
 
     private static int add(Operator op) throws Exception {

@@ -174,13 +174,16 @@ final class Operator implements AutoCloseable {
         return described;
     }
 
-    /** Returns the partitions of topics as broker A reports them. */
+    /** Returns the partitions of topics as broker A reports them. Waits for each topic, because internal ones are created on first use. */
     Map<TopicPartition, MetadataResponsePartition> describe(List<String> topics) {
         return Await.until(
                 topics + " are described",
                 PATIENCE,
                 () -> describe(cluster.node(a), topics),
-                found -> !found.isEmpty());
+                found -> found.keySet().stream()
+                        .map(TopicPartition::topic)
+                        .toList()
+                        .containsAll(topics));
     }
 
     /** Waits until all running brokers report that the partitions of some topics meet a condition. */
