@@ -22,6 +22,7 @@ import io.millrace.metadata.controller.AlterConfig;
 import io.millrace.metadata.controller.BrokerDecisions;
 import io.millrace.metadata.controller.ConfigOperation;
 import io.millrace.metadata.controller.placement.DrainPreview;
+import io.millrace.metadata.controller.placement.StalledReassignments;
 import io.millrace.metadata.service.BrokerDataCheck.Departure;
 import io.millrace.metadata.service.ConfigService;
 import io.millrace.metadata.service.PartitionAdminService;
@@ -224,7 +225,8 @@ public final class AdminNodeResource {
         long replicas = BrokerDecisions.replicasOn(cluster.image(), broker.nodeId());
         int stuck = replicas == 0
                 ? 0
-                : DrainPreview.of(cluster.image(), broker).stuck().size();
+                : DrainPreview.of(cluster.image(), broker).stuck().size()
+                        + new StalledReassignments(configs.effective(), cluster.image()).countLeaving(broker.nodeId());
         return admin.dataCheck().obstacles(broker.nodeId(), Departure.REMOVE).map(obstacles -> {
             List<String> remaining = new ArrayList<>();
             if (replicas > 0) {

@@ -55,7 +55,7 @@ public final class ResizeDecisions {
         this.image = state.image();
         this.config = EffectiveConfigs.ofBroker(startup, image);
         this.resize = resize;
-        this.plan = new ResizePlan(image, resize);
+        this.plan = new ResizePlan(startup, image, resize);
     }
 
     /** Starts reassignments until {@code maxMoves} are in progress. If one is rejected, none starts. */

@@ -2,12 +2,16 @@ package io.millrace.metadata.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.config.BrokerConfig;
 import io.millrace.metadata.BrokerRegistration.State;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.placement.Resize;
 import io.millrace.metadata.controller.placement.ResizePlan;
+import io.millrace.metadata.controller.placement.StalledReassignments;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -64,6 +68,21 @@ class ResizeDecisionsTest {
 
         assertThat(cluster.partitions("orders"))
                 .allSatisfy(partition -> assertThat(partition.replicas()).containsOnly(1, 2));
+    }
+
+    @Test
+    void reportsAReassignmentThatWaitsForAnExistingReplicaThatIsDown() {
+        cluster.add("---").setState(3, State.FENCED);
+        cluster.create("orders", 1, 3);
+        var reduction = new AlterReassignment("orders", 0, Optional.of(List.of(1, 3)), true);
+        cluster.controller.reassign(cluster.state, List.of(reduction)).changes().forEach(cluster::apply);
+
+        ResizePlan plan = cluster.run(new Resize.Replicate(Set.of("orders"), 2), 100);
+
+        assertThat(plan.inProgress()).isZero();
+        assertThat(plan.blocked().keySet()).singleElement().asString().contains("broker 3");
+        var stalled = new StalledReassignments(BrokerConfig.defaults(), cluster.state.image());
+        assertThat(List.of(1, 2, 3)).map(stalled::countLeaving).containsExactly(0, 1, 0);
     }
 
     @Test

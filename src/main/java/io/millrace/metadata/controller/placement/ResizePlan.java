@@ -1,5 +1,6 @@
 package io.millrace.metadata.controller.placement;
 
+import io.millrace.common.config.BrokerConfig;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
@@ -11,7 +12,6 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -20,6 +20,7 @@ public final class ResizePlan {
     private final Resize resize;
     private final PlacementPlanner planner;
     private final BrokerCounts counts;
+    private final StalledReassignments stalled;
     private final List<Move> moves = new ArrayList<>();
     private final Map<String, FactorChange> factorChanges = new TreeMap<>();
     private final Map<String, List<PartitionName>> blocked = new TreeMap<>();
@@ -28,19 +29,20 @@ public final class ResizePlan {
     /** A topic whose replication factor changes. Immutable. */
     public record FactorChange(String topic, int from, int to) {}
 
-    public ResizePlan(ClusterImage image, Resize resize) {
+    public ResizePlan(BrokerConfig config, ClusterImage image, Resize resize) {
         this.resize = resize;
         planner = PlacementPlanner.draining(image, resize.leaving());
         counts = BrokerCounts.of(image);
+        stalled = new StalledReassignments(config, image);
         image.topicsByName().values().stream()
                 .filter(topic -> !(resize instanceof Resize.Replicate replicate)
                         || replicate.topics().contains(topic.name()))
                 .sorted(Comparator.comparing(TopicRegistration::name))
-                .forEach(topic -> topic.partitions()
-                        .forEach(partition -> plan(new PartitionName(topic.name(), partition.partition()), partition)));
+                .forEach(topic -> topic.partitions().forEach(partition -> plan(topic, partition)));
     }
 
-    private void plan(PartitionName name, PartitionRegistration partition) {
+    private void plan(TopicRegistration topic, PartitionRegistration partition) {
+        PartitionName name = new PartitionName(topic.name(), partition.partition());
         boolean leaves = !Collections.disjoint(partition.replicas(), resize.leaving());
         if (resize instanceof Resize.Shrink && !leaves) {
             return;
@@ -52,7 +54,7 @@ public final class ResizePlan {
         }
         // A move onto a leaving broker is redirected, because that broker may never return.
         if (partition.reassigning() && Collections.disjoint(partition.adding(), resize.leaving())) {
-            awaitReassignment(name, partition);
+            stalled.reason(topic, partition).ifPresentOrElse(why -> block(name, why), () -> inProgress++);
         } else if (leaves || factor != current.size()) {
             PlacementPlanner.Target target = planner.reassign(partition, factor, counts::replicasOn);
             target.obstacle().ifPresentOrElse(why -> block(name, why), () -> move(name, partition, target.replicas()));
@@ -69,22 +71,6 @@ public final class ResizePlan {
         Set<Integer> hosts = new HashSet<>(planner.eligible());
         current.stream().filter(node -> !planner.isDraining(node)).forEach(hosts::add);
         return Math.max(1, Math.min(current.size(), hosts.size()));
-    }
-
-    private void awaitReassignment(PartitionName name, PartitionRegistration partition) {
-        Optional<Integer> down = partition.adding().stream()
-                .filter(node -> !planner.isActive(node))
-                .findFirst();
-        if (!partition.hasLeader()) {
-            block(name, PlacementPlanner.NO_LEADER);
-        } else if (down.isPresent()) {
-            block(
-                    name,
-                    "A reassignment is waiting for broker %d, which is down. Start it, or run 'millrace partition reassign TOPIC --cancel'."
-                            .formatted(down.get()));
-        } else {
-            inProgress++;
-        }
     }
 
     private void block(PartitionName name, String why) {

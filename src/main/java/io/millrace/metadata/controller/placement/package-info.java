@@ -1,5 +1,6 @@
 /**
- * Replica placement: for new partitions, for draining a broker, and for rebalancing. Pure. May use common and metadata.
+ * Replica placement: for new partitions, for draining a broker, and for rebalancing. Pure. May use common, metadata and
+ * metadata.controller.replica.
  */
 @NullMarked
 package io.millrace.metadata.controller.placement;
