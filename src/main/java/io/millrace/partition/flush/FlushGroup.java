@@ -16,11 +16,6 @@ import org.jspecify.annotations.Nullable;
  * threads. Each ticket is claimed by one of them, and the owner reads the failures only after all have returned.
  */
 final class FlushGroup<M extends FlushMember> {
-    /** A few parallel fsyncs take little longer than one. For entries of this size, that is cheaper than writing them twice. */
-    private static final int MAX_LOGS_WITHOUT_WAL = 8;
-
-    private static final int MIN_BYTES_WITHOUT_WAL = 15 << 10;
-
     private final long startNanos;
     private final long sizeBytes;
     private final long directBytes;
@@ -47,9 +42,7 @@ final class FlushGroup<M extends FlushMember> {
             FlushTicket ticket = member.beginFlush().orElse(null);
             if (ticket != null) {
                 WalEntry entry = ticket.walEntry();
-                if (entry == null
-                        || (due.size() <= MAX_LOGS_WITHOUT_WAL && entry.sizeBytes() >= MIN_BYTES_WITHOUT_WAL)
-                        || !batchFor(entry.wal()).tryAdd(entry, taken.size())) {
+                if (entry == null || !batchFor(entry.wal()).tryAdd(entry, taken.size())) {
                     direct.add(taken.size());
                     bytesOutsideWal += memberBytes;
                 }
