@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * The disk that all brokers write to. Immutable.
@@ -25,6 +26,9 @@ record Disk(Path directory, Duration addedLatency) {
     private static final int LARGE_WRITES = 48;
     private static final int SMALL_WRITE_BYTES = 4 << 10;
     private static final int SMALL_WRITES = 201;
+    private static final int PACED_WRITE_BYTES = 250_000;
+    private static final int PACED_WRITES = 1_000;
+    private static final long PACED_INTERVAL_NANOS = 2_500_000;
 
     /** Returns the command that must precede a broker's own for the latency to apply. Compiles the library if it is needed. */
     List<String> commandPrefix() throws IOException, InterruptedException {
@@ -82,11 +86,15 @@ record Disk(Path directory, Duration addedLatency) {
             double megabytesPerSecond =
                     LARGE_WRITE_BYTES * 1e3 / medianWriteNanos(file, LARGE_WRITE_BYTES, LARGE_WRITES);
             double latencyMs = medianWriteNanos(file, SMALL_WRITE_BYTES, SMALL_WRITES) / 1e6;
+            file.truncate(0);
+            long[] paced = sortedWriteNanos(file, PACED_WRITE_BYTES, PACED_WRITES, PACED_INTERVAL_NANOS);
             String measured = String.format(
                     Locale.ROOT,
-                    "With fsync, the disk appends %,.0f MB/s and overwrites 4 KB in %.2f ms.",
+                    "With fsync, the disk appends %,.0f MB/s and overwrites 4 KB in %.2f ms."
+                            + " At a steady 100 MB/s, its appends have a p99 of %.1f ms.",
                     megabytesPerSecond,
-                    latencyMs);
+                    latencyMs,
+                    paced[PACED_WRITES * 99 / 100] / 1e6);
             return addedLatency.isZero()
                     ? measured
                     : measured + " An LD_PRELOAD library adds " + addedLatency.toNanos() / 1e6
@@ -95,12 +103,19 @@ record Disk(Path directory, Duration addedLatency) {
     }
 
     private static long medianWriteNanos(FileChannel file, int bytes, int count) throws IOException {
+        return sortedWriteNanos(file, bytes, count, 0)[count / 2];
+    }
+
+    private static long[] sortedWriteNanos(FileChannel file, int bytes, int count, long intervalNanos)
+            throws IOException {
         byte[] content = new byte[bytes];
         new Random(1).nextBytes(content);
         ByteBuffer buffer = ByteBuffer.allocateDirect(bytes).put(content);
         long[] nanos = new long[count];
         file.position(0);
+        long firstNanos = System.nanoTime();
         for (int index = 0; index < count; index++) {
+            LockSupport.parkNanos(firstNanos + index * intervalNanos - System.nanoTime());
             long startNanos = System.nanoTime();
             for (buffer.clear(); buffer.hasRemaining(); ) {
                 file.write(buffer);
@@ -109,7 +124,7 @@ record Disk(Path directory, Duration addedLatency) {
             nanos[index] = System.nanoTime() - startNanos;
         }
         Arrays.sort(nanos);
-        return nanos[count / 2];
+        return nanos;
     }
 
     private static void run(String... command) throws IOException, InterruptedException {
