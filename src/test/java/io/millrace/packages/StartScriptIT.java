@@ -68,7 +68,7 @@ class StartScriptIT {
             start --dev | max        |                                     | -Xmx256m -XX:MaxDirectMemorySize=128m                   | G1
             version     | max        |                                     | -Xmx256m -XX:MaxDirectMemorySize=128m                   | G1
             start       | max        | MILLRACE_HEAP=6G                    | -Xmx6144m -XX:MaxDirectMemorySize=3072m -XX:+UseG1GC    | Serial
-            start       | max        | MILLRACE_HEAP=2g                    | -XX:+ExplicitGCInvokesConcurrent -XX:MaxNewSize=96m     | Serial
+            start       | max        | MILLRACE_HEAP=2g                    | -XX:+UseG1GC -XX:MaxGCPauseMillis=20 -XX:MaxNewSize=96m | -XX:+Explicit
             start       | max        | MILLRACE_HEAP=3g                    | -XX:+UseG1GC                                            | -XX:MaxNewSize
             start       | max        | MILLRACE_JAVA_OPTS=-Xmx300m         | -Xmx300m -jar                                           | Serial
             start       | max        | JAVA_TOOL_OPTIONS=-Xmx300m          | -XX:+UseSerialGC                                        | -Xm
