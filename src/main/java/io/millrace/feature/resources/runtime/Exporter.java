@@ -130,7 +130,7 @@ public final class Exporter {
                 "broker",
                 ConfigScope.BROKER,
                 configs.brokers().getOrDefault(ClusterImage.CLUSTER_DEFAULT, Map.of()));
-        if (configs.brokers().keySet().stream().anyMatch(nodeId -> nodeId != ClusterImage.CLUSTER_DEFAULT)) {
+        if (configs.brokers().keySet().stream().anyMatch(nodeId -> nodeId >= 0)) {
             omissions.add("Dynamic configs of individual brokers are omitted.");
         }
         Map<String, Map<String, String>> groups = new TreeMap<>(configs.groups());
