@@ -129,6 +129,12 @@ public final class LeaderEpochCache {
         replaceOrDefer(before(logEndOffset + 1));
     }
 
+    /** Takes over the epochs of the log whose files were copied, including those that it had not yet written. */
+    void copyFrom(LeaderEpochCache source) {
+        writeDeferred |= !Arrays.equals(entries, source.entries);
+        entries = source.entries;
+    }
+
     /** Must succeed before records are appended, because recovery validates their epoch against the file. */
     void beforeAppend() throws IOException {
         if (writeDeferred) {

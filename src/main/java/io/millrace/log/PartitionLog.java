@@ -490,6 +490,7 @@ public final class PartitionLog {
                 copy.logEnd(),
                 logEnd());
         copy.components.state().producers().copyFrom(old.state().producers());
+        copy.components.state().epochs().copyFrom(old.state().epochs());
         copy.components.state().refreshFirstUnstable(copy.components.reader());
         copy.corruption().inheritListener(old.state().corruption());
         copy.setHighWatermark(highWatermark());

@@ -152,6 +152,20 @@ class LogMovesTest {
     }
 
     @Test
+    void keepsALeaderEpochThatIsNotYetWritten() throws IOException {
+        manager.close();
+        open(home);
+        log = manager.log(PARTITION).orElseThrow();
+        log.beginLeaderEpochLazily(7);
+
+        move(target());
+
+        assertThat(log.endOffsetForEpoch(6)).contains(new EpochEnd(4, BATCHES * 2L));
+        log.append(LogFixture.batch(2, 10, clock.nowMs()), 7, AppendOrigin.CLIENT);
+        assertThat(log.directory().resolve("leader-epoch-checkpoint")).content().contains("7 " + BATCHES * 2);
+    }
+
+    @Test
     void recordsAppendedWhileTheCopyFollowsAreMovedToo() throws IOException {
         FutureReplica copy = manager.moves().begin(log, target());
         copy.catchUp(Long.MAX_VALUE, Pacer.NONE);
