@@ -208,7 +208,24 @@ final class LeaderAppends {
                     OperationError.Reason.OUT_OF_ORDER_SEQUENCE,
                     log.topicPartition() + ": the producer's first batch was rejected and must be retried first"));
         }
+        if (mayOvertakeBatchAtOldLeader(append)) {
+            return retriableError(OperationError.Reason.NOT_ENOUGH_REPLICAS, "may be waiting at the previous leader");
+        }
         return log.append(append.records(), state.leaderEpoch(), append.origin());
+    }
+
+    /**
+     * The Java producer sends new batches to a new leader while earlier ones are in flight to the old one, but retries a batch
+     * only after all earlier ones have completed. One retry therefore restores the order for a producer that the log does not know.
+     */
+    private boolean mayOvertakeBatchAtOldLeader(QueuedAppend append) throws IOException {
+        if (!append.origin().isFromProducer()
+                || !RejectedBatchTracker.hasProducerId(append.records(), append.start())
+                || !state.isInHandover(assignment.owner().nowMs())) {
+            return false;
+        }
+        RecordBatch batch = new RecordBatch().wrap(append.records(), append.start());
+        return batch.baseSequence() > 0 && !log.hasProducer(batch.producerId()) && !rejectedBatchTracker.isRetry(batch);
     }
 
     /**

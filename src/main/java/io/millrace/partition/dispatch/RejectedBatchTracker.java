@@ -111,6 +111,14 @@ public final class RejectedBatchTracker {
                 : Rejection.NONE;
     }
 
+    /** Returns whether this batch or an earlier one of its producer was rejected, so that the producer is retrying in order. */
+    public boolean isRetry(RecordBatch batch) {
+        RejectedBatch first = firstRejected.get(batch.producerId());
+        return first != null
+                && ((first.epoch() == batch.producerEpoch() && first.sequence() == batch.baseSequence())
+                        || first.isBefore(batch));
+    }
+
     /** Returns whether the bytes, which are not validated yet, are a batch of an idempotent producer. */
     public static boolean hasProducerId(ByteBuffer records, int start) {
         return records.limit() - start >= RecordBatch.HEADER_BYTES && RecordBatch.hasProducerId(records, start);

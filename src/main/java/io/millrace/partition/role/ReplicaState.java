@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Invariants: the leader epoch never decreases; a replica that is down stays closed; a retired replica stays down.
  */
 public final class ReplicaState {
+    /** Kafka's default {@code delivery.timeout.ms}. */
+    private static final long HANDOVER_MS = 120_000;
+
     private final PartitionLog log;
 
     private PartitionLeadership partitionLeadership;
@@ -24,6 +27,7 @@ public final class ReplicaState {
     /** Set while clients are not served: another broker leads, or the replica is removed, offline or shutting down. */
     private @Nullable OperationError clientError;
 
+    private long handoverEndMs = Long.MIN_VALUE;
     private boolean down;
     private boolean retired;
 
@@ -34,6 +38,9 @@ public final class ReplicaState {
         this.role = roleIn(partitionLeadership, initialHighWatermark(partitionLeadership), nowMs);
         this.clientError =
                 partitionLeadership.notLeaderError(log.topicPartition()).orElse(null);
+        if (partitionLeadership.leaderEpoch() > 0 && !partitionLeadership.isSoleReplica()) {
+            handoverEndMs = nowMs + HANDOVER_MS;
+        }
     }
 
     /**
@@ -118,6 +125,9 @@ public final class ReplicaState {
 
     /** Assumes the role that {@code partitionLeadership} assigns to this broker, carrying over the high watermark. */
     public void beginEpoch(PartitionLeadership partitionLeadership, long nowMs) {
+        if (!this.partitionLeadership.isSoleReplica()) {
+            handoverEndMs = nowMs + HANDOVER_MS;
+        }
         this.partitionLeadership = partitionLeadership;
         // The high watermark is outside the log only if the log was restarted at the end of remote storage.
         long committed = Math.max(
@@ -126,6 +136,11 @@ public final class ReplicaState {
         role = roleIn(partitionLeadership, committed, nowMs);
         truncationGuard.reset();
         clientError = partitionLeadership.notLeaderError(log.topicPartition()).orElse(null);
+    }
+
+    /** Returns whether producers may still be waiting for a response from an earlier leader. */
+    public boolean isInHandover(long nowMs) {
+        return nowMs < handoverEndMs;
     }
 
     /** Returns whether this broker leads the partition and gets its records from an {@link AppendSource}. */

@@ -111,7 +111,8 @@ final class PartitionLedger {
                 found.add(violation(Kind.ABORTED_READ, record + " was not committed"));
             } else if (record.send.isCertainAt(time)
                     && lastIds.merge(record.writer, record.id, Math::max) > record.id) {
-                found.add(violation(Kind.REORDERED, record + " follows a later record of its producer"));
+                SentRecord later = present.get(lastIds.get(record.writer));
+                found.add(violation(Kind.REORDERED, record + " follows " + later + ", which its producer sent later"));
             }
         }
         return present;
