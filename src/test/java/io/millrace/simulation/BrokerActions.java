@@ -42,12 +42,7 @@ final class BrokerActions {
         context.after(context.random().nextInt(500), () -> {
             context.trace().add("stop " + machine + " to remove it");
             machine.stop();
-            context.after(
-                    100,
-                    () -> context.submit(
-                            "remove " + machine,
-                            (controller, state) -> BrokerDecisions.unregister(
-                                    state, machine.id, context.cluster().running())));
+            context.after(100, () -> unregister(context, machine));
             context.after(500, () -> {
                 if (machine.process().isEmpty()
                         && machine.startupError().isEmpty()
@@ -56,6 +51,18 @@ final class BrokerActions {
                 }
                 machine.start();
             });
+        });
+    }
+
+    /** The cluster stops keeping the IDs of deleted topics for a broker that it has removed. */
+    private static void unregister(ActionContext context, Machine machine) {
+        context.submit("remove " + machine, (controller, state) -> {
+            var removal = BrokerDecisions.unregister(
+                    state, machine.id, context.cluster().running());
+            if (!removal.changes().isEmpty()) {
+                machine.markRemounted();
+            }
+            return removal;
         });
     }
 

@@ -150,8 +150,9 @@ public final class ClusterBootstrap {
         for (PartitionLog unknown : StrayLogs.remove(
                 config.nodeId(), logs, state.image(), state.deletedTopics().keySet())) {
             log.warn(
-                    "Ignoring {} in {}: its topic ID {} has never existed in this cluster. The files are left"
-                            + " unchanged",
+                    "Ignoring {} in {}: the cluster does not know its topic ID {}. The topic may have been deleted"
+                            + " while this broker was not a member. If you do not need the files, delete them while"
+                            + " the broker is stopped",
                     unknown.topicPartition(),
                     unknown.directory(),
                     unknown.topicId());

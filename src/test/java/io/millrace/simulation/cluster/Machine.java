@@ -156,7 +156,7 @@ public final class Machine {
         }
     }
 
-    /** Records that an old disk is back. The broker cannot know all of its folders, and must leave those alone. */
+    /** Records that a disk was away from the cluster. The broker cannot know all of its folders, and must leave those alone. */
     public void markRemounted() {
         remounted = true;
     }
