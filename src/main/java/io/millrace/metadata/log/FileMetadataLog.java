@@ -400,12 +400,7 @@ public final class FileMetadataLog implements MetadataLog, AutoCloseable {
                 throw unusable("is corrupt at byte " + position + ", before a valid entry at byte " + later);
             }
         }
-        LOG.warn(
-                "{}: truncated {} bytes of an incomplete entry at byte {}; the last entry is {}",
-                path,
-                file.length - position,
-                position,
-                tail.last());
+        LOG.warn("{}: truncated an incomplete entry at byte {}; the last entry is {}", path, position, tail.last());
         channel.truncate(position);
         channel.force(true);
     }
