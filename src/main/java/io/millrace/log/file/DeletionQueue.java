@@ -24,6 +24,9 @@ import org.slf4j.LoggerFactory;
 public final class DeletionQueue {
     private static final Logger LOG = LoggerFactory.getLogger(DeletionQueue.class);
 
+    /** Beyond this delay, deletion does not pause, because files may be arriving faster than they are deleted. */
+    private static final long MAX_OVERDUE_MS = 3_000;
+
     private final PriorityBlockingQueue<Entry> entries =
             new PriorityBlockingQueue<>(16, Comparator.comparingLong(Entry::dueMs));
     private final Clock clock;
@@ -56,7 +59,8 @@ public final class DeletionQueue {
                 return;
             }
             try {
-                boolean urgent = DiskSpaceReserve.isLowOnSpace(FileReplacement.directoryOf(entry.path()));
+                boolean urgent = clock.monotonicMs() - entry.dueMs() > MAX_OVERDUE_MS
+                        || DiskSpaceReserve.isLowOnSpace(FileReplacement.directoryOf(entry.path()));
                 removeTree(entry.path(), urgent ? Pacer.NONE : pacers.apply(entry.path()));
             } catch (IOException failed) {
                 LOG.warn(

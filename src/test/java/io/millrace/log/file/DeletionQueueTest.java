@@ -1,0 +1,59 @@
+package io.millrace.log.file;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.millrace.common.concurrent.Pacer;
+import io.millrace.testkit.ManualClock;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DeletionQueueTest {
+    private static final long PAUSE_MS = 100;
+
+    private final ManualClock clock = new ManualClock(0);
+    private final DeletionQueue queue = new DeletionQueue(clock);
+
+    private final Pacer slow = new Pacer() {
+        @Override
+        public void pause() {
+            clock.advanceMs(PAUSE_MS);
+        }
+
+        @Override
+        public void charge() {}
+
+        @Override
+        public int stepBytes() {
+            return STEP_BYTES;
+        }
+    };
+
+    @Test
+    void pausesAfterEachFileWhileItKeepsUp(@TempDir Path dir) throws IOException {
+        addFiles(dir, 10);
+
+        queue.drain(path -> slow);
+
+        assertThat(dir).isEmptyDirectory();
+        assertThat(clock.nowMs()).isEqualTo(10 * PAUSE_MS);
+    }
+
+    @Test
+    void stopsPausingOnceItFallsBehind(@TempDir Path dir) throws IOException {
+        addFiles(dir, 200);
+
+        queue.drain(path -> slow);
+
+        assertThat(dir).isEmptyDirectory();
+        assertThat(clock.nowMs()).isBetween(3_000L, 3_000 + PAUSE_MS);
+    }
+
+    private void addFiles(Path dir, int count) throws IOException {
+        for (int i = 0; i < count; i++) {
+            queue.add(Files.createFile(dir.resolve(i + ".log.deleted")), 0);
+        }
+    }
+}
