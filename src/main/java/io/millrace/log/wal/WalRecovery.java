@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,6 +26,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class WalRecovery {
     private static final Logger LOG = LoggerFactory.getLogger(WalRecovery.class);
+    private static final int PROGRESS_STEPS = 20;
+    private static final int MIN_PROGRESS_SEGMENTS = 500;
 
     private record SegmentName(TopicPartition partition, TopicId topicId, long baseOffset) {}
 
@@ -51,6 +54,9 @@ public final class WalRecovery {
         List<Path> used = reader.files();
         // The unused files go first, because the replay may need their space.
         delete(files.stream().filter(file -> !used.contains(file)).toList());
+        if (!used.isEmpty()) {
+            LOG.info("Replaying the write-ahead log in {}", directory);
+        }
         new WalRecovery(directory, openFiles).replay(reader);
         delete(used); // Oldest first, because an append must not outlive the entry that revokes it.
     }
@@ -66,7 +72,7 @@ public final class WalRecovery {
         try {
             reader.forEach(this::apply);
             List<SegmentFile> written = openSegments();
-            ParallelFsync.forEach(written, file -> file.fsync(false));
+            fsync(written);
             if (!written.isEmpty()) {
                 LOG.info(
                         "Replayed {} from the write-ahead log in {} to {}",
@@ -79,6 +85,18 @@ public final class WalRecovery {
                 file.release();
             }
         }
+    }
+
+    private static void fsync(List<SegmentFile> files) throws IOException {
+        int step = Math.max(MIN_PROGRESS_SEGMENTS, files.size() / PROGRESS_STEPS);
+        AtomicInteger done = new AtomicInteger();
+        ParallelFsync.forEach(files, file -> {
+            file.fsync(false);
+            int count = done.incrementAndGet();
+            if (count % step == 0) {
+                LOG.info("Fsynced {} of {} replayed segments", count, files.size());
+            }
+        });
     }
 
     private List<SegmentFile> openSegments() {
