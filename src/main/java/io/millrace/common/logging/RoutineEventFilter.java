@@ -10,13 +10,20 @@ import java.util.concurrent.RejectedExecutionException;
 final class RoutineEventFilter extends Filter<ILoggingEvent> {
     private static final String NETTY_PIPELINE = "io.netty.channel.AbstractChannelHandlerContext";
     private static final String EVENT_BUS = "io.vertx.core.eventbus.impl.clustered.ClusteredEventBus";
+    private static final String CONNECTION = "io.vertx.core.net.impl.ConnectionBase";
 
     @Override
     public FilterReply decide(ILoggingEvent event) {
         String logger = event.getLoggerName();
         boolean routine = event.getThrowableProxy() instanceof ThrowableProxy proxy
                 && (isOfStoppedWorker(logger, proxy.getThrowable()) || isOfUnlistedPeer(logger, proxy.getThrowable()));
-        return routine ? FilterReply.DENY : FilterReply.NEUTRAL;
+        return routine || isConnectionReset(event) ? FilterReply.DENY : FilterReply.NEUTRAL;
+    }
+
+    /** Vert.x logs the reset of an event bus connection without an address. The membership reports the broker that has died. */
+    private static boolean isConnectionReset(ILoggingEvent event) {
+        return event.getLoggerName().equals(CONNECTION)
+                && String.valueOf(event.getMessage()).contains("Connection reset");
     }
 
     /**

@@ -8,6 +8,7 @@ import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.spi.FilterReply;
 import io.vertx.core.VertxException;
 import io.vertx.core.eventbus.impl.clustered.ClusteredEventBus;
+import java.io.IOException;
 import java.net.ConnectException;
 import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
@@ -28,6 +29,15 @@ class RoutineEventFilterTest {
     }
 
     @Test
+    void leavesOutOnlyTheResetsAmongConnectionErrors() {
+        String logger = "io.vertx.core.net.impl.ConnectionBase";
+
+        assertThat(decide(logger, new IOException("recvAddress(..) failed with error(-104): Connection reset by peer")))
+                .isEqualTo(FilterReply.DENY);
+        assertThat(decide(logger, new IOException("No route to host"))).isEqualTo(FilterReply.NEUTRAL);
+    }
+
+    @Test
     void keepsAllOtherEvents() {
         assertThat(decide(EVENT_BUS, new ConnectException("Connection refused")))
                 .isEqualTo(FilterReply.NEUTRAL);
@@ -40,6 +50,6 @@ class RoutineEventFilterTest {
         LoggerContext context = new LoggerContext();
         return new RoutineEventFilter()
                 .decide(new LoggingEvent(
-                        "caller", context.getLogger(logger), Level.WARN, "said", thrown, new Object[0]));
+                        "caller", context.getLogger(logger), Level.WARN, thrown.getMessage(), thrown, new Object[0]));
     }
 }
