@@ -11,7 +11,9 @@ step readme-clone '^passed' 'bin/readme-test "file://$PWD"'
 
 step simulation ' of [0-9]+ seeds' "bin/simulate --seeds 100000 $classes"
 step differential '^Seeds from' "bin/differential-test --for 1h $classes"
-step fuzz ' targets, ' "bin/fuzz $classes"
+for target in $(git grep -l 'FuzzTest extends FuzzTarget' HEAD -- src/test/java | sed 's#.*/##; s/FuzzTest\.java$//' | sort); do
+  step "fuzz-$target" ' edges covered' "bin/fuzz --only $target $classes"
+done
 
 for version in c89690e d49f4ab9 51feb6b2; do
   step "upgrade-$version" 'records acknowledged' "bin/upgrade-test $classes $version"

@@ -27,6 +27,7 @@ public final class JazzerEntry {
         List<byte[]> seeds = created.seeds();
         for (int index = 0; index < seeds.size(); index++) {
             Files.write(corpus.resolve("seed-" + index), seeds.get(index));
+            created.check(seeds.get(index)); // Instruments the parser, so that the first input does not count as slow.
         }
         for (Path input : created.regressionInputs()) {
             Files.write(corpus.resolve(input.getFileName()), Files.readAllBytes(input));
