@@ -80,15 +80,30 @@ final class ProtoChecks {
             }
         }
         if (proto.getOptions().getMapEntry()) {
-            require(
-                    KEYS.contains(message.getFields().get(0).getJavaType()),
-                    message.getFullName(),
-                    "map keys must be of an integer, bool or string type");
+            mapEntry(message);
         }
         for (Descriptor nested : message.getNestedTypes()) {
             message(nested);
         }
         enums(message.getEnumTypes());
+    }
+
+    private static void mapEntry(Descriptor entry) throws SchemaMismatchException {
+        require(
+                entry.getFields().size() == 2
+                        && hasSingularField(entry, 1, "key")
+                        && hasSingularField(entry, 2, "value"),
+                entry.getFullName(),
+                "a map entry must have exactly the singular fields key = 1 and value = 2. Declare the field as map<K, V> instead");
+        require(
+                KEYS.contains(entry.findFieldByNumber(1).getJavaType()),
+                entry.getFullName(),
+                "map keys must be of an integer, bool or string type");
+    }
+
+    private static boolean hasSingularField(Descriptor message, int number, String name) {
+        FieldDescriptor field = message.findFieldByNumber(number);
+        return field != null && field.getName().equals(name) && !field.isRepeated();
     }
 
     private static void options(FieldDescriptor field) throws SchemaMismatchException {
