@@ -95,12 +95,13 @@ final class MatchedRecords {
             return ByteBuffer.wrap(Payloads.bytes(plain));
         }
         RecordBatch batch = new RecordBatch().wrap(plain, 0);
-        RecordBatchBuilder compressed = new RecordBatchBuilder(codec, Compression.DEFAULT_LEVEL).copyHeaderFrom(batch);
-        try (RecordReader records = RecordReader.open(batch)) {
+        try (RecordBatchBuilder compressed = new RecordBatchBuilder(codec, Compression.DEFAULT_LEVEL);
+                RecordReader records = RecordReader.open(batch)) {
+            compressed.copyHeaderFrom(batch);
             while (records.next()) {
                 compressed.append(records);
             }
+            return ByteBuffer.wrap(Payloads.bytes(compressed.build()));
         }
-        return ByteBuffer.wrap(Payloads.bytes(compressed.build()));
     }
 }

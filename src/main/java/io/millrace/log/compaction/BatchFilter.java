@@ -101,18 +101,19 @@ final class BatchFilter {
 
     private ByteBuffer copyOf(RecordBatch batch, boolean newHorizon) throws CorruptRecordException {
         Compression compression = Compression.ofId(batch.compressionId()).orElse(Compression.NONE);
-        RecordBatchBuilder copy = new RecordBatchBuilder(compression, Compression.DEFAULT_LEVEL).copyHeaderFrom(batch);
-        if (newHorizon) {
-            copy.deleteHorizon(round.deleteHorizonMs());
-        }
-        try (RecordReader reader = RecordReader.open(batch)) {
+        try (RecordBatchBuilder copy = new RecordBatchBuilder(compression, Compression.DEFAULT_LEVEL);
+                RecordReader reader = RecordReader.open(batch)) {
+            copy.copyHeaderFrom(batch);
+            if (newHorizon) {
+                copy.deleteHorizon(round.deleteHorizonMs());
+            }
             while (reader.next()) {
                 if (shouldRetain(batch, reader)) {
                     copy.append(reader);
                 }
             }
+            return copy.build();
         }
-        return copy.build();
     }
 
     private @Nullable ByteBuffer emptyBatchIfNeeded(RecordBatch batch) {

@@ -42,17 +42,22 @@ public final class LegacyRecordConverter {
                 reader.next();
                 accumulate(reader, leaderEpoch);
             } else {
-                RecordBatchBuilder batch = new RecordBatchBuilder(reader.compression(), Compression.DEFAULT_LEVEL);
-                batch.leaderEpoch(leaderEpoch);
-                long next = nextOffset;
-                while (reader.next()) {
-                    next = follow(reader, next);
-                    append(batch, reader);
-                }
-                finish();
-                nextOffset = next;
-                output.write(batch.build());
+                convertWrapper(reader, leaderEpoch);
             }
+        }
+    }
+
+    private void convertWrapper(LegacyRecordReader reader, int leaderEpoch) throws IOException, CorruptRecordException {
+        try (RecordBatchBuilder batch = new RecordBatchBuilder(reader.compression(), Compression.DEFAULT_LEVEL)) {
+            batch.leaderEpoch(leaderEpoch);
+            long next = nextOffset;
+            while (reader.next()) {
+                next = follow(reader, next);
+                append(batch, reader);
+            }
+            finish();
+            nextOffset = next;
+            output.write(batch.build());
         }
     }
 

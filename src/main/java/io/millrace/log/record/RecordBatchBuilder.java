@@ -13,9 +13,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Builds one record batch. Set the header fields first, then append the records, then call {@link #build}.
  *
- * <p>Not thread-safe and not reusable. Copies its inputs.
+ * <p>Not thread-safe and not reusable. Copies its inputs. A codec holds native memory until {@link #build} or {@link #close}, so a
+ * compressing builder must be closed on every path that does not build it.
  */
-public final class RecordBatchBuilder {
+public final class RecordBatchBuilder implements AutoCloseable {
     private static final ByteBuffer NO_HEADERS = ByteBuffer.wrap(new byte[] {0});
     private static final int MAX_PREFIX_BYTES = 40;
     private static final int INITIAL_BYTES = 512;
@@ -275,15 +276,9 @@ public final class RecordBatchBuilder {
 
     /** Finishes the batch and returns it in a heap buffer, from position 0 to the limit. */
     public ByteBuffer build() {
-        try {
-            // An empty batch has no records section, and therefore no codec frame.
-            if (recordCount == 0) {
-                bytes.truncateTo(RecordBatch.HEADER_BYTES);
-            } else {
-                records.close();
-            }
-        } catch (IOException impossible) {
-            throw new IllegalStateException("writing to memory failed", impossible);
+        close();
+        if (recordCount == 0) {
+            bytes.truncateTo(RecordBatch.HEADER_BYTES); // An empty batch has no records section, and so no codec frame.
         }
         ByteBuffer batch = bytes.toBuffer();
         long base = Math.max(baseOffset, 0);
@@ -303,6 +298,16 @@ public final class RecordBatchBuilder {
         crc.update(batch.slice(RecordBatch.ATTRIBUTES_AT, batch.limit() - RecordBatch.ATTRIBUTES_AT));
         batch.putInt(RecordBatch.CRC_AT, (int) crc.getValue());
         return batch;
+    }
+
+    /** Ends the codec's frame and releases its memory. Further calls have no effect. */
+    @Override
+    public void close() {
+        try {
+            records.close();
+        } catch (IOException impossible) {
+            throw new IllegalStateException("writing to memory failed", impossible);
+        }
     }
 
     private short attributes() {

@@ -255,7 +255,17 @@ public final class RecordBatchValidator {
         if (unavailable.isPresent()) {
             return Outcome.refused(OperationError.Reason.UNSUPPORTED_COMPRESSION_TYPE, unavailable.get());
         }
-        RecordBatchBuilder copy = recompress ? copyOf(batch, rules, nowMs) : null;
+        if (!recompress) {
+            return readRecords(batches, rules, nowMs, null);
+        }
+        try (RecordBatchBuilder copy = copyOf(batch, rules, nowMs)) {
+            return readRecords(batches, rules, nowMs, copy);
+        }
+    }
+
+    /** @param copy receives the records if they must be recompressed */
+    private Outcome<ByteBuffer> readRecords(
+            ByteBuffer batches, Rules rules, long nowMs, @Nullable RecordBatchBuilder copy) {
         InvalidRecordCollector faults = new InvalidRecordCollector();
         int expected = 0;
         long maxTimestampMs = RecordBatch.NO_TIMESTAMP;

@@ -3,9 +3,12 @@ package io.millrace.log.record;
 import static io.millrace.log.record.RecordReader.MAX_RECORD_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.github.luben.zstd.ZstdOutputStreamNoFinalizer;
+import com.sun.management.ThreadMXBean;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.log.record.RecordBatchValidator.Rules;
+import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -327,6 +330,32 @@ class RecordBatchValidatorTest {
         assertThat(validator.validateReplicated(joined(first, second))).isInstanceOf(Outcome.Done.class);
         assertThat(validator.validateReplicated(joined(second, first))).isInstanceOf(Outcome.Refused.class);
         assertThat(validator.validateReplicated(joined(first, first))).isInstanceOf(Outcome.Refused.class);
+    }
+
+    /** An open zstd stream keeps its native memory and its pooled buffer, so the next stream would allocate another. */
+    @Test
+    void releasesTheCodecWhenItRejectsABatchDuringRecompression() {
+        Rules zstd = new Rules(
+                1_000_000,
+                true,
+                false,
+                Long.MAX_VALUE,
+                3_600_000,
+                Optional.of(Compression.ZSTD),
+                Compression.DEFAULT_LEVEL,
+                MAX_RECORD_BYTES,
+                true);
+        ByteBuffer withoutKey = batch(Compression.NONE, "a", null);
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        int batches = 500;
+
+        long before = threads.getCurrentThreadAllocatedBytes();
+        for (int i = 0; i < batches; i++) {
+            assertThat(reason(withoutKey.duplicate(), zstd)).isEqualTo(OperationError.Reason.INVALID_RECORD);
+        }
+
+        assertThat((threads.getCurrentThreadAllocatedBytes() - before) / batches)
+                .isLessThan(ZstdOutputStreamNoFinalizer.recommendedCOutSize());
     }
 
     private OperationError.@Nullable Reason reason(ByteBuffer batch, Rules rules) {

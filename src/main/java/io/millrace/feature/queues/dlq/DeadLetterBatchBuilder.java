@@ -12,7 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Builds DLQ records in batches that fit the DLQ topic's size limit. Not thread-safe. */
-final class DeadLetterBatchBuilder {
+final class DeadLetterBatchBuilder implements AutoCloseable {
     private static final int MAX_BATCH_BYTES = 512 << 10;
     /** An upper bound on the record framing plus the DLQ headers, excluding the error text. */
     private static final int OVERHEAD_BYTES = 1_000;
@@ -82,9 +82,10 @@ final class DeadLetterBatchBuilder {
      */
     private void addLarge(RecordReader record, Compression compression, List<RecordHeader> own)
             throws CorruptRecordException {
-        close();
+        finishBatch();
+        List<RecordHeader> headers = headers(own, record, deadLetterMetadata);
         ByteBuffer alone = new RecordBatchBuilder(compression, Compression.DEFAULT_LEVEL)
-                .append(nowMs, record.key(), record.value(), headers(own, record, deadLetterMetadata))
+                .append(nowMs, record.key(), record.value(), headers)
                 .build();
         if (alone.remaining() <= maxBytes) {
             done.add(alone);
@@ -113,7 +114,7 @@ final class DeadLetterBatchBuilder {
         long withHeaders =
                 bytes + OVERHEAD_BYTES + 3L * deadLetterMetadata.error().length();
         if (open != null && openBytes + withHeaders > Math.min(maxBytes, MAX_BATCH_BYTES)) {
-            close();
+            finishBatch();
         }
         if (open == null) {
             open = new RecordBatchBuilder(compression, Compression.DEFAULT_LEVEL);
@@ -122,7 +123,7 @@ final class DeadLetterBatchBuilder {
         openBytes += withHeaders;
     }
 
-    private void close() {
+    private void finishBatch() {
         if (open != null) {
             done.add(open.build());
             open = null;
@@ -132,7 +133,15 @@ final class DeadLetterBatchBuilder {
 
     /** Returns all batches, in record order. */
     List<ByteBuffer> end() {
-        close();
+        finishBatch();
         return done;
+    }
+
+    /** Releases the codec of an unfinished batch. */
+    @Override
+    public void close() {
+        if (open != null) {
+            open.close();
+        }
     }
 }

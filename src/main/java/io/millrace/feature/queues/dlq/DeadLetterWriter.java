@@ -100,8 +100,10 @@ public final class DeadLetterWriter {
             DeadLetterMetadata deadLetterMetadata, DeadLetterConfig config, TopicRegistration topic, Content content) {
         DeadLetterBatchBuilder letters = new DeadLetterBatchBuilder(
                 deadLetterMetadata, config.copiesRecords(), topics.maxBytes(topic), clock.nowMs());
-        try {
+        List<ByteBuffer> batches;
+        try (letters) {
             content.addTo(letters);
+            batches = letters.end();
         } catch (CorruptRecordException corrupt) {
             return Future.succeededFuture(Outcome.refused(
                     Reason.CORRUPT_MESSAGE,
@@ -109,7 +111,7 @@ public final class DeadLetterWriter {
         }
         int partition =
                 deadLetterMetadata.source().partition() % topic.partitions().size();
-        List<AppendCommand> commands = letters.end().stream()
+        List<AppendCommand> commands = batches.stream()
                 .map(batch -> new AppendCommand(topic.id(), topic.name(), partition, batch))
                 .toList();
         if (commands.isEmpty()) {

@@ -81,11 +81,12 @@ final class DeliveryTransaction {
     Future<Optional<OperationError>> append(
             TopicPartition partition, Compression compression, int count, Consumer<RecordBatchBuilder> records) {
         int sequence = nextSequences.getOrDefault(partition, 0);
-        RecordBatchBuilder builder = new RecordBatchBuilder(compression, Compression.DEFAULT_LEVEL)
-                .producer(producer.producerId(), producer.epoch(), sequence)
-                .transactional();
-        records.accept(builder);
-        ByteBuffer batch = builder.build();
+        ByteBuffer batch;
+        try (RecordBatchBuilder builder = new RecordBatchBuilder(compression, Compression.DEFAULT_LEVEL)) {
+            records.accept(builder.producer(producer.producerId(), producer.epoch(), sequence)
+                    .transactional());
+            batch = builder.build();
+        }
         // A leader assigns offsets in place, so each attempt needs its own copy.
         Supplier<Future<Optional<OperationError>>> attempt = () -> cluster.append(
                 partition,
