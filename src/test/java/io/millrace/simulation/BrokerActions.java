@@ -60,7 +60,7 @@ final class BrokerActions {
             var removal = BrokerDecisions.unregister(
                     state, machine.id, context.cluster().running());
             if (!removal.changes().isEmpty()) {
-                machine.markRemounted();
+                machine.markUnregistered();
             }
             return removal;
         });

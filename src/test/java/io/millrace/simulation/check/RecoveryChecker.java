@@ -1,7 +1,10 @@
 package io.millrace.simulation.check;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.millrace.common.PartitionId;
 import io.millrace.common.TopicPartition;
+import io.millrace.log.file.PartitionMetadataFile;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.PartitionRegistration;
@@ -10,6 +13,7 @@ import io.millrace.partition.waiting.PartitionSnapshot;
 import io.millrace.simulation.check.Violation.Kind;
 import io.millrace.simulation.cluster.Machine;
 import io.millrace.simulation.cluster.SimulatedCluster;
+import io.millrace.simulation.disk.SimulatedDisk;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -99,7 +103,11 @@ public final class RecoveryChecker {
     private Optional<String> leftoverFolder() {
         for (Machine machine : cluster.machines()) {
             List<String> folders = new ArrayList<>();
-            machine.mounts().values().forEach(disk -> folders.addAll(disk.folders()));
+            machine.mounts()
+                    .values()
+                    .forEach(disk -> disk.folders().stream()
+                            .filter(folder -> !(machine.wasUnregistered() && belongsToForgottenTopic(disk, folder)))
+                            .forEach(folders::add));
             partitions()
                     .filter(id ->
                             checker.registration(id).orElseThrow().replicas().contains(machine.id))
@@ -109,6 +117,13 @@ public final class RecoveryChecker {
             }
         }
         return Optional.empty();
+    }
+
+    private boolean belongsToForgottenTopic(SimulatedDisk disk, String folder) {
+        return disk.read(folder, PartitionMetadataFile.FILE_NAME::equals).values().stream()
+                .map(content -> UTF_8.decode(content).toString())
+                .anyMatch(text ->
+                        partitions().noneMatch(id -> text.contains(id.topicId().toString())));
     }
 
     /** Checks that every replica has every committed record. */

@@ -29,6 +29,7 @@ public final class Machine {
     private boolean enabled;
     private boolean decommissioned;
     private boolean remounted;
+    private boolean unregistered;
     private boolean diskChanged;
     private String startupError = "";
 
@@ -159,6 +160,15 @@ public final class Machine {
     /** Records that a disk was away from the cluster. The broker cannot know all of its folders, and must leave those alone. */
     public void markRemounted() {
         remounted = true;
+    }
+
+    public void markUnregistered() {
+        unregistered = true;
+    }
+
+    /** Returns whether the cluster has ever removed this broker. It may then have missed the deletion of a topic. */
+    public boolean wasUnregistered() {
+        return unregistered;
     }
 
     public boolean hasOfflineDirectory() {
