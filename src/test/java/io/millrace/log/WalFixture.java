@@ -22,7 +22,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 
 /** Logs in two directories, each with the smallest write-ahead log, on a disk that can lose power. Single-threaded. */
-final class WalFixture implements AutoCloseable {
+public final class WalFixture implements AutoCloseable {
     private static final TopicId TOPIC_ID = new TopicId(1, 2);
     private static final TopicConfig CONFIG = TopicConfig.defaults().with("segment.bytes", "20000");
 
@@ -34,7 +34,7 @@ final class WalFixture implements AutoCloseable {
     private boolean closed;
     private LogManager manager;
 
-    WalFixture(Path home) throws IOException {
+    public WalFixture(Path home) throws IOException {
         this.home = home;
         this.root = home.resolve("0");
         disk.preventKeyReuse(Files.createDirectory(home.resolve("links")));
@@ -68,7 +68,7 @@ final class WalFixture implements AutoCloseable {
     }
 
     /** All logs have the same topic ID, like a replica that is reassigned away and back. */
-    PartitionLog create(TopicPartition partition) throws IOException {
+    public PartitionLog create(TopicPartition partition) throws IOException {
         return manager.create(partition, TOPIC_ID, CONFIG);
     }
 
@@ -77,13 +77,13 @@ final class WalFixture implements AutoCloseable {
     }
 
     /** Appends one record, which the timestamp identifies. */
-    static void append(PartitionLog log, int leaderEpoch, int valueBytes, long timestamp) throws IOException {
+    public static void append(PartitionLog log, int leaderEpoch, int valueBytes, long timestamp) throws IOException {
         assertThat(log.append(LogFixture.batch(1, valueBytes, timestamp), leaderEpoch, AppendOrigin.CLIENT))
                 .isInstanceOf(AppendOutcome.Appended.class);
     }
 
     /** Returns whether the flush used the WAL. */
-    static boolean flush(PartitionLog log) throws IOException {
+    public static boolean flush(PartitionLog log) throws IOException {
         return complete(log, log.prepareFlush());
     }
 

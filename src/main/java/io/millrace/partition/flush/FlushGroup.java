@@ -16,6 +16,11 @@ import org.jspecify.annotations.Nullable;
  * threads. Each ticket is claimed by one of them, and the owner reads the failures only after all have returned.
  */
 final class FlushGroup<M extends FlushMember> {
+    /** A few parallel fsyncs take little longer than one. At a high byte rate, they cost less than writing the bytes twice. */
+    private static final int MAX_LOGS_WITHOUT_WAL = 8;
+
+    private static final int MIN_BYTES_WITHOUT_WAL = 15 << 10;
+
     private final long startNanos;
     private final long sizeBytes;
     private final long directBytes;
@@ -37,12 +42,15 @@ final class FlushGroup<M extends FlushMember> {
         List<FlushTicket> taken = new ArrayList<>(due.size());
         long bytes = 0;
         long bytesOutsideWal = 0;
+        boolean bulk = isBulkWrite(due);
         for (M member : due) {
             long memberBytes = member.flushState().unflushedBytes();
             FlushTicket ticket = member.beginFlush().orElse(null);
             if (ticket != null) {
                 WalEntry entry = ticket.walEntry();
-                if (entry == null || !batchFor(entry.wal()).tryAdd(entry, taken.size())) {
+                if (entry == null
+                        || (bulk && memberBytes >= MIN_BYTES_WITHOUT_WAL)
+                        || !batchFor(entry.wal()).tryAdd(entry, taken.size())) {
                     direct.add(taken.size());
                     bytesOutsideWal += memberBytes;
                 }
@@ -59,6 +67,18 @@ final class FlushGroup<M extends FlushMember> {
         tickets = taken.toArray(FlushTicket[]::new);
         synced = new boolean[tickets.length];
         failures = new Exception[tickets.length];
+    }
+
+    /** Returns whether a few logs have a large group's worth of unflushed bytes. */
+    private static boolean isBulkWrite(List<? extends FlushMember> due) {
+        if (due.size() > MAX_LOGS_WITHOUT_WAL) {
+            return false;
+        }
+        long bytes = 0;
+        for (FlushMember member : due) {
+            bytes += member.flushState().unflushedBytes();
+        }
+        return bytes >= GroupCommitThrottle.LARGE_GROUP_BYTES;
     }
 
     private WalBatch batchFor(WriteAheadLog wal) {

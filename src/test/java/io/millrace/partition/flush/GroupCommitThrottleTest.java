@@ -23,7 +23,15 @@ class GroupCommitThrottleTest {
     }
 
     @Test
-    void gathersBehindALargeGroup() {
+    void delaysTheGroupAfterALargeOneByTwoMilliseconds() {
+        pace.onGroupStart(5 * MS, GroupCommitThrottle.LARGE_GROUP_BYTES);
+
+        assertThat(pace.waitNanos(6 * MS)).isEqualTo(MS);
+        assertThat(pace.waitNanos(7 * MS)).isNotPositive();
+    }
+
+    @Test
+    void delaysTheGroupAfterAHugeOneByFourMilliseconds() {
         pace.onGroupStart(5 * MS, 1 << 20);
 
         assertThat(pace.waitNanos(6 * MS)).isEqualTo(3 * MS);
