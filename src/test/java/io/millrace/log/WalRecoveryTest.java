@@ -11,13 +11,18 @@ import io.millrace.common.TopicPartition;
 import io.millrace.log.directory.LogManager;
 import io.millrace.log.directory.StorageException;
 import io.millrace.log.producer.AppendOrigin;
+import io.millrace.log.wal.WalEntry;
+import io.millrace.log.wal.WalRecovery;
+import io.millrace.testkit.LogCapture;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -88,6 +93,35 @@ class WalRecoveryTest {
         fixture.restartOn(copy);
 
         assertThat(recordsAfterPowerFailure()).containsExactly(1L, 2L, 3L);
+    }
+
+    @Test
+    void aReplayToManySegmentsLogsItsProgress() throws IOException {
+        List<WalEntry> entries = new ArrayList<>();
+        for (int partition = 1; entries.size() < 500; partition++) {
+            PartitionLog other = fixture.create(new TopicPartition("orders", partition));
+            append(other, 0, 10, 1);
+            flush(other);
+            if (logDirectory(other).equals(logDirectory(log))) {
+                append(other, 0, 10, 2);
+                entries.add(Objects.requireNonNull(other.prepareFlush().walEntry()));
+            }
+        }
+        for (int from = 0; from < entries.size(); from += 100) {
+            entries.get(from).wal().append(entries.subList(from, from + 100));
+            fixture.maintain(); // Creates the next file.
+        }
+        assertThat(entries).allMatch(WalEntry::isDurable);
+
+        try (LogCapture capture = new LogCapture(WalRecovery.class)) {
+            fixture.losePower();
+
+            assertThat(capture.messages())
+                    .satisfiesExactly(
+                            start -> assertThat(start).startsWith("Replaying the write-ahead log in "),
+                            progress -> assertThat(progress).isEqualTo("Fsynced 500 of 501 replayed segments"),
+                            end -> assertThat(end).startsWith("Replayed ").endsWith(" to 501 segments"));
+        }
     }
 
     @Test
