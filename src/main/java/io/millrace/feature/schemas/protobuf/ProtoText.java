@@ -88,7 +88,7 @@ final class ProtoText {
             String word = kind == Import.Kind.PLAIN ? "" : kind == Import.Kind.PUBLIC ? "public " : "weak ";
             file.imports().stream()
                     .filter(each -> each.kind() == kind)
-                    .forEach(each -> imports.add("import " + word + "\"" + each.path() + "\";\n"));
+                    .forEach(each -> imports.add("import " + word + ProtoValues.quotedName(each.path()) + ";\n"));
         }
         return imports;
     }
@@ -162,7 +162,7 @@ final class ProtoText {
     }
 
     private static String reserved(Reserved reserved) {
-        Stream<String> names = reserved.names().stream().map(name -> "\"" + name + "\"");
+        Stream<String> names = reserved.names().stream().map(ProtoValues::quotedName);
         return "reserved "
                 + Stream.concat(reserved.ranges().stream().map(ProtoText::range), names)
                         .collect(Collectors.joining(", "))

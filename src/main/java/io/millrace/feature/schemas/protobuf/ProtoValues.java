@@ -5,7 +5,7 @@ import io.millrace.feature.schemas.protobuf.ProtoFile.Value;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Prints option values. Stateless. */
+/** Prints option values and quoted names. Stateless. */
 final class ProtoValues {
     private static final String ESCAPED = "\u0007\b\f\n\r\t\u000b\\'\"";
     private static final String ESCAPES = "abfnrtv\\'\"";
@@ -20,9 +20,14 @@ final class ProtoValues {
         return option.name() + " = " + value;
     }
 
+    /** Escapes only what could not be parsed again, because Confluent Schema Registry escapes nothing in a name. */
+    static String quotedName(String name) {
+        return "\"" + escaped(name, "\n\r\\\"") + "\"";
+    }
+
     private static String text(Value value) {
         if (value instanceof Value.Text text) {
-            return "\"" + escaped(text.text()) + "\"";
+            return "\"" + escaped(text.text(), ESCAPED) + "\"";
         } else if (value instanceof Value.Word word) {
             return word.word();
         } else if (value instanceof Value.Elements elements) {
@@ -46,14 +51,14 @@ final class ProtoValues {
                         .collect(Collectors.joining());
     }
 
-    private static String escaped(String text) {
+    private static String escaped(String text, String characters) {
         StringBuilder escaped = new StringBuilder(text.length());
         for (int index = 0; index < text.length(); index++) {
-            int place = ESCAPED.indexOf(text.charAt(index));
-            if (place < 0) {
-                escaped.append(text.charAt(index));
+            char next = text.charAt(index);
+            if (characters.indexOf(next) < 0) {
+                escaped.append(next);
             } else {
-                escaped.append('\\').append(ESCAPES.charAt(place));
+                escaped.append('\\').append(ESCAPES.charAt(ESCAPED.indexOf(next)));
             }
         }
         return escaped.toString();

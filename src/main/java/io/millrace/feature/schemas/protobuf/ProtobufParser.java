@@ -46,6 +46,7 @@ public final class ProtobufParser {
         FileDescriptor linked = ProtoLinker.link(PATH, file, referenced);
         if (strict) {
             ProtoChecks.check(linked);
+            checkPrintable(file, "the schema cannot be stored in canonical form");
         }
         return new ProtobufSchema(file, linked, text.references(), Map.copyOf(referenced), ProtoText.of(file));
     }
@@ -57,7 +58,7 @@ public final class ProtobufParser {
         try {
             byte[] bytes = Base64.getMimeDecoder().decode(text);
             ProtoFile file = new DescriptorReader(FileDescriptorProto.parseFrom(bytes)).read();
-            checkPrintable(file);
+            checkPrintable(file, "the descriptor is not a valid .proto file"); // Its names can be any strings.
             return file;
         } catch (IllegalArgumentException | InvalidProtocolBufferException neither) {
             throw new SchemaMismatchException(
@@ -65,15 +66,15 @@ public final class ProtobufParser {
         }
     }
 
-    /** The registry stores a descriptor as text, but the names in a descriptor can be any strings. */
-    private static void checkPrintable(ProtoFile file) throws SchemaMismatchException {
+    /** The registry stores the canonical text, so a schema whose text cannot be parsed again would be unusable. */
+    private static void checkPrintable(ProtoFile file, String problem) throws SchemaMismatchException {
         String text = ProtoText.of(file);
         try {
             if (!ProtoText.of(ProtoParser.parse(text)).equals(text)) {
                 throw new SchemaMismatchException("it has an invalid name");
             }
         } catch (SchemaMismatchException invalid) {
-            throw new SchemaMismatchException("the descriptor is not a valid .proto file: " + invalid.getMessage());
+            throw new SchemaMismatchException(problem + ": " + invalid.getMessage());
         }
     }
 }

@@ -65,6 +65,15 @@ class ProtocTest {
                 }));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"\r", "\\n", "\\\\", "\\\"", "'"})
+    void theCanonicalTextKeepsEveryCharacterOfAReservedName(String character) throws Exception {
+        ParsedSchema schema = parse("syntax = \"proto3\"; message M { reserved \"a" + character + "b\"; }");
+
+        assertThat(descriptor(parse(schema.canonical()))).isEqualTo(descriptor(schema));
+        assertThat(descriptor(schema).getMessageType(0).getReservedName(0)).hasSize(3);
+    }
+
     private static ParsedSchema parse(String text) throws SchemaMismatchException {
         List<SchemaReference> used = REFERENCES.stream()
                 .filter(reference -> text.contains(reference.name()) || !text.contains("syntax"))
