@@ -3,7 +3,9 @@ package io.millrace.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.testkit.BrokerExtension;
+import io.millrace.testkit.ChildProcess;
 import io.millrace.testkit.ClientSession;
+import io.millrace.testkit.InProcessCommand;
 import io.millrace.testkit.TestBroker;
 import io.millrace.testkit.WireSocket;
 import java.nio.ByteBuffer;
@@ -26,6 +28,7 @@ import org.apache.kafka.common.requests.ApiVersionsRequest;
 import org.apache.kafka.common.requests.ApiVersionsResponse;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.ProduceResponse;
+import org.apache.kafka.common.utils.internals.Crc32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -151,6 +154,34 @@ class BadInputIT {
             assertThat(accepted).isEqualTo(Errors.NONE);
         }
         assertThat(session.read(topic, 0, 1).get(0).value()).isEqualTo("intact");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--from-beginning", "--group=reads-malformed-records"})
+    @DisabledIfSystemProperty(
+            named = "millrace.it.target",
+            matches = "kafka",
+            disabledReason = "Kafka always validates records")
+    void consumeNamesTheOffsetOfAMalformedRecord(String option, ClientSession session) throws Exception {
+        String topic = session.topic(1, Map.of("record.validation.enable", "false"));
+        ByteBuffer malformed = MemoryRecords.withRecords(
+                        Compression.NONE, new SimpleRecord(System.currentTimeMillis(), new byte[1]))
+                .buffer();
+        malformed.put(malformed.limit() - 1, (byte) 1); // A header count of -1.
+        malformed.putInt(17, (int) Crc32C.compute(malformed, 21, malformed.limit() - 21));
+        try (WireSocket client = new WireSocket(session.broker().port())) {
+            assertThat(produce(client, topic, batch("intact"))).isEqualTo(Errors.NONE);
+            assertThat(produce(client, topic, malformed)).isEqualTo(Errors.NONE);
+        }
+
+        try (ChildProcess consume =
+                InProcessCommand.run("consume", topic, option, "--bootstrap-server", session.bootstrap())) {
+            assertThat(consume.awaitExit(ClientSession.PATIENCE))
+                    .as(consume::story)
+                    .isEqualTo(1);
+            assertThat(consume.stdout()).contains("intact");
+            assertThat(consume.stderr()).contains("Cannot parse the stored record at offset 1 of " + topic + "-0");
+        }
     }
 
     @Test

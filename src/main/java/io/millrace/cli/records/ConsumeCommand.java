@@ -11,7 +11,6 @@ import io.millrace.cli.terminal.ExitCode;
 import io.millrace.common.Clock;
 import io.millrace.common.text.Durations;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -244,7 +243,7 @@ public final class ConsumeCommand implements Callable<Integer> {
         long remaining = maxMessages.orElse(Long.MAX_VALUE);
         EmptyPollTimeout silence = new EmptyPollTimeout(clock, client.timeoutMs());
         while (remaining > 0 && (follow || !plan.isDone(consumer))) {
-            var records = consumer.poll(Duration.ofMillis(200));
+            var records = RecordPolls.poll(consumer);
             for (var record : records) {
                 TopicPartition partition = new TopicPartition(record.topic(), record.partition());
                 boolean behindEnd = !follow && plan.isDone(partition, record.offset());

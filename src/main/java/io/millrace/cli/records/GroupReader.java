@@ -3,7 +3,6 @@ package io.millrace.cli.records;
 import io.millrace.cli.client.ClientOptions;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -22,8 +21,6 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
  * one. Confined to its command.
  */
 final class GroupReader {
-    private static final Duration POLL_TIMEOUT = Duration.ofMillis(200);
-
     private final ClientOptions client;
     private final PrintStream out;
     private final String topic;
@@ -51,7 +48,7 @@ final class GroupReader {
             long remaining = maxMessages;
             while (remaining > 0 && (follow || !isDone(consumer))) {
                 Map<TopicPartition, OffsetAndMetadata> printed = new HashMap<>();
-                for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL_TIMEOUT)) {
+                for (ConsumerRecord<byte[], byte[]> record : RecordPolls.poll(consumer)) {
                     if (remaining > 0) {
                         printer.print(record);
                         remaining--;

@@ -1,0 +1,38 @@
+package io.millrace.cli.records;
+
+import io.millrace.cli.terminal.CommandFailure;
+import io.millrace.common.EmbeddedMessage;
+import java.time.Duration;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+
+/** Polls a consumer, and reports the position of a record that the client cannot parse. Stateless. */
+final class RecordPolls {
+    private static final Duration TIMEOUT = Duration.ofMillis(200);
+
+    private RecordPolls() {}
+
+    static ConsumerRecords<byte[], byte[]> poll(Consumer<byte[], byte[]> consumer) {
+        try {
+            return consumer.poll(TIMEOUT);
+        } catch (KafkaException failure) {
+            Throwable cause = failure.getCause();
+            for (TopicPartition partition : consumer.assignment()) {
+                // The client names the partition only in its message.
+                if (cause != null
+                        && String.valueOf(failure.getMessage()).contains("next record from " + partition + ". ")) {
+                    throw CommandFailure.failed(
+                            "Cannot parse the stored record at offset " + consumer.position(partition) + " of "
+                                    + partition + ": "
+                                    + EmbeddedMessage.asSentence(String.valueOf(cause.getMessage()))
+                                    + " To skip its batch, use --partition and --from with a later offset, or run"
+                                    + " 'millrace group reset-offsets' for a group.",
+                            failure);
+                }
+            }
+            throw failure;
+        }
+    }
+}
