@@ -22,7 +22,7 @@ record CsvDialect(char delimiter, boolean assumed, long linesConsumed) {
     private static final int MAX_LOOKAHEAD_CHARS = 1 << 20;
 
     /** Excel's hint, which it pads with delimiters when it saves the file again. */
-    private static final Pattern SEP_LINE = Pattern.compile("(?i)\"?sep=([^\"])\"?[,;\\s]*");
+    private static final Pattern SEP_LINE = Pattern.compile("(?i)\"?sep=([^\"\\r\\n])\"?[,;\\s]*");
 
     /** Consumes the lines above the first row: those to skip, blank ones and a {@code sep=} line. */
     static CsvDialect read(BufferedReader text, CsvOptions options) throws IOException {
