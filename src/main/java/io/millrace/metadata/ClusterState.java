@@ -143,6 +143,18 @@ public record ClusterState(
                 || toChanges().stream().anyMatch(change -> change.kind().number() >= kind.number());
     }
 
+    /**
+     * Returns why a topic cannot be created again with its earlier ID yet. A broker that still has the old logs would
+     * mistake them for replicas of the new topic.
+     */
+    public Optional<String> unfinishedDeletion(TopicId id, String name) {
+        Set<Integer> holders = deletedTopics.getOrDefault(id, Set.of());
+        return holders.isEmpty()
+                ? Optional.empty()
+                : Optional.of("The files of " + name + " have not yet been deleted on brokers "
+                        + holders.stream().sorted().toList() + ". Retry after the deletion completes.");
+    }
+
     /** Returns this state with another version, for metadata logs that start with a snapshot. */
     public ClusterState withVersion(long version) {
         return new ClusterStateBuilder(this).build(version);
@@ -162,10 +174,11 @@ public record ClusterState(
         image.dynamicConfigs()
                 .clientMetrics()
                 .forEach((name, overrides) -> changes.add(new ClientMetricsChanged(name, overrides)));
-        image.topicsByName().values().forEach(topic -> changes.add(new TopicCreated(topic)));
-        image.views().byId().values().forEach(view -> changes.add(new ViewChanged(view)));
+        // Deletions go first: earlier versions could create a mirror topic again before its deletion was complete.
         deletedTopics.forEach((id, holders) ->
                 changes.add(new TopicDeleted(id, holders.stream().sorted().toList())));
+        image.topicsByName().values().forEach(topic -> changes.add(new TopicCreated(topic)));
+        image.views().byId().values().forEach(view -> changes.add(new ViewChanged(view)));
         changes.add(new ProducerIdsAllocated(nextProducerId));
         if (!imported.equals(ImportedKafkaMetadata.NONE)) {
             changes.add(new KafkaImported(imported));

@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Manages soft deletion: how long a deleted topic with data in remote storage stays restorable, and its restoration.
@@ -102,12 +101,9 @@ public final class SoftDeleteDecisions {
         if (unusable.isPresent()) {
             return new Decision<>(List.of(), new Outcome.Refused<>(unusable.get()));
         }
-        Set<Integer> holders = state.deletedTopics().getOrDefault(found.get().id(), Set.of());
-        if (!holders.isEmpty()) {
-            return reject(
-                    Reason.INVALID_REQUEST,
-                    "The files of " + name + " have not yet been deleted on brokers "
-                            + holders.stream().sorted().toList() + ". Retry after the deletion completes.");
+        Optional<String> unfinished = state.unfinishedDeletion(found.get().id(), name);
+        if (unfinished.isPresent()) {
+            return reject(Reason.INVALID_REQUEST, unfinished.get());
         }
         if (PlacementPlanner.of(state.image()).available().isEmpty()) {
             return reject(

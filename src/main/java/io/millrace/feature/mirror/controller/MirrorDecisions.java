@@ -214,7 +214,7 @@ public final class MirrorDecisions {
         PartitionAdmission admission = new PartitionAdmission(partitionHeap, nodeId, state.image(), new ReplicaLoad());
         for (SourceTopic topic : topics) {
             Outcome<List<MetadataChange>> decided =
-                    admission.admit(current.image(), mirror(current.image(), link, topic, existing), made -> made);
+                    admission.admit(current.image(), mirror(current, link, topic, existing), made -> made);
             reply.add(decided.map(made -> topic.name()));
             if (decided instanceof Outcome.Done<List<MetadataChange>> done
                     && !done.value().isEmpty()) {
@@ -239,7 +239,8 @@ public final class MirrorDecisions {
                 .map(known -> "it was deleted in this cluster, and the same link does not recreate it.");
     }
 
-    private Outcome<List<MetadataChange>> mirror(ClusterImage image, String link, SourceTopic topic, boolean existing) {
+    private Outcome<List<MetadataChange>> mirror(ClusterState state, String link, SourceTopic topic, boolean existing) {
+        ClusterImage image = state.image();
         if (!image.mirrors().links().containsKey(link)) {
             return Outcome.refused(Reason.INVALID_REQUEST, "Link '" + link + "' no longer exists.");
         }
@@ -275,7 +276,7 @@ public final class MirrorDecisions {
         }
         return known != null && known.link().equals(link) && !existing
                 ? Outcome.done(List.of()) // Deleted locally: not recreated automatically.
-                : create(image, link, topic);
+                : create(state, link, topic);
     }
 
     private static String nameConflictMessage(ClusterImage image, String link, TopicRegistration here) {
@@ -291,10 +292,15 @@ public final class MirrorDecisions {
                         + " one of the two, or exclude the topic from the link.");
     }
 
-    private Outcome<List<MetadataChange>> create(ClusterImage image, String link, SourceTopic topic) {
+    private Outcome<List<MetadataChange>> create(ClusterState state, String link, SourceTopic topic) {
+        ClusterImage image = state.image();
         Optional<String> badName = TopicNames.validationError(topic.name());
         if (badName.isPresent()) {
             return Outcome.refused(Reason.INVALID_TOPIC, badName.get());
+        }
+        Optional<String> unfinished = state.unfinishedDeletion(topic.id(), topic.name());
+        if (unfinished.isPresent()) {
+            return Outcome.refused(Reason.INVALID_REQUEST, unfinished.get());
         }
         int nodes = PlacementPlanner.of(image).eligible().size();
         int replicas = Math.max(1, Math.min(topic.replicationFactor(), nodes));

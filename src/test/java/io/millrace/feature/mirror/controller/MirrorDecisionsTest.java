@@ -12,7 +12,10 @@ import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.BrokerRegistration.Endpoint;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange.BrokerRegistered;
+import io.millrace.metadata.MetadataChange.DeletedTopicCleared;
 import io.millrace.metadata.MetadataChange.TopicConfigChanged;
+import io.millrace.metadata.MetadataChange.TopicCreated;
+import io.millrace.metadata.MetadataChange.TopicDeleted;
 import io.millrace.metadata.MirrorImage;
 import io.millrace.metadata.MirrorLink;
 import io.millrace.metadata.NameFilter;
@@ -150,6 +153,33 @@ class MirrorDecisionsTest {
         assertThat(again.image().topic("orders")).isEmpty();
         assertThat(MirrorDecisions.skipReason(deleted.image(), "west", orders(ID, 1, Map.of())))
                 .hasValueSatisfying(why -> assertThat(why).contains("deleted in this cluster"));
+    }
+
+    @Test
+    void mirrorsADeletedTopicAgainOnlyAfterEveryBrokerHasDeletedItsFiles() {
+        List<SourceTopic> orders = List.of(orders(ID, 1, Map.of()));
+        ClusterState deleted = mirror(linked, orders.get(0)).apply(List.of(new TopicDeleted(ID, List.of(1, 2))));
+        ClusterState pending = deleted.apply(List.of(new DeletedTopicCleared(ID, 1)));
+        ClusterState cleared = pending.apply(List.of(new DeletedTopicCleared(ID, 2)));
+
+        var early = decisions.mirror(pending, "west", orders, true);
+        var late = decisions.mirror(cleared, "west", orders, true);
+
+        assertThat(early.changes()).isEmpty();
+        assertThat(early.reply().get(0).error().message()).contains("not yet been deleted on brokers [2]");
+        assertThat(topic(cleared.apply(late.changes())).id()).isEqualTo(ID);
+    }
+
+    @Test
+    void aSnapshotKeepsATopicThatAnEarlierVersionMirroredAgainDuringItsDeletion() {
+        ClusterState mirrored = mirror(linked, orders(ID, 1, Map.of()));
+        ClusterState again =
+                mirrored.apply(List.of(new TopicDeleted(ID, List.of(2)), new TopicCreated(topic(mirrored))));
+
+        ClusterState loaded = ClusterState.empty(1).apply(again.toChanges());
+
+        assertThat(loaded.image().topic(ID)).contains(topic(mirrored));
+        assertThat(loaded.deletedTopics()).isEqualTo(again.deletedTopics());
     }
 
     @Test
