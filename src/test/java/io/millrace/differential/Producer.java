@@ -17,6 +17,11 @@ final class Producer {
         boolean hasSameWriter(Attempt other) {
             return partition.equals(other.partition) && producerId == other.producerId;
         }
+
+        /** The first batch of a new epoch follows no other. */
+        boolean follows(Attempt other) {
+            return epoch == other.epoch ? sequence > other.sequence : epoch > other.epoch && sequence > 0;
+        }
     }
 
     private final Map<String, List<Sent>> sentByPartition = new HashMap<>();
@@ -67,8 +72,7 @@ final class Producer {
                 && rejected.stream()
                         .anyMatch(first -> first.hasSameWriter(attempt)
                                 && !acceptedBeforeRestart.contains(first)
-                                && first.epoch == attempt.epoch
-                                && first.sequence < attempt.sequence)) {
+                                && attempt.follows(first))) {
             return "overtaking";
         }
         return attempt.sequence == nextSequence ? "" : "out-of-order";

@@ -19,7 +19,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  * these batches therefore get one as well.
  *
  * <p>A log accepts any sequence number from a producer that it does not know. If the producer's first batch is rejected,
- * only this tracker keeps the second from overtaking it.
+ * only this tracker keeps the second from overtaking it. That includes batches of a later epoch: when the Java producer abandons
+ * a batch, it bumps its epoch, renumbers the in-flight batches from 0, and sends new ones before it has retried those.
  *
  * <p>Thread-safe because the map is concurrent, and one thread at a time handles the batches of a producer.
  */
@@ -58,9 +59,17 @@ public final class RejectedBatchTracker {
      *     reason
      */
     private record RejectedBatch(short epoch, int sequence, Rejection rejection, AtomicInteger laterBatches) {
+        /** Returns whether the producer has to send another batch first: this one, or the first of its new epoch. */
         boolean isBefore(RecordBatch batch) {
+            if (batch.producerEpoch() > epoch) {
+                return batch.baseSequence() > 0;
+            }
             int distance = RecordBatch.subtractSequence(batch.baseSequence(), sequence);
             return batch.producerEpoch() == epoch && distance > 0 && distance < Integer.MAX_VALUE / 2;
+        }
+
+        boolean isSupersededBy(RecordBatch appended) {
+            return appended.producerEpoch() > epoch || appended.baseSequence() == sequence || isBefore(appended);
         }
     }
 
@@ -93,9 +102,7 @@ public final class RejectedBatchTracker {
         if (!firstRejected.isEmpty() && hasProducerId(records, start)) {
             RecordBatch batch = new RecordBatch().wrap(records, start);
             firstRejected.computeIfPresent(
-                    batch.producerId(),
-                    (producer, first) ->
-                            first.sequence() == batch.baseSequence() || first.isBefore(batch) ? null : first);
+                    batch.producerId(), (producer, first) -> first.isSupersededBy(batch) ? null : first);
         }
     }
 

@@ -204,15 +204,30 @@ class HostedProduceServiceTest {
     @Test
     void keepsOrderWhenFirstBatchOfProducerIsTooLarge() {
         TopicId topic = node.createTopic("orders", 1, Map.of("max.message.bytes", "500"));
-        ByteBuffer large = RecordBatchBuilder.uncompressed()
-                .producer(7, (short) 0, 0)
-                .append(500, null, ByteBuffer.allocate(500))
-                .build();
 
-        assertThat(reason(await(node.append(topic, 0, large, 1, PATIENT_MS))))
-                .isEqualTo(OperationError.Reason.MESSAGE_TOO_LARGE);
+        assertThat(produce(topic, 0, 0, 500)).isEqualTo(OperationError.Reason.MESSAGE_TOO_LARGE);
 
         assertSecondBatchWaitsForFirst(topic, OperationError.Reason.OUT_OF_ORDER_SEQUENCE);
+    }
+
+    @Test
+    void keepsOrderWhenProducerAbandonsItsFirstBatchAndBumpsItsEpoch() {
+        TopicId topic = node.createTopic("orders", 1, Map.of("max.message.bytes", "500"));
+        assertThat(produce(topic, 0, 0, 500)).isEqualTo(OperationError.Reason.MESSAGE_TOO_LARGE);
+        assertThat(produce(topic, 0, 1, 10)).isEqualTo(OperationError.Reason.OUT_OF_ORDER_SEQUENCE);
+
+        assertThat(produce(topic, 1, 1, 10)).isEqualTo(OperationError.Reason.OUT_OF_ORDER_SEQUENCE);
+
+        assertThat(produce(topic, 1, 0, 10)).isNull();
+        assertThat(produce(topic, 1, 1, 10)).isNull();
+    }
+
+    private OperationError.@Nullable Reason produce(TopicId topic, int epoch, int sequence, int valueBytes) {
+        ByteBuffer records = RecordBatchBuilder.uncompressed()
+                .producer(7, (short) epoch, sequence)
+                .append(500, null, ByteBuffer.allocate(valueBytes))
+                .build();
+        return reason(await(node.append(topic, 0, records, 1, PATIENT_MS)));
     }
 
     @Test
