@@ -35,14 +35,18 @@ final class FlushGroup<M extends FlushMember> {
     /** The indexes of the tickets that fsync their own segments. */
     private final List<Integer> direct = new ArrayList<>();
 
-    /** Takes a ticket from each member, skipping those that cannot provide one. */
-    FlushGroup(List<M> due, long nowNanos) {
+    /**
+     * Takes a ticket from each member, skipping those that cannot provide one.
+     *
+     * @param bulkWrite see {@link BulkWriteDetector}
+     */
+    FlushGroup(List<M> due, long nowNanos, boolean bulkWrite) {
         startNanos = nowNanos;
         List<M> taking = new ArrayList<>(due.size());
         List<FlushTicket> taken = new ArrayList<>(due.size());
         long bytes = 0;
         long bytesOutsideWal = 0;
-        boolean bulk = isBulkWrite(due);
+        boolean bulk = bulkWrite && hasFewBusyLogs(due);
         for (M member : due) {
             long memberBytes = member.flushState().unflushedBytes();
             FlushTicket ticket = member.beginFlush().orElse(null);
@@ -70,7 +74,7 @@ final class FlushGroup<M extends FlushMember> {
     }
 
     /** Returns whether a few logs have a large group's worth of unflushed bytes. */
-    private static boolean isBulkWrite(List<? extends FlushMember> due) {
+    private static boolean hasFewBusyLogs(List<? extends FlushMember> due) {
         if (due.size() > MAX_LOGS_WITHOUT_WAL) {
             return false;
         }

@@ -19,20 +19,22 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FlushGroupTest {
     @ParameterizedTest
     @CsvSource({
-        "6, 16000, 0, 0", // The group is not large.
-        "5, 40000, 0, 5",
-        "5, 40000, 2, 5", // Small appends still share the WAL.
-        "9, 20000, 0, 0" // Too many logs for an fsync of each.
+        "true, 6, 16000, 0, 0", // The group is not large.
+        "true, 5, 40000, 0, 5",
+        "false, 5, 40000, 0, 0", // The byte rate is low.
+        "true, 5, 40000, 2, 5", // Small appends still share the WAL.
+        "true, 9, 20000, 0, 0" // Too many logs for an fsync of each.
     })
     void bypassesTheWalOnlyForTheBusyLogsOfALargeGroupOfFewLogs(
-            int busyLogs, int bytesEach, int quietLogs, int directFsyncs, @TempDir Path home) throws IOException {
+            boolean bulkWrite, int busyLogs, int bytesEach, int quietLogs, int directFsyncs, @TempDir Path home)
+            throws IOException {
         try (WalFixture logs = new WalFixture(home)) {
             List<Member> due = new ArrayList<>();
             for (int i = 0; i < busyLogs + quietLogs; i++) {
                 due.add(withUnflushedBytes(logs.create(new TopicPartition("t", i)), i < busyLogs ? bytesEach : 100));
             }
 
-            FlushGroup<Member> group = new FlushGroup<>(due, 0);
+            FlushGroup<Member> group = new FlushGroup<>(due, 0, bulkWrite);
 
             assertThat(group.count()).isEqualTo(due.size());
             assertThat(group.directTickets()).hasSize(directFsyncs);
