@@ -25,7 +25,11 @@ public final class FrameAssembler {
 
     private static final int LENGTH_BYTES = 4;
     private static final int MIN_WINDOW_BYTES = 1 << 10;
-    private static final int MIN_BUFFER_BYTES = 16 << 10;
+
+    /** Each request in flight holds its whole buffer. With many connections, larger ones make the pool grow and shrink constantly. */
+    private static final int MIN_BUFFER_BYTES = 4 << 10;
+
+    private static final int DEFAULT_BUFFER_BYTES = 16 << 10;
     private static final int MAX_FRESH_BUFFER_BYTES = 256 << 10;
     private static final int MAX_TRUSTED_BYTES = 4 << 20;
     private static final int FRAMES_PER_BUFFER = 4;
@@ -241,7 +245,8 @@ public final class FrameAssembler {
     }
 
     private int trustedBytes() {
-        return (int) Math.max(freshBytes(), Math.min(2L * recentFrameBytes, MAX_TRUSTED_BYTES));
+        int leastBytes = Math.max(DEFAULT_BUFFER_BYTES, freshBytes());
+        return (int) Math.max(leastBytes, Math.min(2L * recentFrameBytes, MAX_TRUSTED_BYTES));
     }
 
     /**
@@ -252,8 +257,8 @@ public final class FrameAssembler {
         if (lowOnMemory.getAsBoolean()) {
             return MIN_WINDOW_BYTES;
         }
-        if (recentFrameBytes > MAX_FRESH_BUFFER_BYTES) {
-            return MIN_BUFFER_BYTES;
+        if (recentFrameBytes == 0 || recentFrameBytes > MAX_FRESH_BUFFER_BYTES) {
+            return DEFAULT_BUFFER_BYTES;
         }
         int wanted = (int) Math.min((long) recentFrameBytes * FRAMES_PER_BUFFER, MAX_FRESH_BUFFER_BYTES);
         return Math.max(MIN_BUFFER_BYTES, wanted);

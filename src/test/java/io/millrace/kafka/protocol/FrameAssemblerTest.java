@@ -95,6 +95,17 @@ class FrameAssemblerTest {
         assertThat(allocator.allocatedBytes()).isLessThanOrEqualTo(stream.length + (16 << 10));
     }
 
+    @Test
+    void aSmallRequestInFlightHoldsASmallBuffer() {
+        byte[] stream = encode(List.of(new byte[1_000]));
+        pump(stream);
+        assembler.trim();
+
+        deliver(stream);
+
+        assertThat(assembler.directBytes()).isEqualTo(4 << 10);
+    }
+
     /** As when a client is gone, whose last requests wait for a full disk. */
     @Test
     void framesThatNobodyTakesAreNotCopiedWithEachRead() {
