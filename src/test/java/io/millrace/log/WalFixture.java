@@ -59,6 +59,12 @@ public final class WalFixture implements AutoCloseable {
         }
     }
 
+    /** Lets a second pass, in which other partition owners flush this many bytes to each directory. */
+    public void flushForOneSecond(long bytes) {
+        manager.writeAheadLogs().forEach(wal -> wal.bulkWrites().onFlush(bytes));
+        clock.advanceMs(1_000);
+    }
+
     void maintain() {
         manager.writeAheadLogs().forEach(WriteAheadLog::maintain);
     }

@@ -54,8 +54,9 @@ public final class WalTarget {
         return !closed && segment == active && file().truncations() == truncations && !hasFsyncFailed();
     }
 
-    /** Returns an entry for a range of whole batches, or null if it is large enough to justify its own fsync. */
+    /** Counts a flush of whole batches. Returns its entry, or null if it is large enough to justify its own fsync. */
     public @Nullable WalEntry entry(int position, int sizeBytes) {
+        wal.bulkWrites().onFlush(sizeBytes);
         return sizeBytes > WalEntry.MAX_BYTES
                 ? null
                 : new WalEntry(this, position, sizeBytes, unflushed.of(position, sizeBytes));

@@ -51,6 +51,7 @@ public final class WriteAheadLog {
     private final WalWriter writer;
     private final WalQueue queue;
     private final WalCheckpointer checkpointer;
+    private final BulkWriteDetector bulkWrites;
     private final ReentrantLock maintenanceLock = new ReentrantLock();
     private final AtomicBoolean maintenanceScheduled = new AtomicBoolean();
     private final AtomicBoolean checkpointRequested = new AtomicBoolean();
@@ -73,6 +74,7 @@ public final class WriteAheadLog {
         this.queue = new WalQueue(this::append, clock);
         this.budget = budget.disk(directory);
         this.checkpointer = new WalCheckpointer(directory, fileBytes, opener, clock, marker, writer);
+        this.bulkWrites = new BulkWriteDetector(clock);
         this.pausedUntilMs = clock.monotonicMs();
     }
 
@@ -86,6 +88,10 @@ public final class WriteAheadLog {
         if (missedFlushes.get() < FLUSHES_BEFORE_START) {
             missedFlushes.incrementAndGet();
         }
+    }
+
+    public BulkWriteDetector bulkWrites() {
+        return bulkWrites;
     }
 
     /** Returns the queue through which partition owners append. */

@@ -35,25 +35,21 @@ final class FlushGroup<M extends FlushMember> {
     /** The indexes of the tickets that fsync their own segments. */
     private final List<Integer> direct = new ArrayList<>();
 
-    /**
-     * Takes a ticket from each member, skipping those that cannot provide one.
-     *
-     * @param bulkWrite see {@link BulkWriteDetector}
-     */
-    FlushGroup(List<M> due, long nowNanos, boolean bulkWrite) {
+    /** Takes a ticket from each member, skipping those that cannot provide one. */
+    FlushGroup(List<M> due, long nowNanos) {
         startNanos = nowNanos;
         List<M> taking = new ArrayList<>(due.size());
         List<FlushTicket> taken = new ArrayList<>(due.size());
         long bytes = 0;
         long bytesOutsideWal = 0;
-        boolean bulk = bulkWrite && hasFewBusyLogs(due);
+        boolean fewBusyLogs = hasFewBusyLogs(due);
         for (M member : due) {
             long memberBytes = member.flushState().unflushedBytes();
             FlushTicket ticket = member.beginFlush().orElse(null);
             if (ticket != null) {
                 WalEntry entry = ticket.walEntry();
                 if (entry == null
-                        || (bulk && memberBytes >= MIN_BYTES_WITHOUT_WAL)
+                        || (fewBusyLogs && isPartOfBulkWrite(entry, memberBytes))
                         || !batchFor(entry.wal()).tryAdd(entry, taken.size())) {
                     direct.add(taken.size());
                     bytesOutsideWal += memberBytes;
@@ -83,6 +79,11 @@ final class FlushGroup<M extends FlushMember> {
             bytes += member.flushState().unflushedBytes();
         }
         return bytes >= GroupCommitThrottle.LARGE_GROUP_BYTES;
+    }
+
+    private static boolean isPartOfBulkWrite(WalEntry entry, long unflushedBytes) {
+        return unflushedBytes >= MIN_BYTES_WITHOUT_WAL
+                && entry.wal().bulkWrites().isBulkWrite();
     }
 
     private WalBatch batchFor(WriteAheadLog wal) {

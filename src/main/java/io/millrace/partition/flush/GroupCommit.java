@@ -36,7 +36,6 @@ public final class GroupCommit<M extends FlushMember> {
     private final Flusher flusher;
     private final Consumer<List<M>> finished;
     private final GroupCommitThrottle throttle = new GroupCommitThrottle();
-    private final BulkWriteDetector bulkWrites;
     private final List<M> due = new ArrayList<>();
     private final Promise<Void> stopped = Promise.promise();
 
@@ -65,7 +64,6 @@ public final class GroupCommit<M extends FlushMember> {
         this.clock = clock;
         this.flusher = flusher;
         this.finished = finished;
-        this.bulkWrites = new BulkWriteDetector(clock.nowNanos());
     }
 
     /** Adds a partition to the next group. */
@@ -89,7 +87,7 @@ public final class GroupCommit<M extends FlushMember> {
         if (due.isEmpty() || inFlight || maybeLinger()) {
             return;
         }
-        FlushGroup<M> group = new FlushGroup<>(due, clock.nowNanos(), bulkWrites.isBulkWrite());
+        FlushGroup<M> group = new FlushGroup<>(due, clock.nowNanos());
         due.clear();
         if (group.count() == 0) {
             return;
@@ -143,7 +141,6 @@ public final class GroupCommit<M extends FlushMember> {
         endedCount++;
         long nowNanos = clock.nowNanos();
         lastNanos = nowNanos - group.startNanos();
-        bulkWrites.onFlushed(nowNanos, group.sizeBytes());
         flusher.recordMetrics(group, nowNanos);
         group.finish(nowNanos);
         for (M member : group.members()) {

@@ -19,22 +19,23 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FlushGroupTest {
     @ParameterizedTest
     @CsvSource({
-        "true, 6, 16000, 0, 0", // The group is not large.
-        "true, 5, 40000, 0, 5",
-        "false, 5, 40000, 0, 0", // The byte rate is low.
-        "true, 5, 40000, 2, 5", // Small appends still share the WAL.
-        "true, 9, 20000, 0, 0" // Too many logs for an fsync of each.
+        "100, 6, 16000, 0, 0", // The group is not large.
+        "100, 5, 40000, 0, 5",
+        "40, 5, 40000, 0, 0", // The byte rate is low.
+        "100, 5, 40000, 2, 5", // Small appends still share the WAL.
+        "100, 9, 20000, 0, 0" // Too many logs for an fsync of each.
     })
     void bypassesTheWalOnlyForTheBusyLogsOfALargeGroupOfFewLogs(
-            boolean bulkWrite, int busyLogs, int bytesEach, int quietLogs, int directFsyncs, @TempDir Path home)
+            long megabytesPerSecond, int busyLogs, int bytesEach, int quietLogs, int directFsyncs, @TempDir Path home)
             throws IOException {
         try (WalFixture logs = new WalFixture(home)) {
             List<Member> due = new ArrayList<>();
             for (int i = 0; i < busyLogs + quietLogs; i++) {
                 due.add(withUnflushedBytes(logs.create(new TopicPartition("t", i)), i < busyLogs ? bytesEach : 100));
             }
+            logs.flushForOneSecond(megabytesPerSecond * 1_000_000);
 
-            FlushGroup<Member> group = new FlushGroup<>(due, 0, bulkWrite);
+            FlushGroup<Member> group = new FlushGroup<>(due, 0);
 
             assertThat(group.count()).isEqualTo(due.size());
             assertThat(group.directTickets()).hasSize(directFsyncs);

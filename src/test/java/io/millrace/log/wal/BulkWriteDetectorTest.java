@@ -1,14 +1,14 @@
-package io.millrace.partition.flush;
+package io.millrace.log.wal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.testkit.ManualClock;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class BulkWriteDetectorTest {
-    private static final long MS = 1_000_000;
-
-    private long nowNanos = -5_000 * MS;
-    private final BulkWriteDetector detector = new BulkWriteDetector(nowNanos);
+    private final ManualClock clock = new ManualClock(0);
+    private final BulkWriteDetector detector = new BulkWriteDetector(clock);
 
     @Test
     void largeGroupsAtALowRateAreNoBulkWrite() {
@@ -27,16 +27,28 @@ class BulkWriteDetectorTest {
     void endsWithTheFirstGroupAfterAPause() {
         afterOneSecondAt(100);
 
-        detector.onFlushed(nowNanos + 1_000 * MS, 200_000);
+        clock.advanceMs(1_000);
+        detector.onFlush(200_000);
 
         assertThat(detector.isBulkWrite()).isFalse();
     }
 
+    @Test
+    void addsUpTheFlushesOfConcurrentOwners() {
+        IntStream.range(0, 64_000).parallel().forEach(flush -> detector.onFlush(1_000));
+
+        clock.advanceMs(1_000);
+
+        assertThat(detector.isBulkWrite()).isTrue();
+    }
+
     private boolean afterOneSecondAt(long megabytesPerSecond) {
+        boolean bulkWrite = false;
         for (int group = 0; group < 200; group++) {
-            nowNanos += 5 * MS;
-            detector.onFlushed(nowNanos, megabytesPerSecond * 5_000);
+            clock.advanceMs(5);
+            detector.onFlush(megabytesPerSecond * 5_000);
+            bulkWrite = detector.isBulkWrite();
         }
-        return detector.isBulkWrite();
+        return bulkWrite;
     }
 }
