@@ -13,7 +13,8 @@ final class GroupCommitThrottle {
 
     private static final long LARGE_GROUP_INTERVAL_NANOS = 2_000_000;
 
-    private static final long HUGE_GROUP_BYTES = 1L << 20;
+    /** Reached from about 150 MB/s. At 100 MB/s, a group stays under this size even after the longer delay. */
+    private static final long HUGE_GROUP_BYTES = 512L << 10;
 
     /** Well below the time that clients' in-flight requests cover at that rate. With 10 ms, clients stalled. */
     private static final long HUGE_GROUP_INTERVAL_NANOS = 4_000_000;

@@ -31,8 +31,15 @@ class GroupCommitThrottleTest {
     }
 
     @Test
+    void returnsToTheShorterDelayAt100MegabytesPerSecond() {
+        pace.onGroupStart(5 * MS, 440_000); // 4 ms of records, with their framing.
+
+        assertThat(pace.waitNanos(7 * MS)).isNotPositive();
+    }
+
+    @Test
     void delaysTheGroupAfterAHugeOneByFourMilliseconds() {
-        pace.onGroupStart(5 * MS, 1 << 20);
+        pace.onGroupStart(5 * MS, 512 << 10);
 
         assertThat(pace.waitNanos(6 * MS)).isEqualTo(3 * MS);
         assertThat(pace.waitNanos(9 * MS)).isNotPositive();
