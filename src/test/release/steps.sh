@@ -9,7 +9,7 @@ classes='--class-path "$CP"'
 step readme-tarball '^passed' 'bin/readme-test "$TARBALL" target/millrace.jar'
 step readme-clone '^passed' 'bin/readme-test "file://$PWD"'
 
-step simulation ' of [0-9]+ seeds' "bin/simulate --seeds 100000 $classes"
+step simulation '^(PASSED|FAILED): ' "bin/simulate --seeds 100000 --processes 2 $classes"
 step differential '^Seeds from' "bin/differential-test --for 1h $classes"
 for target in $(git grep -l 'FuzzTest extends FuzzTarget' HEAD -- src/test/java | sed 's#.*/##; s/FuzzTest\.java$//' | sort); do
   step "fuzz-$target" ' edges covered' "bin/fuzz --only $target $classes"
