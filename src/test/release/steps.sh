@@ -9,6 +9,10 @@ classes='--class-path "$CP"'
 step readme-tarball '^passed' 'bin/readme-test "$TARBALL" target/millrace.jar'
 step readme-clone '^passed' 'bin/readme-test "file://$PWD"'
 
+# A clone builds the packages and the unit tests. The brokers of the integration tests run the jar of the release.
+step tests '^Total: ' \
+  'rm -rf target/long && git clone -q . target/long && target/long/bin/test --long "-Dmillrace.it.jar=$PWD/target/millrace.jar"' fixed-ports
+
 step simulation '^(PASSED|FAILED): ' "bin/simulate --seeds 100000 --processes 2 $classes"
 step differential '^Seeds from' "bin/differential-test --for 1h $classes"
 for target in $(git grep -l 'FuzzTest extends FuzzTarget' HEAD -- src/test/java | sed 's#.*/##; s/FuzzTest\.java$//' | sort); do

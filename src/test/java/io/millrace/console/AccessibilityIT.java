@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Every page in both themes, looked at by axe-core. */
 @ExtendWith(ConsoleExtension.class)
 @Tag("browser")
+@Tag("long")
 class AccessibilityIT {
     private static final String TOPIC = "looked-at";
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Somebody finds a full disk and makes room there from the console alone; then the node behind the console dies. */
 @Tag("browser")
 @Tag("root")
+@Tag("long")
 class FullDiskPagesIT {
     private static final int RECORDS = 300;
 

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The console while a broker is dead: what it says is true, and each thing has a way on. */
 @Tag("browser")
+@Tag("long")
 class WorstDayIT {
     private static FatJarCluster cluster = new FatJarCluster(Path.of(""), 3, Map.of());
 

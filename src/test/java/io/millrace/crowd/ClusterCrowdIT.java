@@ -7,6 +7,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The crowds of {@link CrowdIT} on a cluster, which keeps two cores busy by itself. */
 @Tag("alone")
+@Tag("long")
 class ClusterCrowdIT {
     @Test
     void threeBrokersServeBystandersBesideEveryCrowdAndLoseNothing(@TempDir Path home) throws Exception {

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The short form of the crowd test: all crowds on the same broker. {@code bin/crowd-test} runs the long form. */
 @Tag("slow")
+@Tag("long")
 class CrowdIT {
     @Test
     @Timeout(value = 20, unit = TimeUnit.MINUTES) // It needs minutes of CPU time, and shares the machine.

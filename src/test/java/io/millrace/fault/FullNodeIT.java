@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The disk of the node that orders the metadata is full, to the last byte. */
 @Tag("fault")
 @Tag("root")
+@Tag("long")
 class FullNodeIT {
     private static final int PARTITIONS = 6;
 

@@ -77,6 +77,7 @@ class HangingDiskIT {
     /** Runs first: while both disks are empty, some partitions of a new topic go to the second. */
     @Test
     @Order(1)
+    @Tag("long")
     void anotherNodeDecidesWhenASecondDiskOfTheControllerHangsUnderANewTopic() throws Exception {
         String topic = "new";
         makeController(TWO_DISKS);

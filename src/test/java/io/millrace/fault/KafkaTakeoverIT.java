@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the same each time and go on.
  */
 @Tag("fault")
+@Tag("long")
 class KafkaTakeoverIT {
     /** Kafka's runs up to the first takeover. */
     private static final int LIVES = Rounds.of("millrace.it.takeover.lives", 2, 3);

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Records in the formats of before Kafka 0.11, in the directory of a present Kafka: clients see the same of them here and there. */
 @Tag("fault")
+@Tag("long")
 class OldFormatsIT {
     private static final TopicPartition OLD = new TopicPartition("old", 0);
     private static final long FIRST_MS = 1_400_000_000_000L;

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster that anybody could join gets a {@code cluster.ca} while clients write and read. */
 @Tag("fault")
+@Tag("long")
 class PrivateClusterIT {
     private static final String TOPIC = "watched";
     private static final int NODES = 3;

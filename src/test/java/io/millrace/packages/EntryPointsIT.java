@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The same configurations have the same result in the jar, the launcher, the image and the test broker. */
 @Tag("slow")
+@Tag("long")
 class EntryPointsIT {
     private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
     private static final String PLACEHOLDER = "${env:ADMIN_PW}";

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What the README begins with: a clone, and {@code bin/millrace} in it. */
 @Tag("programs")
 @Tag("alone")
+@Tag("long")
 class SourceTreeIT {
     @Test
     void aCloneBuildsAndRuns(@TempDir Path home) throws Exception {

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster with {@code balance=on} grows and loses a broker under load, and nobody runs a command. */
 @Tag("slow")
+@Tag("long")
 class BalancerIT {
     private static final String TOPIC = "orders";
     private static final int PARTITIONS = 12;

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An application of Kafka Streams that moves to another cluster with its topics: its states come along, and so must its positions. */
 @Tag("slow")
+@Tag("long")
 class StreamsMigrationIT {
     private static final int ROUND = 60;
     private static final Duration PATIENCE = Duration.ofMinutes(4);

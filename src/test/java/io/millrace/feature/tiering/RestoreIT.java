@@ -89,6 +89,7 @@ class RestoreIT {
     }
 
     @Test
+    @Tag("long")
     void bringsBackAClusterFromMostOfItsNodes(@TempDir Path home) throws Exception {
         try (StoreServer store = new StoreServer(Files.createDirectories(home.resolve("store")));
                 FaultyStore proxy = new FaultyStore(store.port()).unreliable()) {

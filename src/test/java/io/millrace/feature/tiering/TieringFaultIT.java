@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("fault")
 @Tag("root")
+@Tag("long")
 class TieringFaultIT {
     private static final String TOPIC = "orders";
     private static final int PARTITIONS = 2;
