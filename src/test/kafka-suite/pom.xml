@@ -241,6 +241,17 @@
         <version>3.14.1</version>
         <configuration>
           <proc>none</proc>
+          <!-- Shares FreePorts with the other tests. -->
+          <compileSourceRoots>
+            <root>${project.basedir}/java</root>
+            <root>${project.basedir}/../java</root>
+          </compileSourceRoots>
+          <includes>
+            <include>io/millrace/suite/*.java</include>
+            <include>io/millrace/testkit/FreePorts.java</include>
+            <include>kafka/**/*.java</include>
+            <include>org/apache/kafka/common/test/**/*.java</include>
+          </includes>
         </configuration>
       </plugin>
       <plugin>

@@ -3,10 +3,10 @@ package io.millrace.suite;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 
+import io.millrace.testkit.FreePorts;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -139,7 +139,7 @@ public final class MillraceCluster {
             int asked, Map<String, String> common, Map<Integer, Map<String, String>> ofNodes, String protocol) {
         int count = asked == 2 ? FEWEST_OF_SEVERAL : asked; // The one to spare is set up as the last one.
         List<String> addresses =
-                Stream.generate(() -> "127.0.0.1:" + freePort()).limit(count).toList();
+                Stream.generate(() -> "127.0.0.1:" + FreePorts.next()).limit(count).toList();
         for (int id = 0; id < count; id++) {
             Map<String, String> own = new TreeMap<>(Map.of(
                     "auto.create.topics.enable", "true",
@@ -349,17 +349,9 @@ public final class MillraceCluster {
         nodes.forEach(Node::forget);
     }
 
-    private static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        } catch (IOException none) {
-            throw new UncheckedIOException(none);
-        }
-    }
-
     /** One process and its directory. */
     private static final class Node {
-        private final int port = freePort();
+        private final int port = FreePorts.next();
         private final int plainPort;
         private final Path home;
         private final List<String> command;
@@ -370,7 +362,7 @@ public final class MillraceCluster {
 
         Node(int id, String protocol, Map<String, String> settings) {
             boolean plain = protocol.equals("PLAINTEXT");
-            this.plainPort = plain ? port : freePort();
+            this.plainPort = plain ? port : FreePorts.next();
             try {
                 this.home = Files.createTempDirectory("millrace-kafka-test-" + id + "-");
             } catch (IOException unwritable) {
