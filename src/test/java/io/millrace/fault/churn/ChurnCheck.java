@@ -14,7 +14,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
@@ -42,7 +44,11 @@ public record ChurnCheck(ChurnContents contents, List<Violation> violations) {
         return new ChurnCheck(
                 contents,
                 found.isEmpty()
-                        ? awaitFiles(contents, assignment(contents, bootstrap, brokers.size()), brokers)
+                        ? awaitFiles(
+                                contents,
+                                history.possibleLogStarts(contents, time),
+                                assignment(contents, bootstrap, brokers.size()),
+                                brokers)
                         : found);
     }
 
@@ -77,7 +83,10 @@ public record ChurnCheck(ChurnContents contents, List<Violation> violations) {
 
     /** Brokers delete directories, finish moves and catch up in the background. */
     private static List<Violation> awaitFiles(
-            ChurnContents contents, Map<TopicPartition, List<Integer>> assignment, List<List<Path>> brokers) {
+            ChurnContents contents,
+            Map<TopicPartition, Long> possibleStarts,
+            Map<TopicPartition, List<Integer>> assignment,
+            List<List<Path>> brokers) {
         List<Violation> latest = new ArrayList<>();
         try {
             Await.until("the log directories hold one identical replica of each partition", () -> {
@@ -86,7 +95,7 @@ public record ChurnCheck(ChurnContents contents, List<Violation> violations) {
                     found.addAll(checkDirectories(assignment, broker, brokers.get(broker - 1)));
                 }
                 if (found.isEmpty() && brokers.size() > 1) {
-                    found.addAll(compareReplicas(contents, assignment, brokers));
+                    found.addAll(compareReplicas(contents, possibleStarts, assignment, brokers));
                 }
                 latest.clear();
                 latest.addAll(found);
@@ -123,7 +132,10 @@ public record ChurnCheck(ChurnContents contents, List<Violation> violations) {
 
     /** Leaves out the topics that each replica cleans at its own pace. */
     private static List<Violation> compareReplicas(
-            ChurnContents contents, Map<TopicPartition, List<Integer>> assignment, List<List<Path>> allBrokers)
+            ChurnContents contents,
+            Map<TopicPartition, Long> possibleStarts,
+            Map<TopicPartition, List<Integer>> assignment,
+            List<List<Path>> allBrokers)
             throws IOException {
         List<Violation> found = new ArrayList<>();
         for (TopicPartition partition : contents.partitions().keySet()) {
@@ -134,27 +146,44 @@ public record ChurnCheck(ChurnContents contents, List<Violation> violations) {
             List<List<Path>> brokers = Objects.requireNonNull(assignment.get(partition)).stream()
                     .map(broker -> allBrokers.get(broker - 1))
                     .toList();
-            long start = contents.of(partition).logStartOffset();
-            Map<Long, ByteBuffer> first = batches(partition, start, brokers.get(0));
+            long leaderStart = contents.of(partition).logStartOffset();
+            long possibleStart = Objects.requireNonNull(possibleStarts.get(partition));
+            NavigableMap<Long, ByteBuffer> first = batches(partition, brokers.get(0));
             for (List<Path> other : brokers.subList(1, brokers.size())) {
-                if (!batches(partition, start, other).equals(first)) {
-                    found.add(new Violation(
-                            Kind.DIVERGED,
-                            partition.toString(),
-                            "the replicas in %s and %s differ".formatted(brokers.get(0), other)));
-                }
+                firstDifference(first, batches(partition, other), leaderStart, possibleStart)
+                        .ifPresent(offset -> found.add(new Violation(
+                                Kind.DIVERGED,
+                                partition.toString(),
+                                "the replicas in %s and %s differ at offset %d"
+                                        .formatted(brokers.get(0), other, offset))));
             }
         }
         return found;
     }
 
-    private static Map<Long, ByteBuffer> batches(TopicPartition partition, long start, List<Path> logDirs)
+    /**
+     * Returns the first offset from the leader's log start offset on at which two replicas differ. As in Kafka, a former leader
+     * keeps a deletion that its followers never received, so a replica may begin as late as {@code possibleStart}.
+     */
+    static Optional<Long> firstDifference(
+            NavigableMap<Long, ByteBuffer> one,
+            NavigableMap<Long, ByteBuffer> other,
+            long leaderStart,
+            long possibleStart) {
+        long laterStart = one.isEmpty() || other.isEmpty() ? possibleStart : Math.max(one.firstKey(), other.firstKey());
+        long start = Math.max(leaderStart, Math.min(laterStart, possibleStart));
+        return Stream.concat(one.tailMap(start).keySet().stream(), other.tailMap(start).keySet().stream())
+                .filter(offset -> !Objects.equals(one.get(offset), other.get(offset)))
+                .min(Long::compare);
+    }
+
+    private static NavigableMap<Long, ByteBuffer> batches(TopicPartition partition, List<Path> logDirs)
             throws IOException {
         Path replica = logDirs.stream()
                 .map(logDir -> logDir.resolve(partition.toString()))
                 .filter(Files::isDirectory)
                 .findFirst()
                 .orElseThrow();
-        return LogBatches.of(replica).tailMap(start);
+        return LogBatches.of(replica);
     }
 }

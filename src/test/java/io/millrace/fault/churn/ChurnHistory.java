@@ -5,10 +5,13 @@ import io.millrace.fault.history.Violation.Kind;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 
 /**
@@ -38,6 +41,14 @@ public final class ChurnHistory {
         return incarnations.stream()
                 .filter(known -> known.topic() == topic && !known.deletion().isCertainAt(Long.MAX_VALUE - 1))
                 .reduce((older, newer) -> newer);
+    }
+
+    /** Returns {@link PartitionLedger#possibleLogStart} for each partition of a cluster. */
+    Map<TopicPartition, Long> possibleLogStarts(ChurnContents contents, long time) {
+        return incarnations.stream()
+                .filter(known -> contents.topicIds().containsValue(known.id()))
+                .flatMap(known -> known.partitions().stream())
+                .collect(Collectors.toMap(PartitionLedger::partition, ledger -> ledger.possibleLogStart(time)));
     }
 
     /** Compares the contents of a cluster with what had been requested and acknowledged at a time. */

@@ -55,6 +55,11 @@ final class PartitionLedger {
                 .orElse(0);
     }
 
+    /** Returns the highest offset that a deletion had requested by a time, whether or not it was acknowledged. */
+    long possibleLogStart(long time) {
+        return logStart(attempt -> attempt.isPossibleAt(time));
+    }
+
     private long logStart(Predicate<Attempt> counts) {
         return deletions.stream()
                 .filter(deletion -> counts.test(deletion.attempt))
@@ -121,7 +126,7 @@ final class PartitionLedger {
     /** Goes from the newest record to the oldest, because retention and compaction excuse a record by what follows it. */
     private void checkMissing(
             Map<Long, SentRecord> present, Set<Attempt> visibleCommits, long time, List<Violation> found) {
-        long possibleStart = logStart(attempt -> attempt.isPossibleAt(time));
+        long possibleStart = possibleLogStart(time);
         Map<String, Long> oldestPresent = present.values().stream()
                 .filter(record -> record.valueBytes != SentRecord.TOMBSTONE)
                 .collect(Collectors.toMap(record -> record.key, record -> record.id, Math::min));
