@@ -1,8 +1,8 @@
 package io.millrace.log;
 
+import io.millrace.common.file.Directories;
 import io.millrace.common.file.FileReplacement;
 import io.millrace.log.file.DiskSpaceReserve;
-import io.millrace.log.file.LogFiles;
 import io.millrace.log.file.PartitionMetadataFile;
 import io.millrace.log.segment.BatchCursor;
 import io.millrace.log.segment.LogSegment;
@@ -101,7 +101,7 @@ final class LogTruncation {
 
     private void restoreDirectory() throws IOException {
         if (!Files.exists(state.directory().resolve(PartitionMetadataFile.FILE_NAME))) {
-            LogFiles.makeDirectory(state.directory());
+            Directories.createWithoutParent(state.directory());
             PartitionMetadataFile.write(state.directory(), state.topicId());
         }
     }

@@ -16,9 +16,11 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.millrace.common.Clock;
 import io.millrace.common.SystemClock;
+import java.io.File;
 import java.nio.file.CopyOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileAttribute;
 import java.util.Set;
 
 /** Rules on time, concurrency, files and names. */
@@ -119,6 +121,19 @@ final class CodingRules {
             .should()
             .callMethod(Files.class, "move", Path.class, Path.class, CopyOption[].class)
             .because("FileReplacement does it safely");
+
+    /** The listed classes create directories before a broker starts, or for a command. */
+    @ArchTest
+    static final ArchRule aMissingLogDirectoryIsNotRecreated = noClasses()
+            .that()
+            .resideOutsideOfPackages(COMMANDS)
+            .and()
+            .haveNameNotMatching(".*\\.(FileMetadataLog|LogDirectory|RestoreDirectories|Tiering|PrivateFiles|NodeJar)")
+            .should()
+            .callMethod(Files.class, "createDirectories", Path.class, FileAttribute[].class)
+            .orShould()
+            .callMethod(File.class, "mkdirs")
+            .because("its disk may be unmounted; use Directories.createWithoutParent");
 
     @ArchTest
     static final ArchRule noMethodIsSynchronized = noCodeUnits()

@@ -114,8 +114,15 @@ final class DiskFaults {
                     Files.move(directory, away);
                     return () -> {
                         cluster.node(node).kill();
+                        boolean recreated = Files.exists(directory);
+                        if (recreated) {
+                            Files.move(directory, directory.resolveSibling("recreated-" + WatchedLoad.nowMs()));
+                        }
                         Files.move(away, directory);
                         cluster.start(node);
+                        if (recreated) {
+                            throw new AssertionError("broker " + node + " recreated the missing " + directory);
+                        }
                     };
                 });
     }

@@ -62,17 +62,7 @@ public final class LogFiles {
     }
 
     /**
-     * Creates a partition directory if it is missing, but never its parent. A missing parent usually means an unmounted
-     * disk: records would go to another disk and be lost when the original is mounted again.
-     */
-    public static void makeDirectory(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            Files.createDirectory(directory);
-        }
-    }
-
-    /**
-     * As {@link #makeDirectory}, for a new log. Returns whether the directory was created.
+     * Creates the directory of a new log, but never its parent. Returns whether the directory was created.
      *
      * @throws IOException if the file system ignores case, and the directory belongs to another topic
      */

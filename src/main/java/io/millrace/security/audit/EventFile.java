@@ -1,5 +1,6 @@
 package io.millrace.security.audit;
 
+import io.millrace.common.file.Directories;
 import io.millrace.security.keys.PrivateFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -95,8 +96,8 @@ public final class EventFile {
         }
         close();
         Path directory = path.toAbsolutePath().getParent();
-        if (directory != null && !Files.isDirectory(directory)) {
-            makeDirectory(directory);
+        if (directory != null) {
+            Directories.createWithoutParent(directory);
         }
         PrivateFiles.create(path);
         RandomAccessFile opened = new RandomAccessFile(path.toFile(), "rw");
@@ -107,15 +108,6 @@ public final class EventFile {
             opened.setLength(sizeBytes);
         }
         return opened;
-    }
-
-    /** Creates only the last path element. If more is missing, a disk is probably not mounted. */
-    private static void makeDirectory(Path directory) throws IOException {
-        Path above = directory.getParent();
-        if (above != null && !Files.isDirectory(above)) {
-            throw new IOException("directory " + above + " does not exist");
-        }
-        Files.createDirectory(directory);
     }
 
     private Object fileKey() throws IOException {

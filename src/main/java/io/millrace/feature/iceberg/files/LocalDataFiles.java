@@ -1,6 +1,7 @@
 package io.millrace.feature.iceberg.files;
 
 import io.millrace.common.concurrent.Pacer;
+import io.millrace.common.file.Directories;
 import io.millrace.common.file.FileReplacement;
 import io.millrace.feature.iceberg.table.DataFileFactory;
 import io.millrace.feature.iceberg.table.DataFileFactory.NewFile;
@@ -91,7 +92,8 @@ public final class LocalDataFiles {
 
     private void createDirectory(Path folder) throws IOException {
         if (!Files.exists(folder)) {
-            Files.createDirectories(folder);
+            Directories.createWithoutParent(root);
+            Directories.createWithoutParent(folder);
             FileReplacement.fsync(root);
             FileReplacement.fsync(FileReplacement.directoryOf(root));
         }

@@ -66,6 +66,20 @@ class LocalDataFilesTest {
     }
 
     @Test
+    void doesNotRecreateAMissingLogDirectory() throws IOException {
+        Files.delete(home);
+
+        assertThatThrownBy(() -> write(OLD)).hasMessageContaining(home + " does not exist");
+        assertThatThrownBy(() ->
+                        folder.openReplica(TABLE, "2-" + TABLE + ".parquet").close())
+                .hasMessageContaining(home + " does not exist");
+        assertThat(home).doesNotExist();
+
+        Files.createDirectory(home);
+        assertThat(path(write(OLD))).exists();
+    }
+
+    @Test
     void removesOldFilesThatNoTableHas() throws IOException {
         String named = write(OLD);
         String orphan = write(OLD);

@@ -1,4 +1,4 @@
-package io.millrace.log.file;
+package io.millrace.common.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,18 +10,19 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class LogFilesTest {
-    /** The disk that a log directory is on may be gone, and come back. */
+class DirectoriesTest {
     @Test
-    void makesNoDirectoryInThePlaceOfALostLogDirectory(@TempDir Path home) throws IOException {
+    void doesNotCreateAMissingParent(@TempDir Path home) throws IOException {
         Path there = Files.createDirectory(home.resolve("data")).resolve("orders-0");
 
-        LogFiles.makeDirectory(there);
-        LogFiles.makeDirectory(there);
+        Directories.createWithoutParent(there);
+        Directories.createWithoutParent(there);
 
         assertThat(there).isDirectory();
-        assertThatThrownBy(() -> LogFiles.makeDirectory(home.resolve("lost").resolve("orders-0")))
-                .isInstanceOf(NoSuchFileException.class);
+        assertThatThrownBy(() ->
+                        Directories.createWithoutParent(home.resolve("lost").resolve("orders-0")))
+                .isInstanceOf(NoSuchFileException.class)
+                .hasMessageContaining(home.resolve("lost") + " does not exist");
         assertThat(home.resolve("lost")).doesNotExist();
     }
 }
