@@ -48,7 +48,10 @@ public final class Problems {
                     OFFSET_NOT_AVAILABLE -> ProblemCode.NO_LEADER;
             case COORDINATOR_NOT_AVAILABLE, NOT_COORDINATOR, COORDINATOR_LOAD_IN_PROGRESS -> ProblemCode.NO_COORDINATOR;
             case NODE_NOT_AVAILABLE -> ProblemCode.NODE_NOT_AVAILABLE;
-            case NOT_ENOUGH_REPLICAS, NOT_ENOUGH_REPLICAS_AFTER_APPEND, UNSTABLE_OFFSET_COMMIT -> ProblemCode.RETRIABLE;
+            case NOT_ENOUGH_REPLICAS,
+                    NOT_ENOUGH_REPLICAS_AFTER_APPEND,
+                    UNSTABLE_OFFSET_COMMIT,
+                    CONCURRENT_TRANSACTIONS -> ProblemCode.RETRIABLE;
             case NON_EMPTY_GROUP,
                     GROUP_SUBSCRIBED_TO_TOPIC,
                     REASSIGNMENT_IN_PROGRESS,

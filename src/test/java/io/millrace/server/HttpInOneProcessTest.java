@@ -321,6 +321,14 @@ class HttpInOneProcessTest {
     }
 
     @Test
+    void doesNotAdviseCreatingATopicWithAnInvalidName() {
+        Answer response = http.postKafka("/topics/not!a!name", "json", "{\"records\":[{\"value\":1}]}");
+
+        assertThat(response.errorCode()).isEqualTo(40401);
+        assertThat(response.body()).contains("contains characters other than").doesNotContain("Create it");
+    }
+
+    @Test
     void deletesOnlyWhenItIsMeant() {
         http.createTopic("doomed", 2);
 

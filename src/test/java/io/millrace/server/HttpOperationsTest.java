@@ -138,6 +138,8 @@ class HttpOperationsTest {
                 "node 2 has " + more + " instances",
                 () -> ok(nodes.http(0).get(place)).getJsonArray("instances").size() == more);
         assertThat(put(0, place, 0).status()).isEqualTo(422);
+        assertThat(put(0, place, 257).status()).isEqualTo(422);
+        assertThat(put(0, place, 2_000).json().encode()).contains("between 1 and 256");
         assertThat(nodes.http(0).get("/admin/brokers/9/instances").status()).isEqualTo(404);
     }
 

@@ -4,6 +4,7 @@ import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.ALTER;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
+import io.millrace.common.config.key.NodeKeys;
 import io.millrace.common.text.Amounts;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
@@ -48,7 +49,9 @@ public final class AdminNodeResource {
     record PartitionThreads(
             int broker, int count, long queuedCommands, long queuedBytes, List<PartitionThread> instances) {}
 
-    record ThreadCount(@Range(min = 1, max = 1_000) int count) {}
+    record ThreadCount(
+            @Range(min = 1, max = NodeKeys.MAX_PARTITION_INSTANCES)
+            int count) {}
 
     record ThreadCountPlan(boolean dryRun, int broker, int before, int count, int movingPartitions) {}
 

@@ -5,6 +5,7 @@ import io.millrace.common.Outcome;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopicDefinition;
+import io.millrace.metadata.TopicNames;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.CreateTopic;
 import io.vertx.core.Future;
@@ -72,6 +73,8 @@ public final class TopicAutoCreation {
     private static Outcome<TopicRegistration> unknownTopic(String name) {
         return Outcome.refused(
                 Reason.UNKNOWN_TOPIC_OR_PARTITION,
-                "Topic '" + name + "' does not exist. Create it, or enable auto.create.topics.enable.");
+                TopicNames.validationError(name)
+                        .orElse("Topic '" + name
+                                + "' does not exist. Create it, or enable auto.create.topics.enable."));
     }
 }

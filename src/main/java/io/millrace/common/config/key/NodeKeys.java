@@ -16,6 +16,7 @@ import java.util.List;
 /** Defines the basic broker configs: identity, addresses, directories and general topic behavior. */
 public final class NodeKeys {
     public static final String RACK_AWARE = "org.apache.kafka.common.replica.RackAwareReplicaSelector";
+    public static final int MAX_PARTITION_INSTANCES = 256;
     private static final String LEADER = "org.apache.kafka.common.replica.LeaderSelector";
 
     private NodeKeys() {}
@@ -139,7 +140,7 @@ public final class NodeKeys {
                         "num.network.threads",
                         INT,
                         "3",
-                        between(1, 256),
+                        between(1, MAX_PARTITION_INSTANCES),
                         "The number of event loops that serve Kafka clients."),
                 broker(
                                 "partition.instances",
