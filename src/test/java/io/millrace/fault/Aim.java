@@ -2,6 +2,8 @@ package io.millrace.fault;
 
 /** How often a fault was to strike at a certain state, and how often that state was found when it had. Owned by one thread. */
 public final class Aim {
+    private static final int MAX_ATTEMPTS = 6;
+
     private int shots;
     private int hits;
 
@@ -19,6 +21,11 @@ public final class Aim {
     /** Whether it never struck where it was to. */
     boolean missedAlways() {
         return shots > 0 && hits == 0;
+    }
+
+    /** Returns whether a run should repeat the fault, because it has missed its state so far. */
+    boolean needsAnotherAttempt() {
+        return missedAlways() && shots < MAX_ATTEMPTS;
     }
 
     @Override

@@ -29,6 +29,14 @@ class FaultReportTest {
     }
 
     @Test
+    void repeatsAFaultUntilItHitsItsStateButNotForever() {
+        assertThat(aimed(false).aim().needsAnotherAttempt()).isTrue();
+        assertThat(aimed(false, true).aim().needsAnotherAttempt()).isFalse();
+        assertThat(aimed().aim().needsAnotherAttempt()).isFalse();
+        assertThat(aimed(new boolean[6]).aim().needsAnotherAttempt()).isFalse();
+    }
+
+    @Test
     void isContentWithOneHitAndWithFaultsThatAimAtNothing() {
         report.add(aimed(false), 0, 0);
         report.add(aimed(true), 0, 0);

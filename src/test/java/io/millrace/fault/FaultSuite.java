@@ -11,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -211,6 +212,7 @@ public final class FaultSuite {
         Collections.shuffle(shuffled, random); // Runs that end early do not all leave out the same.
         Deque<String> first = new ArrayDeque<>(shuffled);
         List<String> complaints = new ArrayList<>();
+        Map<String, Aim> aims = new HashMap<>();
         Balancing balancing = new Balancing(cluster);
         while (!enough.getAsBoolean() && (!first.isEmpty() || WatchedLoad.nowMs() < endMs)) {
             String name = first.isEmpty() ? names.get(random.nextInt(names.size())) : first.removeFirst();
@@ -223,6 +225,11 @@ public final class FaultSuite {
                 } else {
                     balancing.beforeFault(random);
                     run.strike(fault);
+                }
+                Aim aim = aims.computeIfAbsent(name, unknown -> new Aim());
+                aim.add(fault.aim());
+                if (aim.needsAnotherAttempt()) {
+                    first.addLast(name);
                 }
                 cluster.noteReplays();
                 balancing.whilePaused(
