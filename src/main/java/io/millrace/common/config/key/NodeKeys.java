@@ -140,13 +140,13 @@ public final class NodeKeys {
                         "num.network.threads",
                         INT,
                         "3",
-                        between(1, MAX_PARTITION_INSTANCES),
+                        between(1, 256),
                         "The number of event loops that serve Kafka clients."),
                 broker(
                                 "partition.instances",
                                 INT,
                                 "1",
-                                between(1, 256),
+                                between(1, MAX_PARTITION_INSTANCES),
                                 "The number of partition threads, among which the broker's partitions are"
                                         + " distributed. It can be changed dynamically for a single broker. Partitions"
                                         + " then move between threads without"
