@@ -21,7 +21,7 @@ public final class FileErrorMessages {
         if (failure instanceof AccessDeniedException) {
             return "permission denied for " + message;
         }
-        if (failure instanceof NoSuchFileException) {
+        if (failure instanceof NoSuchFileException missing && missing.getReason() == null) {
             return message + " does not exist";
         }
         if (failure instanceof FileAlreadyExistsException || failure instanceof NotDirectoryException) {
@@ -42,6 +42,9 @@ public final class FileErrorMessages {
 
     /** Returns the suggested fix for a failed write, as a clause without a trailing period. */
     public static String remedy(Throwable failure) {
+        if (failure instanceof NoSuchFileException) {
+            return "check that the disk is mounted and that nobody deleted its files";
+        }
         return isOutOfDescriptors(failure) ? RAISE_FILE_LIMIT : "free up disk space or repair the disk";
     }
 

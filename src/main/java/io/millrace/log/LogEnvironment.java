@@ -3,6 +3,7 @@ package io.millrace.log;
 import io.millrace.common.Clock;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.concurrent.BackgroundBudget;
+import io.millrace.common.file.Mounts;
 import io.millrace.common.memory.HeapAccount;
 import io.millrace.common.memory.HeapBudget;
 import io.millrace.common.memory.HeapUse;
@@ -36,6 +37,7 @@ public record LogEnvironment(
         RecoveryBacklog backlog,
         Checkpoints checkpoints,
         WriteAheadLogs writeAheadLogs,
+        Mounts mounts,
         BackgroundBudget background,
         int producerIdExpirationMs) {
     /** Creates the environment of a starting broker, with no pending deletions or checkpoints. */
@@ -50,6 +52,7 @@ public record LogEnvironment(
                 new RecoveryBacklog(),
                 new Checkpoints(),
                 new WriteAheadLogs(),
+                new Mounts(),
                 new BackgroundBudget(clock),
                 producerIdExpirationMs);
     }

@@ -101,6 +101,7 @@ final class LogTruncation {
 
     private void restoreDirectory() throws IOException {
         if (!Files.exists(state.directory().resolve(PartitionMetadataFile.FILE_NAME))) {
+            state.environment().mounts().requireMounted(FileReplacement.directoryOf(state.directory()));
             Directories.createWithoutParent(state.directory());
             PartitionMetadataFile.write(state.directory(), state.topicId());
         }

@@ -23,4 +23,12 @@ class FileErrorMessagesTest {
                 .isEqualTo("No space left on device");
         assertThat(FileErrorMessages.describe(new IOException())).isEqualTo("IOException");
     }
+
+    @Test
+    void aMissingFileIsNotAFullDisk() {
+        NoSuchFileException missing = new NoSuchFileException("/data/orders-0", null, "it was deleted or replaced");
+
+        assertThat(FileErrorMessages.describe(missing)).isEqualTo("/data/orders-0: it was deleted or replaced");
+        assertThat(FileErrorMessages.remedy(missing)).startsWith("check that the disk is mounted");
+    }
 }

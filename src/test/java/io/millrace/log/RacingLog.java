@@ -10,6 +10,7 @@ import io.millrace.common.Outcome;
 import io.millrace.common.concurrent.BackgroundBudget;
 import io.millrace.common.concurrent.Pacer;
 import io.millrace.common.config.TopicConfig;
+import io.millrace.common.file.Mounts;
 import io.millrace.common.memory.HeapBudget;
 import io.millrace.common.memory.HeapUse;
 import io.millrace.log.checkpoint.Checkpoints;
@@ -102,6 +103,7 @@ final class RacingLog {
                 new RecoveryBacklog(),
                 new Checkpoints(),
                 new WriteAheadLogs(),
+                new Mounts(),
                 new BackgroundBudget(clock),
                 Integer.MAX_VALUE);
     }

@@ -109,6 +109,7 @@ final class TableServices {
         Supplier<UUID> random = () -> random(node.random());
         LocalDataFiles folder = new LocalDataFiles(
                 logDir,
+                node.resources().logs().mounts(),
                 node.nodeId(),
                 random,
                 new DataFileReplicator(peers, node.nodeId()),

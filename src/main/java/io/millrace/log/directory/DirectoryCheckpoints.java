@@ -64,6 +64,13 @@ final class DirectoryCheckpoints {
         }
     }
 
+    boolean differsFrom(DirectoryCheckpoints other) {
+        return !recoveryPoints.equals(other.recoveryPoints)
+                || !logStartOffsets.equals(other.logStartOffsets)
+                || !highWatermarks.equals(other.highWatermarks)
+                || !firstDirtyOffsets.equals(other.firstDirtyOffsets);
+    }
+
     /** Writes the files whose content differs from {@code before}, or all of them. */
     void write(Path directory, DirectoryCheckpoints before, boolean all) throws IOException {
         write(directory, CheckpointFile.RECOVERY_POINT, recoveryPoints, before.recoveryPoints, all);

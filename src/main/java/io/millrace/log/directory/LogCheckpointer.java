@@ -57,9 +57,7 @@ final class LogCheckpointer {
         }
         checkpointLock.lock();
         try {
-            for (LogDirectory directory : online) {
-                DiskSpaceReserve.replenish(directory.path());
-            }
+            LogDirectory.forEach(online, this::replenishReserve);
         } finally {
             checkpointLock.unlock();
         }
@@ -73,7 +71,7 @@ final class LogCheckpointer {
             long backlogBytes = environment.backlog().bytes();
             LogDirectory.forEach(online, directory -> {
                 writeCheckpoints(directory);
-                DiskSpaceReserve.replenish(directory.path());
+                replenishReserve(directory);
             });
             environment.backlog().onCheckpointed(backlogBytes);
         } catch (IOException | RuntimeException failed) {
@@ -97,7 +95,8 @@ final class LogCheckpointer {
     void checkpointLogStarts() throws IOException {
         checkpointLock.lock();
         try {
-            LogDirectory.forEach(online, directory -> directory.checkpointLogStarts(logsIn(directory)));
+            LogDirectory.forEach(
+                    online, directory -> directory.checkpointLogStarts(logsIn(directory), environment.mounts()));
         } finally {
             checkpointLock.unlock();
         }
@@ -115,7 +114,12 @@ final class LogCheckpointer {
                 marks.copyFrom(partition, directory.initialCheckpoints());
             }
         });
-        directory.checkpoint(marks, held);
+        directory.checkpoint(marks, held, environment.mounts());
+    }
+
+    private void replenishReserve(LogDirectory directory) throws IOException {
+        environment.mounts().requireMounted(directory.path());
+        DiskSpaceReserve.replenish(directory.path());
     }
 
     private List<PartitionLog> logsIn(LogDirectory directory) {

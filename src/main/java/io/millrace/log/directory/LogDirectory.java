@@ -3,6 +3,7 @@ package io.millrace.log.directory;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.file.FileReplacement;
+import io.millrace.common.file.Mounts;
 import io.millrace.log.PartitionLog;
 import io.millrace.log.file.DeletionQueue;
 import io.millrace.log.file.DiskSpaceReserve;
@@ -320,9 +321,12 @@ public final class LogDirectory implements AutoCloseable {
      *
      * @param logs the logs in this directory, which are notified of their checkpointed offsets
      */
-    void checkpoint(DirectoryCheckpoints marks, Collection<PartitionLog> logs) throws IOException {
+    void checkpoint(DirectoryCheckpoints marks, Collection<PartitionLog> logs, Mounts mounts) throws IOException {
         try {
-            marks.write(path, written, checkpointFailed);
+            if (checkpointFailed || marks.differsFrom(written)) {
+                mounts.requireMounted(path);
+                marks.write(path, written, checkpointFailed);
+            }
         } catch (IOException failed) {
             checkpointFailed = true;
             throw failed;
@@ -333,10 +337,10 @@ public final class LogDirectory implements AutoCloseable {
     }
 
     /** Checkpoints the log start offsets of this directory's logs, if any has changed. */
-    void checkpointLogStarts(Collection<PartitionLog> logs) throws IOException {
+    void checkpointLogStarts(Collection<PartitionLog> logs, Mounts mounts) throws IOException {
         DirectoryCheckpoints marks = written.withLogStartsOf(logs);
         DiskSpaceReserve.runWithReserve(
-                path, () -> checkpoint(marks, logs)); // Deleted records free disk space only after this.
+                path, () -> checkpoint(marks, logs, mounts)); // Deleted records free disk space only after this.
     }
 
     /** Writes the clean-shutdown marker, which tells the next startup that every log is intact and durable. */

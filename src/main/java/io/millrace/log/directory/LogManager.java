@@ -8,6 +8,7 @@ import io.millrace.common.concurrent.BackgroundBudget;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.TopicConfig;
 import io.millrace.common.file.FileReplacement;
+import io.millrace.common.file.Mounts;
 import io.millrace.common.memory.HeapBudget;
 import io.millrace.log.LogEnvironment;
 import io.millrace.log.PartitionLog;
@@ -123,6 +124,7 @@ public final class LogManager implements AutoCloseable {
         OpenedLogDirectories directories = OpenedLogDirectories.open(config.logDirs());
         try {
             for (LogDirectory directory : directories.online()) {
+                environment.mounts().register(directory.path());
                 DiskSpaceReserve.releaseAllIfFull(directory.path());
             }
             String settled = NodeIdentity.verifyOrFormat(directories.online(), config.nodeId(), clusterId);
@@ -220,6 +222,10 @@ public final class LogManager implements AutoCloseable {
         return environment.writeAheadLogs().all();
     }
 
+    public Mounts mounts() {
+        return environment.mounts();
+    }
+
     public BackgroundBudget backgroundBudget() {
         return environment.background();
     }
@@ -251,6 +257,7 @@ public final class LogManager implements AutoCloseable {
         LogDirectory.forEach(online, former -> former.fsyncDeletionOf(topicPartition));
         LogDirectory directory = reserveDirectory();
         try {
+            environment.mounts().requireMounted(directory.path());
             if (directory.hasCheckpointEntry(topicPartition)) {
                 // Otherwise, after a crash, the entries of a deleted log of this name would apply to the new one.
                 checkpointDirectory(directory.path());

@@ -114,6 +114,7 @@ public final class LogMoves {
                 .filter(candidate -> candidate.path().equals(target))
                 .findFirst()
                 .orElseThrow(() -> new IOException(target + " is not an online log directory"));
+        environment.mounts().requireMounted(target);
         Path copy = directory.path().resolve(LogDirectory.futureName(log.topicPartition(), uniqueId()));
         FutureReplica future = new FutureReplica(log, directory, copy);
         if (moves.putIfAbsent(log.topicPartition(), future) != null) {

@@ -38,7 +38,10 @@ final class WalStartup {
                     environment.opener(),
                     environment.clock(),
                     environment.background(),
-                    marker);
+                    inUse -> {
+                        environment.mounts().requireMounted(path); // The mark is set before each new WAL file.
+                        marker.setWalInUse(inUse);
+                    });
             environment.writeAheadLogs().add(path, wal);
         }
     }

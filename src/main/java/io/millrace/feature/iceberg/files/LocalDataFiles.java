@@ -3,6 +3,7 @@ package io.millrace.feature.iceberg.files;
 import io.millrace.common.concurrent.Pacer;
 import io.millrace.common.file.Directories;
 import io.millrace.common.file.FileReplacement;
+import io.millrace.common.file.Mounts;
 import io.millrace.feature.iceberg.table.DataFileFactory;
 import io.millrace.feature.iceberg.table.DataFileFactory.NewFile;
 import java.io.BufferedOutputStream;
@@ -41,6 +42,7 @@ public final class LocalDataFiles {
     private static final Pattern NAME = Pattern.compile("(\\d{1,10}(?:\\.\\d{1,10}){0,9})-[0-9a-f-]{36}\\.parquet");
 
     private final Path root;
+    private final Mounts mounts;
     private final int nodeId;
     private final Supplier<UUID> random;
     private final DataFileReplicator replicator;
@@ -51,9 +53,15 @@ public final class LocalDataFiles {
 
     /** @param logDir the log directory that contains the tables directory */
     public LocalDataFiles(
-            Path logDir, int nodeId, Supplier<UUID> random, DataFileReplicator replicator, Supplier<Pacer> pacers) {
+            Path logDir,
+            Mounts mounts,
+            int nodeId,
+            Supplier<UUID> random,
+            DataFileReplicator replicator,
+            Supplier<Pacer> pacers) {
         this.pacers = pacers;
         this.root = logDir.resolve(DIRECTORY);
+        this.mounts = mounts;
         this.nodeId = nodeId;
         this.random = random;
         this.replicator = replicator;
@@ -91,6 +99,7 @@ public final class LocalDataFiles {
     }
 
     private void createDirectory(Path folder) throws IOException {
+        mounts.requireMounted(FileReplacement.directoryOf(root));
         if (!Files.exists(folder)) {
             Directories.createWithoutParent(root);
             Directories.createWithoutParent(folder);

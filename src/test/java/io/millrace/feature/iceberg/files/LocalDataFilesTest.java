@@ -7,7 +7,9 @@ import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.cluster.rpc.PeerRequest;
 import io.millrace.common.Outcome;
 import io.millrace.common.concurrent.Pacer;
+import io.millrace.common.file.Mounts;
 import io.millrace.feature.iceberg.table.DataFileFactory.NewFile;
+import io.millrace.testkit.SmallDisk;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -37,7 +39,12 @@ class LocalDataFilesTest {
     LocalDataFilesTest(@TempDir Path home) {
         this.home = home;
         this.folder = new LocalDataFiles(
-                home, 1, () -> new UUID(0, files), new DataFileReplicator(new Alone(), 1), () -> Pacer.NONE);
+                home,
+                new Mounts(),
+                1,
+                () -> new UUID(0, files),
+                new DataFileReplicator(new Alone(), 1),
+                () -> Pacer.NONE);
     }
 
     private static final class Alone implements PeerCalls {
@@ -97,7 +104,7 @@ class LocalDataFilesTest {
     void twoBrokersThatRelyOnEachOtherDoNotDeleteBothCopies(@TempDir Path otherHome) throws IOException {
         String name = write(OLD);
         LocalDataFiles other = new LocalDataFiles(
-                otherHome, 2, UUID::randomUUID, new DataFileReplicator(new Alone(), 2), () -> Pacer.NONE);
+                otherHome, new Mounts(), 2, UUID::randomUUID, new DataFileReplicator(new Alone(), 2), () -> Pacer.NONE);
         try (OutputStream copy = other.openReplica(TABLE, name)) {
             copy.write(new byte[10]);
         }
@@ -111,6 +118,21 @@ class LocalDataFilesTest {
 
         assertThat(path(name)).doesNotExist();
         assertThat(other.sizes(TABLE)).containsEntry(name, 10L);
+    }
+
+    @Test
+    @Tag("root")
+    void writesNothingIntoTheMountPointOfAnUnmountedDisk(@TempDir Path mountPoint) throws Exception {
+        Mounts mounts = new Mounts();
+        try (SmallDisk disk = SmallDisk.mount(mountPoint, 1)) {
+            mounts.register(disk.root());
+        }
+        LocalDataFiles unmounted = new LocalDataFiles(
+                mountPoint, mounts, 1, UUID::randomUUID, new DataFileReplicator(new Alone(), 1), () -> Pacer.NONE);
+
+        assertThatThrownBy(() -> unmounted.fileFactory(TABLE, List.of()).create())
+                .hasMessageContaining("was unmounted");
+        assertThat(mountPoint).isEmptyDirectory();
     }
 
     @Test
