@@ -43,7 +43,7 @@ public final class FileErrorMessages {
     /** Returns the suggested fix for a failed write, as a clause without a trailing period. */
     public static String remedy(Throwable failure) {
         if (failure instanceof NoSuchFileException) {
-            return "check that the disk is mounted and that nobody deleted its files";
+            return "check that the disk is mounted and that no files were deleted";
         }
         return isOutOfDescriptors(failure) ? RAISE_FILE_LIMIT : "free up disk space or repair the disk";
     }
