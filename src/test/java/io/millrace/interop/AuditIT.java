@@ -14,6 +14,7 @@ import io.millrace.testkit.OcsfFields;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,6 +52,7 @@ class AuditIT {
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
         home = directory;
+        Files.createSymbolicLink(home.resolve("trail"), Files.createDirectory(home.resolve("disk")));
         node = new FatJarNode(
                 home,
                 Map.of(
@@ -205,8 +207,7 @@ class AuditIT {
             admin.createTopics(List.of(new NewTopic("written", 1, (short) 1)))
                     .all()
                     .get();
-            Files.move(folder, home.resolve("elsewhere"));
-            Files.createFile(folder);
+            relink(folder, Files.createFile(home.resolve("not-a-directory")));
             Await.untilAsserted(
                     "changes are refused",
                     () -> assertThatThrownBy(() -> admin.createTopics(
@@ -221,12 +222,16 @@ class AuditIT {
                             .delete("/admin/topics/written")
                             .status())
                     .isEqualTo(403);
-            Files.delete(folder);
-            Files.move(home.resolve("elsewhere"), folder);
+            relink(folder, home.resolve("disk"));
             Await.untilAsserted(
                     "changes are made again",
                     () -> admin.deleteTopics(List.of("written")).all().get());
         }
         Await.until("the deletion is in the file", () -> inFile().stream().anyMatch(of("DeleteTopics", "written")));
+    }
+
+    /** Replaces a link atomically, because the broker recreates the directory as soon as it is missing. */
+    private static void relink(Path link, Path target) throws Exception {
+        Files.move(Files.createSymbolicLink(home.resolve("next"), target), link, StandardCopyOption.ATOMIC_MOVE);
     }
 }
