@@ -11,12 +11,16 @@ final class RoutineEventFilter extends Filter<ILoggingEvent> {
     private static final String NETTY_PIPELINE = "io.netty.channel.AbstractChannelHandlerContext";
     private static final String EVENT_BUS = "io.vertx.core.eventbus.impl.clustered.ClusteredEventBus";
     private static final String CONNECTION = "io.vertx.core.net.impl.ConnectionBase";
+    private static final String ACCEPTOR = "io.netty.bootstrap.ServerBootstrap";
+    private static final String SERVER_EVENT_LOOPS = "io.vertx.core.net.impl.VertxEventLoopGroup";
 
     @Override
     public FilterReply decide(ILoggingEvent event) {
         String logger = event.getLoggerName();
         boolean routine = event.getThrowableProxy() instanceof ThrowableProxy proxy
-                && (isOfStoppedWorker(logger, proxy.getThrowable()) || isOfUnlistedPeer(logger, proxy.getThrowable()));
+                && (isOfStoppedWorker(logger, proxy.getThrowable())
+                        || isOfUnlistedPeer(logger, proxy.getThrowable())
+                        || isOfServerWithoutEventLoop(logger, proxy.getThrowable()));
         return routine || isConnectionReset(event) ? FilterReply.DENY : FilterReply.NEUTRAL;
     }
 
@@ -40,5 +44,17 @@ final class RoutineEventFilter extends Filter<ILoggingEvent> {
      */
     private static boolean isOfUnlistedPeer(String logger, Throwable thrown) {
         return logger.equals(EVENT_BUS) && "Not a member of the cluster".equals(thrown.getMessage());
+    }
+
+    /**
+     * A Vert.x server socket accepts connections for a moment before it has its first event loop, and after it has lost
+     * its last one. Netty closes such a connection, and the client connects again.
+     */
+    private static boolean isOfServerWithoutEventLoop(String logger, Throwable thrown) {
+        if (!logger.equals(ACCEPTOR) || !(thrown instanceof IllegalStateException)) {
+            return false;
+        }
+        StackTraceElement[] frames = thrown.getStackTrace();
+        return frames.length > 0 && frames[0].getClassName().equals(SERVER_EVENT_LOOPS);
     }
 }

@@ -1,13 +1,16 @@
 package io.millrace.common.logging;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.spi.FilterReply;
+import io.netty.bootstrap.ServerBootstrap;
 import io.vertx.core.VertxException;
 import io.vertx.core.eventbus.impl.clustered.ClusteredEventBus;
+import io.vertx.core.net.impl.VertxEventLoopGroup;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.util.concurrent.RejectedExecutionException;
@@ -35,6 +38,15 @@ class RoutineEventFilterTest {
         assertThat(decide(logger, new IOException("recvAddress(..) failed with error(-104): Connection reset by peer")))
                 .isEqualTo(FilterReply.DENY);
         assertThat(decide(logger, new IOException("No route to host"))).isEqualTo(FilterReply.NEUTRAL);
+    }
+
+    @Test
+    void leavesOutAConnectionThatAServerAcceptsWithoutAnEventLoop() {
+        String logger = ServerBootstrap.class.getName();
+        Throwable noEventLoop = catchThrowable(new VertxEventLoopGroup()::next);
+
+        assertThat(decide(logger, noEventLoop)).isEqualTo(FilterReply.DENY);
+        assertThat(decide(logger, new IllegalStateException())).isEqualTo(FilterReply.NEUTRAL);
     }
 
     @Test
