@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Who may what, from the making of a user to its end, as an administrator does it in the console and a Kafka client feels it. */
 @Tag("browser")
+@Tag("long")
 class AccessPageIT {
     private static final String PASSWORD = "looks-after-all";
     private static final String STRANGE = "Bob \"<b>O'Hara</b>\" " + "x".repeat(229);

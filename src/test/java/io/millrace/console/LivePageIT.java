@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What the console shows by itself: charts that go on, a node that goes and comes back, a node on which nothing may be changed. */
 @ExtendWith(ConsoleExtension.class)
 @Tag("browser")
+@Tag("long")
 class LivePageIT {
     /** How many of a chart's pixels are painted. Reads a copy, because Chromium warns when one canvas is read twice. */
     private static final String PAINTED = "const c = document.querySelector('.chart canvas');"

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Addresses and forms as people mistype them: each page says what happened, and what to do. */
 @ExtendWith(ConsoleExtension.class)
 @Tag("browser")
+@Tag("long")
 class MistakesIT {
     private static final String TOPIC = "mistaken-orders";
 

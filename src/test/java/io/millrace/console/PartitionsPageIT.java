@@ -12,6 +12,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(ConsoleExtension.class)
 @Tag("browser")
+@Tag("long")
 class PartitionsPageIT {
     private final BrowserSession browser;
 

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A data directory that Apache Kafka wrote becomes ours, and Kafka can have it back. */
 @Tag("fault")
+@Tag("long")
 class AdoptionIT {
     private static final int COUNT = 400;
     private static final String TOPIC = "adopted";

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Three nodes that know each other by names alone, as containers do. */
 @Tag("fault")
 @Tag("root")
+@Tag("long")
 class ClusterByNameIT {
     private static final int NODES = 3;
     private static final int NEW_NUMBER = 30;

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The files of the container image, laid out in a directory and run as processes. */
 @Tag("slow")
+@Tag("long")
 class ImageIT {
     private static final String CLUSTER_ID = "4L6g3nShT-eMCtK--X86sw";
 

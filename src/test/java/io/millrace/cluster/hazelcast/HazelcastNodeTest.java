@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Hazelcast members in one process, over loopback. */
 @Tag("slow")
+@Tag("long")
 class HazelcastNodeTest {
 
     private final List<Integer> ports = List.of(FreePorts.next(), FreePorts.next(), FreePorts.next());

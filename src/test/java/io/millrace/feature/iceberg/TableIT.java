@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Topics as tables on the fat jar, read by Apache Iceberg's own library. */
 @Tag("slow")
+@Tag("long")
 class TableIT {
     private static final int PARTITIONS = 3;
     private static final int ROUNDS = 5;

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What people hear of a source that wants a login, or lets the link's user see a part only. */
 @Tag("slow")
+@Tag("long")
 class MirrorOfGuardedSourceTest {
     private final Path dir;
 

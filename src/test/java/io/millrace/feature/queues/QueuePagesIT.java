@@ -26,6 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** DLQ records and blocking keys in the console. */
 @ExtendWith(ConsoleExtension.class)
 @Tag("browser")
+@Tag("long")
 class QueuePagesIT {
     private static final String LETTERS = "dlq.clerks";
 

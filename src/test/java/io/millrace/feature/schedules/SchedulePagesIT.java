@@ -13,6 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Pending records in the console. */
 @ExtendWith(ConsoleExtension.class)
 @Tag("browser")
+@Tag("long")
 class SchedulePagesIT {
     @Test
     void showsWhatIsDueAndCancelsIt(HttpProbe http, BrowserSession browser) throws Exception {

@@ -19,6 +19,7 @@ import org.openqa.selenium.Keys;
 /** The list of messages as the place where people work. */
 @ExtendWith(ConsoleExtension.class)
 @Tag("browser")
+@Tag("long")
 class WorkbenchIT {
     private static final int RECORDS = 1_200;
     private static final String PAGE = "/console/messages/bench";

@@ -50,6 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster whose disks are gone comes back from its object store. */
 @Tag("slow")
+@Tag("long")
 @RequiresFeature({"queues", "schemas"})
 class RestoreIT {
     private static final Duration QUIET = Duration.ofSeconds(4);
@@ -89,7 +90,6 @@ class RestoreIT {
     }
 
     @Test
-    @Tag("long")
     void bringsBackAClusterFromMostOfItsNodes(@TempDir Path home) throws Exception {
         try (StoreServer store = new StoreServer(Files.createDirectories(home.resolve("store")));
                 FaultyStore proxy = new FaultyStore(store.port()).unreliable()) {

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The page of a topic that keeps old records in an object store. */
 @Tag("browser")
+@Tag("long")
 class StorePageIT {
     private static final String TOPIC = "orders";
 

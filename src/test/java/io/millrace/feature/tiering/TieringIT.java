@@ -45,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Old segments in an object store, as Kafka's clients see them. */
 @Tag("slow")
+@Tag("long")
 class TieringIT {
     private static final Duration POLL = Duration.ofMillis(200);
     private static final String FILLER = "x".repeat(10_000);

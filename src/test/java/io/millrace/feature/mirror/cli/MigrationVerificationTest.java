@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A migration reports success only when both clusters agree. */
 @Tag("slow")
+@Tag("long")
 class MigrationVerificationTest {
     private final Path dir;
 
