@@ -129,7 +129,7 @@ final class LogTrimmer {
                         .toList());
         LOG.info(
                 state.config().tier().enabled()
-                        ? "{}: deleting {} local segments; the local log start offset is now {}, and older records"
+                        ? "{}: deleting {} from this broker; the local log start offset is now {}, and older records"
                                 + " remain in remote storage"
                         : "{}: deleting {} due to retention; the log start offset is now {}",
                 state.topicPartition(),
