@@ -31,11 +31,16 @@ final class ClockFaults {
             ClockShift clock = cluster.clock(node);
             cluster.createTopics(new NewTopic(PROBE, Map.of(0, List.of(node)))
                     .configs(Map.of("message.timestamp.type", "LogAppendTime")));
-            clock.by(JUMP);
-            expectAhead(cluster, JUMP);
-            Await.passing(LASTS);
-            clock.by(JUMP.negated());
-            expectAhead(cluster, JUMP.negated());
+            try {
+                clock.by(JUMP);
+                expectAhead(cluster, JUMP);
+                Await.passing(LASTS);
+                clock.by(JUMP.negated());
+                expectAhead(cluster, JUMP.negated());
+            } catch (Exception | AssertionError failed) {
+                clock.by(Duration.ZERO); // Otherwise, the faults that follow would fail too.
+                throw failed;
+            }
             return () -> {
                 clock.by(Duration.ZERO);
                 expectAhead(cluster, Duration.ZERO);

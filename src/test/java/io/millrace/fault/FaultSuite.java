@@ -220,7 +220,7 @@ public final class FaultSuite {
                     ? OperatorActions.named(name, load.records())
                     : fault(name, load.transactions());
             try {
-                if (readsReplicaFiles(name)) {
+                if (needsFixedPlacement(name)) {
                     balancing.whilePaused(topic -> true, () -> run.strike(fault));
                 } else {
                     balancing.beforeFault(random);
@@ -255,9 +255,12 @@ public final class FaultSuite {
         return report;
     }
 
-    /** Whether a fault follows or corrupts the files of certain replicas, which must then stay on their brokers. */
-    private static boolean readsReplicaFiles(String name) {
-        return TRANSACTION_FAULTS.containsKey(name) || name.startsWith("lost-segment") || name.equals("flipped-bit");
+    /** Whether a fault observes or corrupts certain replicas, which must then stay on their brokers. */
+    private static boolean needsFixedPlacement(String name) {
+        return TRANSACTION_FAULTS.containsKey(name)
+                || name.startsWith("lost-segment")
+                || name.equals("flipped-bit")
+                || name.equals("clock-jump");
     }
 
     private static String firstLine(Throwable failed) {
