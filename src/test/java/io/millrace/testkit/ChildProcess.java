@@ -100,6 +100,7 @@ public final class ChildProcess implements AutoCloseable {
         return process.isAlive();
     }
 
+    /** Returns only the last lines of a long output. A test that needs all of them passes a listener to {@link #start}. */
     public String stdout() {
         return stdout.text();
     }

@@ -21,6 +21,7 @@ final class ProcessOutput {
 
     private final Deque<String> lines = new ArrayDeque<>();
     private final Consumer<String> listener;
+    private long droppedLines;
     private boolean ended;
 
     /** @param listener told each line, also of those that are not kept */
@@ -47,6 +48,7 @@ final class ProcessOutput {
     private synchronized void add(String line) {
         if (lines.size() == LINES_MAX) {
             lines.removeFirst();
+            droppedLines++;
         }
         lines.addLast(line);
         notifyAll();
@@ -57,8 +59,10 @@ final class ProcessOutput {
         notifyAll();
     }
 
+    /** Returns the last lines, after one that says how many earlier lines were dropped, if any were. */
     synchronized String text() {
-        return String.join("\n", lines);
+        return (droppedLines == 0 ? "" : "(" + droppedLines + " earlier lines were dropped)\n")
+                + String.join("\n", lines);
     }
 
     /** Waits for the stream to end, so that {@link #text} holds all that the process said. */

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
  * Apache Iceberg's own library in a process of its own, which is told nothing but the address of a node's catalog. Owned by one test thread.
@@ -12,10 +14,11 @@ public final class TableReader implements AutoCloseable {
     private static final Path PROGRAM = Path.of("src", "test", "peers", "iceberg", "src", "ReadTable.java");
 
     private final ChildProcess program;
-    private int answers;
+    /** The output that is not read yet. The process itself keeps only its last lines. */
+    private final Queue<String> output = new ConcurrentLinkedQueue<>();
 
-    private TableReader(ChildProcess program) {
-        this.program = program;
+    private TableReader(List<String> command) throws IOException {
+        this.program = ChildProcess.start("reader of tables", command, output::add);
     }
 
     /** A reader of the tables of the node whose HTTP is at an address. */
@@ -28,26 +31,24 @@ public final class TableReader implements AutoCloseable {
                 PROGRAM.toAbsolutePath().toString(),
                 http + "/iceberg"));
         command.addAll(List.of(settings));
-        return new TableReader(ChildProcess.start("reader of tables", command));
+        return new TableReader(command);
     }
 
     /** All rows of a table as it is now, a column as {@code name=value} and bars in between. */
     public List<String> rows(String table) throws IOException, InterruptedException {
         program.say(table);
-        answers++;
-        Await.until("the table " + table + " is read", () -> ends().size() >= answers || !program.isAlive());
-        List<String> ends = ends();
-        if (ends.size() < answers || !ends.get(answers - 1).startsWith("end ")) {
-            throw new AssertionError(program.story());
-        }
+        Await.until(
+                "the table " + table + " is read",
+                () -> output.stream().anyMatch(TableReader::isEnd) || !program.isAlive());
         List<String> rows = new ArrayList<>();
-        int seen = 0;
-        for (String line : program.stdout().lines().toList()) {
-            if (isEnd(line)) {
-                seen++;
-            } else if (seen == answers - 1 && line.startsWith("row ")) {
+        String line = output.poll();
+        for (; line != null && !isEnd(line); line = output.poll()) {
+            if (line.startsWith("row ")) {
                 rows.add(line.substring("row ".length()));
             }
+        }
+        if (line == null || !line.startsWith("end rows=" + rows.size() + " ")) {
+            throw new AssertionError(program.story());
         }
         return rows;
     }
@@ -58,10 +59,6 @@ public final class TableReader implements AutoCloseable {
                 .map(row -> row.substring(row.indexOf("value=") + "value=".length()))
                 .sorted()
                 .toList();
-    }
-
-    private List<String> ends() {
-        return program.stdout().lines().filter(TableReader::isEnd).toList();
     }
 
     private static boolean isEnd(String line) {

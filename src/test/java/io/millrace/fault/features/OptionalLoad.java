@@ -147,10 +147,22 @@ public abstract class OptionalLoad implements AutoCloseable {
                 violations.add(new Violation(Kind.DUPLICATED, topic, "record " + value));
             }
         }
-        acknowledged.stream()
+        List<Integer> missing = acknowledged.stream()
                 .filter(value -> !seen.contains(value))
-                .limit(EXAMPLES)
-                .forEach(value -> violations.add(new Violation(Kind.LOST, topic, "record " + value)));
+                .map(Integer::valueOf)
+                .sorted()
+                .toList();
+        if (!missing.isEmpty()) {
+            violations.add(new Violation(
+                    Kind.LOST,
+                    topic,
+                    "%d of %d records, from %d to %d"
+                            .formatted(
+                                    missing.size(),
+                                    acknowledged.size(),
+                                    missing.get(0),
+                                    missing.get(missing.size() - 1))));
+        }
         return violations;
     }
 

@@ -65,6 +65,24 @@ class TableIT {
         }
     }
 
+    @Test
+    void readsAllRowsOfALongTable(@TempDir Path home) throws Exception {
+        try (FatJarNode node = new FatJarNode(home, SmallInternalTopics.CONFIGS)) {
+            node.start();
+            HttpProbe http = new HttpProbe(node.http());
+            http.createTopic("orders", PARTITIONS);
+            for (int first = 0; first < 6_000; first += 1_000) {
+                http.produceNumbers("orders", first, first + 1_000);
+            }
+            Answer enabled = http.send("PATCH", "/admin/topics/orders/configs", "application/json", PATIENT);
+            assertThat(enabled.status()).as(enabled.body()).isEqualTo(200);
+
+            try (TableReader reader = TableReader.start(node.http())) {
+                assertThat(reader.values("orders").size()).isEqualTo(6_000);
+            }
+        }
+    }
+
     /** Who loads a table makes a file of each record that has come since. */
     private static void makeSmallFiles(HttpProbe http) {
         for (int number = 0; number < SMALL_FILES; number++) {
