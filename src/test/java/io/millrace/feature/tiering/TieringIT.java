@@ -12,6 +12,7 @@ import io.millrace.testkit.RequiresFeature;
 import io.millrace.testkit.SmallInternalTopics;
 import io.millrace.testkit.StoreServer;
 import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -120,6 +121,31 @@ class TieringIT {
         // What ended the first transaction has the time at which it did.
         assertThat(offset(partition, OffsetSpec.forTimestamp(FIRST_MS + 7)).offset())
                 .isEqualTo(1);
+    }
+
+    @Test
+    @RequiresFeature("queues")
+    void listsDlqRecordsThatAreOnlyInRemoteStorage() throws Exception {
+        TopicPartition partition = topic("dlq.tiered", Map.of("errors.deadletterqueue.group.enable", "true"));
+        try (KafkaProducer<String, String> producer = Clients.producer(node.bootstrap(), Map.of())) {
+            ProducerRecord<String, String> rejected = new ProducerRecord<>(partition.topic(), "rejected");
+            Map.of("topic", "orders", "partition", "0", "offset", "7", "group", "billing")
+                    .forEach((name, value) ->
+                            rejected.headers().add("__dlq.errors." + name, value.getBytes(StandardCharsets.UTF_8)));
+            producer.send(rejected).get();
+        }
+        write(partition);
+        awaitLocalStart(partition);
+        HttpProbe http = new HttpProbe(node.http());
+
+        // The store is unreliable, so a request may fail. The first one that succeeds must be complete.
+        HttpProbe.Answer listed = Await.until(
+                "the DLQ is listed",
+                Await.PATIENCE,
+                () -> http.get("/admin/dead-letters/dlq.tiered/letters"),
+                response -> response.status() == 200);
+
+        assertThat(listed.json().getJsonArray("letters")).as(listed.body()).hasSize(1);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.millrace.feature.iceberg.runtime;
 
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.feature.iceberg.coordinator.TableHead.EndOffset;
 import io.millrace.log.record.RecordBatch;
@@ -8,6 +9,7 @@ import io.vertx.core.Future;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Detects that a partition was truncated below its table's end offset and has grown past it again, as after an unclean
@@ -15,6 +17,9 @@ import java.util.Map;
  * Immutable.
  */
 record LogDivergenceCheck(TableLog records) {
+    /** After any other error, the next attempt can still compare the record. */
+    private static final Set<Reason> RECORD_IS_GONE =
+            Set.of(Reason.OFFSET_OUT_OF_RANGE, Reason.CORRUPT_MESSAGE, Reason.RECORDS_UNREADABLE);
 
     /** Fails with a {@link TableException} if a planned range does not continue the records in the table. */
     Future<Void> verify(TopicRegistration topic, Map<Integer, EndOffset> tableEnds, List<PlannedRange> plan) {
@@ -41,6 +46,7 @@ record LogDivergenceCheck(TableLog records) {
         long lastOffset = end.offset() - 1;
         return records.read(topic, partition, lastOffset, 1).compose(read -> {
             if (read instanceof Outcome.Done<TableLog.ReadResult> done) {
+                done.value().requireCommitted(topic.name() + "-" + partition, end.offset());
                 int epoch = epochAt(done.value().batches(), lastOffset);
                 if (epoch > end.leaderEpoch()) {
                     return Future.failedFuture(new TableException("Partition " + partition + " of " + topic.name()
@@ -49,6 +55,8 @@ record LogDivergenceCheck(TableLog records) {
                             + ". Committed records were replaced, for example in an unclean leader election. To"
                             + " rebuild the table, run: millrace table drop " + topic.name()));
                 }
+            } else if (!RECORD_IS_GONE.contains(read.error().reason())) {
+                return Future.failedFuture(new TableException(read.error().message()));
             }
             return Future.succeededFuture();
         });

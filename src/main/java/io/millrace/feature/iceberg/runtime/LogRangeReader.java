@@ -137,7 +137,8 @@ final class LogRangeReader {
     private record ChunkEnd(long nextOffset, int leaderEpoch) {}
 
     private void copied(PlannedRange range, ChunkEnd end) {
-        // A read without progress means that compaction has removed the rest of the range.
+        // The leader has the whole range, so a read without progress means that compaction has removed the rest of the
+        // range.
         nextOffset = end.nextOffset() == nextOffset ? range.toExclusive() : end.nextOffset();
         leaderEpoch = Math.max(leaderEpoch, end.leaderEpoch());
         boolean isWhole = nextOffset >= range.toExclusive();
@@ -156,6 +157,7 @@ final class LogRangeReader {
     }
 
     private ChunkEnd translate(PlannedRange range, TableLog.ReadResult found) throws IOException {
+        found.requireCommitted(topic.name() + "-" + range.partition(), range.toExclusive());
         AbortedProducers aborted = new AbortedProducers(found.aborted());
         RecordBatch batch = new RecordBatch();
         int position = found.batches().position();

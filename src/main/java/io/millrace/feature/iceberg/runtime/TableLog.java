@@ -20,7 +20,7 @@ public interface TableLog {
 
     /**
      * Reads whole batches from the offset up to the last stable offset. The first batch may start earlier. An empty
-     * result means that there are no more records.
+     * result means that there are no more records before the result's last stable offset.
      */
     Future<Outcome<ReadResult>> read(TopicRegistration topic, int partition, long offset, int maxBytes);
 
@@ -29,6 +29,15 @@ public interface TableLog {
      *
      * @param aborted the transactions whose records must be skipped
      * @param batches an in-memory buffer that the caller owns
+     * @param lastStableOffset that of the leader that served the read; a new leader's can be lower than its predecessor's
      */
-    record ReadResult(List<AbortedTransaction> aborted, ByteBuffer batches) {}
+    record ReadResult(List<AbortedTransaction> aborted, ByteBuffer batches, long lastStableOffset) {
+        /** Fails if the leader does not serve the records before an offset yet, so that they are not taken for absent. */
+        void requireCommitted(String partition, long endOffset) {
+            if (lastStableOffset < endOffset) {
+                throw new TableException(partition + " has a new leader whose last stable offset has not reached "
+                        + endOffset + " yet.");
+            }
+        }
+    }
 }

@@ -114,9 +114,11 @@ final class ShareDeadLetterWriter {
         }
         FetchedPartition fetched = found.orElseThrow();
         try (RecordSlice records = fetched.records()) {
-            if (records.sizeBytes() == 0 && run.first() < fetched.highWatermark()) {
-                return Future.succeededFuture(Outcome.refused(
-                        Reason.OFFSET_NOT_AVAILABLE, "the records have not been fetched from remote storage yet"));
+            if (records.sizeBytes() == 0) {
+                String cause = run.first() < fetched.highWatermark()
+                        ? "the records have not been fetched from remote storage yet"
+                        : "the high watermark of the new leader has not reached them yet";
+                return Future.succeededFuture(Outcome.refused(Reason.OFFSET_NOT_AVAILABLE, cause));
             }
             long through = ReadBatches.of(records, run.first(), List.of()).stream()
                     .mapToLong(placed -> placed.batch().last())

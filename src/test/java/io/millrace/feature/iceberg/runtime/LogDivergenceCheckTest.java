@@ -49,7 +49,7 @@ class LogDivergenceCheckTest {
                 .leaderEpoch(leaderEpoch)
                 .append(1_000, null, ByteBuffer.allocate(1))
                 .build();
-        return Outcome.done(new TableLog.ReadResult(List.of(), batch));
+        return Outcome.done(new TableLog.ReadResult(List.of(), batch, 20));
     }
 
     private static Future<Void> verify(int currentEpoch, Outcome<TableLog.ReadResult> response) {
@@ -77,6 +77,17 @@ class LogDivergenceCheckTest {
         assertThat(verify(4, Outcome.refused(OperationError.Reason.OFFSET_OUT_OF_RANGE, "deleted"))
                         .succeeded())
                 .isTrue();
+    }
+
+    @Test
+    void failsWhileTheLeaderCannotServeTheLastRecord() {
+        assertThat(verify(4, Outcome.refused(OperationError.Reason.NOT_LEADER, "not the leader"))
+                        .cause())
+                .isInstanceOf(TableException.class)
+                .hasMessage("not the leader");
+        assertThat(verify(4, Outcome.done(new TableLog.ReadResult(List.of(), ByteBuffer.allocate(0), 9)))
+                        .cause())
+                .hasMessageContaining("has not reached 10");
     }
 
     @Test

@@ -23,6 +23,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LogRangeReaderTest {
     private static final int RECORD_COUNT_AT = 57;
@@ -35,8 +37,8 @@ class LogRangeReaderTest {
         vertx.close().await();
     }
 
-    /** A partition with three offsets. */
-    private record OneBatch(Supplier<ByteBuffer> batch) implements TableLog {
+    /** A partition with three offsets, whose reads are served by a leader with this last stable offset. */
+    private record OneBatch(Supplier<ByteBuffer> batch, long servedEnd) implements TableLog {
         @Override
         public Future<Outcome<Long>> logStartOffset(TopicRegistration topic, int partition) {
             return Future.succeededFuture(Outcome.done(0L));
@@ -54,11 +56,15 @@ class LogRangeReaderTest {
 
         @Override
         public Future<Outcome<ReadResult>> read(TopicRegistration topic, int partition, long offset, int maxBytes) {
-            return Future.succeededFuture(Outcome.done(new ReadResult(List.of(), batch.get())));
+            return Future.succeededFuture(Outcome.done(new ReadResult(List.of(), batch.get(), servedEnd)));
         }
     }
 
     private Translated copy(Supplier<ByteBuffer> batch) throws IOException {
+        return copy(batch, 3);
+    }
+
+    private Translated copy(Supplier<ByteBuffer> batch, long servedEnd) throws IOException {
         DataFileFactory files = () -> new DataFileFactory.NewFile("file", OutputStream.nullOutputStream());
         TopicRegistration topic = new TopicRegistration(new TopicId(1, 2), "orders", Map.of(), List.of());
         try (RangeTranslator translation = new RangeTranslator(
@@ -66,7 +72,7 @@ class LogRangeReaderTest {
             new LogRangeReader(
                             vertx.getOrCreateContext(),
                             new BlockingPool(vertx, "copy", 1),
-                            new OneBatch(batch),
+                            new OneBatch(batch, servedEnd),
                             topic,
                             List.of(new PlannedRange(0, 0, 3)),
                             LogRangeReader.sinkFor(translation),
@@ -89,6 +95,19 @@ class LogRangeReaderTest {
         assertThat(translated.files().get(0).rowCount()).isEqualTo(1);
         assertThat(translated.reasons())
                 .containsOnlyKeys("The record batch is corrupt: offsets 1 to 2 cannot be read.");
+    }
+
+    @Test
+    void skipsARangeThatCompactionHasRemoved() throws IOException {
+        assertThat(copy(() -> ByteBuffer.allocate(0), 3).files()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 2})
+    void doesNotSkipRecordsThatANewLeaderDoesNotServeYet(long lastStableOffset) {
+        assertThatThrownBy(() -> copy(() -> ByteBuffer.allocate(0), lastStableOffset))
+                .isInstanceOf(TableException.class)
+                .hasMessage("orders-0 has a new leader whose last stable offset has not reached 3 yet.");
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.InMemoryFetchResult;
 import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
+import io.millrace.http.cluster.SequentialReads;
 import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.http.decoding.PayloadDecoder;
 import io.millrace.http.records.FetchedRecordExtractor;
@@ -77,7 +78,7 @@ final class DeadLetterReader {
      * @param gaps offsets without a committed record, such as transaction markers
      * @param next the next offset to read; unchanged at the end of the partition
      */
-    record Chunk(List<DeadLetterRecord> deadLetters, List<Long> gaps, long next) {}
+    record Chunk(List<DeadLetterRecord> deadLetters, List<Long> gaps, long next, long highWatermark) {}
 
     /** The offset range of a partition. Immutable. */
     record Span(long first, long end) {}
@@ -97,13 +98,9 @@ final class DeadLetterReader {
 
     private Future<InMemoryFetchResult> batches(
             TopicRegistration topic, int partition, long from, FetchIsolation isolation) {
-        FetchCommand command = new FetchCommand(
-                isolation,
-                0,
-                READ_BYTES,
-                0,
-                List.of(new PartitionRead(topic.id(), topic.name(), partition, from, READ_BYTES, -1, -1)));
-        return reads.read(command).map(outcomes -> Problems.valueOf(outcomes.get(0)));
+        return new SequentialReads(reads, offsets, REMOTE_WAIT_MS)
+                .read(new PartitionRef(topic.id(), topic.name(), partition, -1), from, READ_BYTES, isolation)
+                .map(Problems::valueOf);
     }
 
     /** Returns those of the offsets that are in the log, but for which a view returns no record. */
@@ -171,7 +168,7 @@ final class DeadLetterReader {
                         return true;
                     });
                     addGap(gaps, expected[0], unpacking.nextOffset());
-                    return new Chunk(letters, gaps, unpacking.nextOffset());
+                    return new Chunk(letters, gaps, unpacking.nextOffset(), found.highWatermark());
                 }));
     }
 

@@ -3,6 +3,8 @@ package io.millrace.feature.queues.http.dlq;
 import io.millrace.feature.queues.http.dlq.DeadLetterScanRequests.ScanCaller;
 import io.millrace.filter.RecordFilter;
 import io.millrace.http.AsyncLoop;
+import io.millrace.http.ProblemCode;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.http.decoding.DecodedRecord;
 import io.millrace.http.decoding.PayloadDecoder;
 import io.millrace.metadata.TopicRegistration;
@@ -139,7 +141,16 @@ final class DeadLetterScan {
     private Future<Boolean> part(Bounds known, Function<Page, Future<Boolean>> take) {
         long from = offset;
         return reads.read(topic, partition, from)
-                .compose(chunk -> findMatches(chunk, known.resolved()))
+                .compose(chunk -> {
+                    if (chunk.next() <= from
+                            && chunk.highWatermark() < known.span().end()) {
+                        throw new RequestRejectedException(
+                                ProblemCode.TIMED_OUT,
+                                topic.name() + "-" + partition
+                                        + " has a new leader whose high watermark has not caught up yet. Retry shortly.");
+                    }
+                    return findMatches(chunk, known.resolved());
+                })
                 .compose(meant -> {
                     left -= meant.deadLetters().size();
                     offset = meant.next() > from

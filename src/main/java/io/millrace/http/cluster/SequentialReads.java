@@ -1,0 +1,60 @@
+package io.millrace.http.cluster;
+
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.partition.service.FetchCommand;
+import io.millrace.partition.service.FetchCommand.PartitionRead;
+import io.millrace.partition.service.FetchIsolation;
+import io.millrace.partition.service.OffsetService.OffsetQuery;
+import io.millrace.partition.service.PartitionRef;
+import io.vertx.core.Future;
+import java.util.List;
+
+/**
+ * Reads one partition for a caller that must not skip records. An ordinary read is also empty while its records are
+ * loaded from remote storage; this one waits for them. Thread-safe because it has no state of its own.
+ */
+public record SequentialReads(RoutedReads reads, RoutedOffsets offsets, int remoteTimeoutMs) {
+    /**
+     * An empty result means that there is no record between the offset and the result's own high watermark or last
+     * stable offset. After a leader change, those can be lower than the ones that the caller has seen before.
+     */
+    public Future<Outcome<InMemoryFetchResult>> read(
+            PartitionRef partition, long offset, int maxBytes, FetchIsolation isolation) {
+        PartitionRead read = new PartitionRead(
+                partition.topicId(), partition.topic(), partition.partition(), offset, maxBytes, -1, -1);
+        FetchCommand command = new FetchCommand(isolation, 1, maxBytes, remoteTimeoutMs, List.of(read));
+        return readOnce(command).compose(found -> {
+            if (!(found instanceof Outcome.Done<InMemoryFetchResult> done)
+                    || done.value().batches().hasRemaining()
+                    || offset >= end(done.value(), isolation)) {
+                return Future.succeededFuture(found);
+            }
+            return offsets.find(partition, new OffsetQuery.EarliestLocal()).compose(local -> {
+                if (!(local instanceof Outcome.Done<Long> start)) {
+                    return Future.succeededFuture(local.propagate());
+                }
+                // Even local records are read again, because the first read may have gone to the previous leader.
+                return start.value() <= offset ? readOnce(command) : readRemote(partition, offset, command);
+            });
+        });
+    }
+
+    private Future<Outcome<InMemoryFetchResult>> readOnce(FetchCommand command) {
+        return reads.read(command).map(outcomes -> outcomes.get(0));
+    }
+
+    private static long end(InMemoryFetchResult found, FetchIsolation isolation) {
+        return isolation == FetchIsolation.LAST_STABLE_OFFSET ? found.lastStableOffset() : found.highWatermark();
+    }
+
+    private Future<Outcome<InMemoryFetchResult>> readRemote(PartitionRef partition, long offset, FetchCommand command) {
+        return reads.await(command)
+                .compose(bytes -> bytes > 0
+                        ? read(partition, offset, command.maxBytes(), command.isolation())
+                        : Future.succeededFuture(Outcome.refused(
+                                Reason.STORAGE_ERROR,
+                                "Cannot read " + partition.topic() + "-" + partition.partition() + " at offset "
+                                        + offset + " from remote storage. See the log of its broker for the cause.")));
+    }
+}
