@@ -144,7 +144,7 @@ public final class HostedOffsetService implements OffsetService {
         long bound = FetchPass.bound(isolation, snapshot).offset();
         // Checks the high watermark, not the isolation bound: a transaction opened before this epoch can hold that back
         // indefinitely.
-        if (isolation != FetchIsolation.LOG_END && snapshot.highWatermark().offset() < snapshot.epochStartOffset()) {
+        if (isolation != FetchIsolation.LOG_END && snapshot.isHighWatermarkBehind()) {
             return Future.succeededFuture(Outcome.refused(
                     OperationError.Reason.OFFSET_NOT_AVAILABLE,
                     hosted.topicPartition() + " has a new leader whose high watermark has not caught up yet"));

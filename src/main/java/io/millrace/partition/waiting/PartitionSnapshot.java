@@ -22,6 +22,11 @@ public record PartitionSnapshot(
         LogPosition lastStable,
         LogPosition logEnd,
         Optional<OperationError> clientError) {
+    /** Returns whether the previous leader may have published a higher high watermark than this one. */
+    public boolean isHighWatermarkBehind() {
+        return highWatermark.offset() < epochStartOffset;
+    }
+
     /** Returns a copy of this snapshot that is closed with the given error. */
     public PartitionSnapshot withError(OperationError reason) {
         return new PartitionSnapshot(

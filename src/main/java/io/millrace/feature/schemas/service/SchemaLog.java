@@ -102,6 +102,12 @@ public final class SchemaLog {
                     Outcome.refused(Reason.NOT_LEADER, "Broker " + nodeId + " has no replica of " + TOPIC + "."));
         }
         PartitionSnapshot snapshot = hosted.get().snapshot();
+        if (question.offset() == SchemaLogRpc.AT_END && snapshot.isHighWatermarkBehind()) {
+            // Otherwise a replica would count as caught up without the schemas that the previous leader acknowledged.
+            return Future.succeededFuture(Outcome.refused(
+                    Reason.OFFSET_NOT_AVAILABLE,
+                    TOPIC + " has a new leader whose high watermark has not caught up yet."));
+        }
         long from = question.offset() == SchemaLogRpc.AT_END
                 ? snapshot.highWatermark().offset()
                 : Math.max(question.offset(), snapshot.logStartOffset());
