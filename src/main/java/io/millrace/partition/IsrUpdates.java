@@ -2,6 +2,7 @@ package io.millrace.partition;
 
 import io.millrace.common.OperationError;
 import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.controller.IsrMember;
 import io.millrace.metadata.controller.IsrOutcome;
 import io.millrace.metadata.controller.IsrProposal;
 import io.millrace.partition.replica.LeaderState;
@@ -45,7 +46,7 @@ final class IsrUpdates {
                     "{} epoch {}: the outcome of the ISR update to {} is unknown; retrying",
                     partition.topicPartition(),
                     proposal.leaderEpoch(),
-                    proposal.isr());
+                    proposal.isr().stream().map(IsrMember::nodeId).toList());
         } else if (outcome.get() instanceof IsrOutcome.Rejected rejected) {
             lastRejection = rejected.error();
             log.atLevel(rejected.error().equals(previousRejection) ? Level.DEBUG : Level.INFO)
