@@ -25,6 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** The pages for groups, transactions, brokers and alerts, in a real browser. */
 @ExtendWith(ConsoleExtension.class)
 @Tag("browser")
+@Tag("long")
 class OperationsPagesIT {
     private static final String TOPIC = "operated";
     private static final String GROUP = "operators";

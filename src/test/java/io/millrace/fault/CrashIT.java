@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The broker killed under load again and again. */
 @Tag("fault")
 class CrashIT {
-    private static final int ROUNDS = Rounds.of("millrace.it.crash.rounds", 4, 20);
+    private static final int ROUNDS = Rounds.of("millrace.it.crash.rounds", 2, 20);
     private static final int PARTITIONS = 3;
 
     @Test

@@ -16,6 +16,7 @@ import org.openqa.selenium.Keys;
 /** Messages in the console: written, found, followed, looked at, saved. */
 @ExtendWith(ConsoleExtension.class)
 @Tag("browser")
+@Tag("long")
 class MessagesPageIT {
     private static void produce(HttpProbe http, String topic, int from, int to) {
         StringBuilder lines = new StringBuilder();
