@@ -3,14 +3,11 @@ package io.millrace.feature.iceberg.files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.millrace.cluster.rpc.PeerCalls;
-import io.millrace.cluster.rpc.PeerRequest;
-import io.millrace.common.Outcome;
 import io.millrace.common.concurrent.Pacer;
 import io.millrace.common.file.Mounts;
 import io.millrace.feature.iceberg.table.DataFileFactory.NewFile;
+import io.millrace.testkit.NoPeers;
 import io.millrace.testkit.SmallDisk;
-import io.vertx.core.Future;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -22,7 +19,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,20 +39,8 @@ class LocalDataFilesTest {
                 new Mounts(),
                 1,
                 () -> new UUID(0, files),
-                new DataFileReplicator(new Alone(), 1),
+                new DataFileReplicator(new NoPeers(), 1),
                 () -> Pacer.NONE);
-    }
-
-    private static final class Alone implements PeerCalls {
-        @Override
-        public <Q, R> Future<Outcome<R>> call(int nodeId, PeerRequest<Q, R> kind, Q question, long timeoutMs) {
-            throw new AssertionError("there is no node " + nodeId);
-        }
-
-        @Override
-        public <Q, R> Future<Void> serve(PeerRequest<Q, R> kind, Function<Q, Future<Outcome<R>>> answerer) {
-            throw new AssertionError("nobody asks");
-        }
     }
 
     private Path path(String name) {
@@ -104,7 +88,12 @@ class LocalDataFilesTest {
     void twoBrokersThatRelyOnEachOtherDoNotDeleteBothCopies(@TempDir Path otherHome) throws IOException {
         String name = write(OLD);
         LocalDataFiles other = new LocalDataFiles(
-                otherHome, new Mounts(), 2, UUID::randomUUID, new DataFileReplicator(new Alone(), 2), () -> Pacer.NONE);
+                otherHome,
+                new Mounts(),
+                2,
+                UUID::randomUUID,
+                new DataFileReplicator(new NoPeers(), 2),
+                () -> Pacer.NONE);
         try (OutputStream copy = other.openReplica(TABLE, name)) {
             copy.write(new byte[10]);
         }
@@ -128,7 +117,7 @@ class LocalDataFilesTest {
             mounts.register(disk.root());
         }
         LocalDataFiles unmounted = new LocalDataFiles(
-                mountPoint, mounts, 1, UUID::randomUUID, new DataFileReplicator(new Alone(), 1), () -> Pacer.NONE);
+                mountPoint, mounts, 1, UUID::randomUUID, new DataFileReplicator(new NoPeers(), 1), () -> Pacer.NONE);
 
         assertThatThrownBy(() -> unmounted.fileFactory(TABLE, List.of()).create())
                 .hasMessageContaining("was unmounted");
