@@ -40,8 +40,17 @@ record TailConsumers(int consumersPerPartition, int recordsPerSecond) implements
                     producers.get(sent % producers.size()).send();
                 }
             }
+            // A broker that is slower than the rate can need minutes for its backlog, so only a lack of progress fails.
+            while (producers.stream().anyMatch(producer -> producer.acknowledged < producer.sentNanos.size())) {
+                long before = acknowledged(producers);
+                connections.drain(() -> acknowledged(producers) > before);
+            }
             connections.drain(() -> consumers.stream().allMatch(Consumer::isDone));
         }
+        return acknowledged(producers);
+    }
+
+    private static long acknowledged(List<Producer> producers) {
         return producers.stream().mapToLong(producer -> producer.acknowledged).sum();
     }
 
