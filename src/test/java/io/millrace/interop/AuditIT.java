@@ -37,10 +37,12 @@ import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients do things, and the audit trail says who did what, in its topic and in its file. */
+@Tag("slow")
 class AuditIT {
     private static final String TRAIL = "__millrace_audit";
     private static final String OPEN = "127.0.0.1:" + FreePorts.next();

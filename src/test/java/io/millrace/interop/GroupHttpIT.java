@@ -14,11 +14,13 @@ import java.util.Map;
 import java.util.UUID;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Groups over HTTP, as an administrator sees them while their members work. */
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 class GroupHttpIT {
     private final String groupId = "http-" + UUID.randomUUID();
     private String topic;

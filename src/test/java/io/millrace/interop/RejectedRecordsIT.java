@@ -21,10 +21,12 @@ import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.InvalidTimestampException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A new Java producer has five requests in flight, and the broker rejects some records permanently, starting with the first. */
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 class RejectedRecordsIT {
     private static final Map<String, String> TOPIC_CONFIGS =
             Map.of("max.message.bytes", "2000", "cleanup.policy", "compact");

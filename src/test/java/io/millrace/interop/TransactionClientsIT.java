@@ -16,11 +16,13 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Transactions of an old client (transaction version 1), and what Kafka's tool and our commands say of transactions. */
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 class TransactionClientsIT {
     private final String id = "clients-" + UUID.randomUUID();
 

@@ -30,10 +30,12 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** No admin request makes a coordinator lose or hide its state. */
+@Tag("slow")
 class CoordinatorStateTest {
     private static final int GROUPS = 20;
     private static final Map<TopicPartition, OffsetAndMetadata> OFFSETS =

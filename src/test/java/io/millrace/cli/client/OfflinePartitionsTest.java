@@ -7,9 +7,11 @@ import io.millrace.server.ThreeHttpNodes;
 import io.millrace.testkit.Await;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class OfflinePartitionsTest {
     private static final int GROUPS = 20;
 

@@ -23,10 +23,12 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The node that keeps a table goes: others have its files, and go on where it was. */
+@Tag("slow")
 class TableFailoverTest {
     private static final String TABLE = "/iceberg/v1/namespaces/topics/tables/orders";
     private static final Pattern ADDRESS = Pattern.compile("s3://iceberg/files/[A-Za-z0-9/._-]+\\.(avro|parquet)");

@@ -13,6 +13,7 @@ import io.millrace.filter.RecordFilter.Verdict;
 import java.nio.ByteBuffer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -190,6 +191,7 @@ class CelFilterTest {
         value.items.all(i, !value_text.contains("x"))            ; FAILED
         value.items.all(i, i in value.items)                     ; FAILED
         """)
+    @Tag("slow")
     void loopsOverLongListUnlessEachIterationScansTheRecord(String expression, Verdict expected) {
         String items = IntStream.range(0, 20_000)
                 .mapToObj(n -> "{\"n\":" + n + ",\"tags\":[" + n + "]}")

@@ -48,6 +48,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -56,6 +57,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** The node-wide limits on requests and responses, with real sockets and 1 MB for each. */
 @ParameterizedClass
 @EnumSource(SocketKind.class)
+@Tag("slow")
 class MemoryLimitsTest {
     private static final int LIMIT_BYTES = 1 << 20;
     private static final int PARKS = 777;

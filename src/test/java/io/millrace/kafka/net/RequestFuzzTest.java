@@ -49,10 +49,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /** Valid and mutated requests of every API and version, through decoder, handler and encoder, on one thread. */
+@Tag("slow")
 class RequestFuzzTest {
     private static final int MUTATIONS_PER_VERSION = 30;
     private static final int RANDOM_PER_VERSION = 20;

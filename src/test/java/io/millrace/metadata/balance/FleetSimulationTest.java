@@ -20,8 +20,10 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 
 /** A random fleet that grows to 100 brokers and loses some, with the default thresholds. */
+@Tag("slow")
 class FleetSimulationTest {
     private static final int FIRST_BROKERS = 96;
     private static final int ADDED_BROKERS = 6;

@@ -15,10 +15,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.resource.ResourceType;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A failover always takes effect, and neither it nor the status reports an unknown loss as none. */
+@Tag("slow")
 class FailoverTest {
     private final Path dir;
 

@@ -23,9 +23,11 @@ import org.apache.kafka.coordinator.group.streams.assignor.MemberMetadataAndStat
 import org.apache.kafka.coordinator.group.streams.assignor.StickyTaskAssignor;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Instances come and go: our assignor is as fair as Kafka's, and moves no more active tasks. */
+@Tag("slow")
 class KafkaStickyTasksTest {
     private static final int STEPS = 25;
 
