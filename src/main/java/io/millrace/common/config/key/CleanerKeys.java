@@ -25,7 +25,8 @@ final class CleanerKeys {
                         LONG,
                         "16777216",
                         atLeast(1 << 16),
-                        "The memory for key deduplication during compaction, shared by all log cleaner threads."),
+                        "The memory for key deduplication during compaction, shared by all log cleaner threads."
+                                + " The default fits into a heap of 256 MB."),
                 broker(
                                 "log.cleaner.backoff.ms",
                                 LONG,

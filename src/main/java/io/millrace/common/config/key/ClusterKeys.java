@@ -24,8 +24,9 @@ final class ClusterKeys {
                                 LIST,
                                 "",
                                 any(),
-                                "The cluster addresses of the brokers, as a comma-separated list of host:port pairs. Use the"
-                                        + " same list on every broker. If not set, the broker runs standalone.")
+                                "The cluster addresses of the brokers, as a comma-separated list of host:port pairs. List"
+                                        + " all brokers of a new cluster. A broker that joins later needs only itself and some of"
+                                        + " the others. If not set, the broker runs standalone.")
                         .withoutDefault(),
                 broker(
                         "cluster.name",

@@ -21,7 +21,7 @@ final class GroupKeys {
                         INT,
                         "2",
                         between(1, 256),
-                        "The number of group coordinator threads."),
+                        "The number of group coordinator threads." + " The default suits a machine with few CPUs."),
                 broker(
                         "group.min.session.timeout.ms",
                         INT,
@@ -85,7 +85,8 @@ final class GroupKeys {
                                 "0",
                                 atLeast(0),
                                 "The minimum time between assignment updates for a group that uses the consumer protocol."
-                                        + " Membership changes during this time are applied in the next update.")
+                                        + " Membership changes during this time are applied in the next update."
+                                        + " With 0, a new member does not wait for another heartbeat to get its partitions.")
                         .dynamic(),
                 broker(
                         "group.consumer.min.assignment.interval.ms",

@@ -85,7 +85,8 @@ final class LogKeys {
                         INT,
                         "5000",
                         atLeast(1),
-                        "The interval at which recovery points, log start offsets and high watermarks are checkpointed."),
+                        "The interval at which recovery points, log start offsets and high watermarks are checkpointed."
+                                + " A short interval limits how much recovery must validate after a crash."),
                 broker(
                         "log.wal.bytes",
                         LONG,

@@ -108,7 +108,8 @@ public final class NodeKeys {
                         BOOLEAN,
                         "false",
                         any(),
-                        "Whether a topic is created automatically when a client requests one that does not exist."),
+                        "Whether a topic is created automatically when a client requests one that does not exist."
+                                + " It is off by default so that a misspelled name does not create a topic."),
                 broker("delete.topic.enable", BOOLEAN, "true", any(), "Whether topics can be deleted."),
                 broker(
                         "num.partitions",

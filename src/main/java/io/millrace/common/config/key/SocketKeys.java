@@ -24,21 +24,22 @@ final class SocketKeys {
                         INT,
                         "102400",
                         any(),
-                        "The socket send buffer size (SO_SNDBUF). If -1, the OS default is used."),
+                        "The socket send buffer size (SO_SNDBUF). If -1, the OS default is used, with which large"
+                                + " fetches take more CPU time. Replication sockets use the OS default unless this config is set."),
                 broker(
                         "socket.receive.buffer.bytes",
                         INT,
                         "-1",
                         any(),
                         "The socket receive buffer size (SO_RCVBUF). If -1, the OS sizes the buffer according to the"
-                                + " load. Kafka's default of 102400 doubles the CPU time of large produce requests."),
+                                + " load. Kafka's default of 102400 takes more CPU time for large produce requests."),
                 broker(
                         "socket.listen.backlog.size",
                         INT,
                         "4096",
                         atLeast(1),
                         "The maximum number of connections that can wait to be accepted. Linux caps it at"
-                                + " net.core.somaxconn. Kafka's default is 50."),
+                                + " net.core.somaxconn. The default lets thousands of clients reconnect at once."),
                 broker(
                         "queued.max.request.bytes.per.connection",
                         INT,

@@ -12,7 +12,8 @@ public final class ConfigPage {
             # Configuration
 
             Millrace runs without any configuration. Configs that also exist in Kafka have the same name and meaning.
-            [conf/millrace.properties](../conf/millrace.properties) lists every broker config with its default.
+            [conf/millrace.properties](../conf/millrace.properties) lists the broker configs with their defaults.
+            On a machine with many CPUs, `millrace start` [raises the default numbers of threads](sizing.md#jvm-options).
 
             ## Configuration sources
 
@@ -66,7 +67,7 @@ public final class ConfigPage {
             ## Kafka's server.properties
 
             You can use a Kafka broker's file. `broker.id`, `log.dir`, `port`, `host.name`, `advertised.port` and `advertised.host.name` work as they do or did in Kafka, and controller listeners are ignored.
-            The broker runs standalone unless you set `cluster`, or `kafka.compatibility.enable=true` to [derive the cluster](docker.md#clusters) from the KRaft configs. The table below shows
+            The broker runs standalone unless you set `cluster`, or `kafka.compatibility.enable=true` to [derive the cluster](docker.md#clusters) from the KRaft configs. [Broker configs](#broker-configs) shows
             where Kafka has another default. Most notably, **topics are not created automatically**.
 
             | A config that has no effect | Result |
@@ -75,16 +76,6 @@ public final class ConfigPage {
             | A config for Kafka's internals or ZooKeeper, an obsolete one, or a vendor's, such as `confluent.*` | A warning with the reason |
             | Any other name in an environment variable, or in the image's mounted file | A warning, unless it is a `MILLRACE_*` variable that resembles no config |
             | Any other name in `--config` or `--set` | An error that suggests the closest match. Among Kafka's own configs, a name that is neither a typo nor related to security only causes a warning. |
-
-            ## Reasons for defaults
-
-            The CPU times were measured on two cores when each default was chosen. [Design decisions](inside/choices.md#jvm-settings) explains the JVM options.
-
-            | Default | Reason |
-            | --- | --- |
-            | `socket.send.buffer.bytes=102400` | Fetches of 1 MB take 0.17 CPU seconds per GB, and 0.5 with the OS default. |
-            | `socket.receive.buffer.bytes=-1` | Receiving produce requests takes 0.2 CPU seconds per GB, and 0.35 with 100 KB. |
-            | `replication.transport=auto` | Three brokers take 35 CPU seconds per GB in total with dedicated sockets, and 56 with the event bus. |
             """;
 
     private ConfigPage() {}
@@ -93,18 +84,20 @@ public final class ConfigPage {
     public static String render() {
         StringBuilder text = new StringBuilder(HEADER);
         append(text, "Broker configs", listed(ConfigTable.BROKER), true);
+        append(text, "Broker configs that DescribeConfigs does not return", hidden(ConfigTable.BROKER), true);
         append(text, "Topic configs", listed(ConfigTable.TOPIC), false);
+        append(text, "Topic configs that DescribeConfigs returns only when set", hidden(ConfigTable.TOPIC), false);
         append(text, "Group configs", listed(ConfigTable.GROUP), false);
-        append(
-                text,
-                "Group configs that DescribeConfigs returns only when set",
-                ConfigTable.GROUP.keys().stream().filter(ConfigKey::hidden).toList(),
-                false);
+        append(text, "Group configs that DescribeConfigs returns only when set", hidden(ConfigTable.GROUP), false);
         return text.toString();
     }
 
     private static List<ConfigKey> listed(ConfigTable table) {
         return table.keys().stream().filter(key -> !key.hidden()).toList();
+    }
+
+    private static List<ConfigKey> hidden(ConfigTable table) {
+        return table.keys().stream().filter(ConfigKey::hidden).toList();
     }
 
     private static void append(StringBuilder text, String title, List<ConfigKey> keys, boolean marksDynamic) {
