@@ -21,7 +21,7 @@ final class GroupKeys {
                         INT,
                         "2",
                         between(1, 256),
-                        "The number of group coordinator threads." + " The default suits a machine with few CPUs."),
+                        "The number of group coordinator threads. The default suits a machine with few CPUs."),
                 broker(
                         "group.min.session.timeout.ms",
                         INT,
