@@ -2,13 +2,16 @@ package io.millrace.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.testkit.Await;
 import io.millrace.testkit.ClientSession;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.SmallDisk;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.LogDirDescription;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionReplica;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.junit.jupiter.api.Tag;
@@ -20,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("root")
 class UnmountedDiskIT {
     @Test
-    void writesNothingIntoTheEmptyMountPoint(@TempDir Path home) throws Exception {
+    void usesTheOtherDirectoryAndWritesNothingIntoTheEmptyMountPoint(@TempDir Path home) throws Exception {
         Path mountPoint = Files.createDirectory(home.resolve("disk"));
         try (FatJarNode node = new FatJarNode(home, Map.of("log.dirs", home.resolve("data") + "," + mountPoint))) {
             try (SmallDisk disk = SmallDisk.mount(mountPoint, 64)) {
@@ -36,12 +39,22 @@ class UnmountedDiskIT {
                         .all());
                 assertThat(refusal).isInstanceOf(KafkaStorageException.class);
 
-                session.create("second", 1, Map.of()); // Goes to the directory with the fewest partitions.
-                Await.until(
-                        "the broker reports the cause for the new partition",
-                        () -> node.story()
-                                .lines()
-                                .anyMatch(line -> line.contains("second-0") && line.contains("was unmounted")));
+                assertThat(session.admin()
+                                .describeLogDirs(List.of(1))
+                                .allDescriptions()
+                                .get())
+                        .extractingByKey(1)
+                        .satisfies(directories -> assertThat(directories)
+                                .extractingByKey(mountPoint.toString())
+                                .extracting(LogDirDescription::error)
+                                .isInstanceOf(KafkaStorageException.class));
+                session.create("second", 1, Map.of()); // The unmounted directory has the fewest partitions.
+                session.fill("second", 10);
+                assertThat(home.resolve("data/second-0")).isDirectory();
+                assertThat(session.admin()
+                                .deleteRecords(Map.of(new TopicPartition("second", 0), RecordsToDelete.beforeOffset(5)))
+                                .all())
+                        .succeedsWithin(ClientSession.PATIENCE);
                 assertThat(session.read("first", 0, 10)).hasSize(10);
             }
             node.terminate(ClientSession.PATIENCE);

@@ -31,13 +31,18 @@ public final class Mounts {
      * @throws IOException if the directory is registered, and is now on another device
      */
     public void requireMounted(Path directory) throws IOException {
-        Object registered = devices.get(key(directory));
-        if (registered != null
-                && Files.exists(directory)
-                && !registered.equals(Files.getAttribute(directory, DEVICE))) {
+        if (isUnmounted(directory)) {
             throw new IOException("The disk of " + directory
                     + " was unmounted after the broker started. Mount it again, and restart the broker.");
         }
+    }
+
+    /** Returns whether the directory is registered, still exists, and is now on another device. */
+    public boolean isUnmounted(Path directory) throws IOException {
+        Object registered = devices.get(key(directory));
+        return registered != null
+                && Files.exists(directory)
+                && !registered.equals(Files.getAttribute(directory, DEVICE));
     }
 
     private static Path key(Path directory) {

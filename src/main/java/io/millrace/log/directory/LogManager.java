@@ -57,7 +57,7 @@ public final class LogManager implements AutoCloseable {
 
     private final LogMoves moves;
     private final LogCheckpointer checkpointer;
-    private volatile Set<Path> cordoned = Set.of();
+    private final LogPlacement placement;
 
     private LogManager(
             LogEnvironment environment,
@@ -74,6 +74,7 @@ public final class LogManager implements AutoCloseable {
         this.unreadable = loaded.unreadable();
         this.moves = new LogMoves(environment, online, interruptedMoves);
         this.checkpointer = new LogCheckpointer(environment, online, logs, unreadable, moves);
+        this.placement = new LogPlacement(online, environment.mounts());
     }
 
     /**
@@ -237,7 +238,7 @@ public final class LogManager implements AutoCloseable {
 
     /** Sets the directories, by absolute path, in which no new logs are created. */
     public void cordon(Set<Path> directories) {
-        cordoned = Set.copyOf(directories);
+        placement.cordon(directories);
     }
 
     /** Creates the log in the uncordoned online directory with the fewest partitions, or returns the existing log. */
@@ -255,7 +256,7 @@ public final class LogManager implements AutoCloseable {
                     + " and restart the broker.");
         }
         LogDirectory.forEach(online, former -> former.fsyncDeletionOf(topicPartition));
-        LogDirectory directory = reserveDirectory();
+        LogDirectory directory = placement.reserve();
         try {
             environment.mounts().requireMounted(directory.path());
             if (directory.hasCheckpointEntry(topicPartition)) {
@@ -271,31 +272,6 @@ public final class LogManager implements AutoCloseable {
         } catch (IOException | RuntimeException failed) {
             directory.partitionCount().decrementAndGet();
             throw failed;
-        }
-    }
-
-    /**
-     * Picks a directory and counts the log before it is created, so that concurrent creations do not all pick the same
-     * one. If all are cordoned, the replica was assigned before that, and still needs a directory.
-     */
-    private LogDirectory reserveDirectory() {
-        List<LogDirectory> open = online.stream()
-                .filter(directory -> !cordoned.contains(directory.path()))
-                .toList();
-        List<LogDirectory> candidates = open.isEmpty() ? online : open;
-        while (true) {
-            LogDirectory emptiest = candidates.get(0);
-            int fewest = Integer.MAX_VALUE;
-            for (LogDirectory directory : candidates) {
-                int count = directory.partitionCount().get();
-                if (count < fewest) {
-                    emptiest = directory;
-                    fewest = count;
-                }
-            }
-            if (emptiest.partitionCount().compareAndSet(fewest, fewest + 1)) {
-                return emptiest;
-            }
         }
     }
 
@@ -362,18 +338,22 @@ public final class LogManager implements AutoCloseable {
     }
 
     private LogDirState stateOf(LogDirectory directory) {
-        boolean isCordoned = cordoned.contains(directory.path());
-        File place = directory.path().toFile();
-        long totalBytes = place.getTotalSpace();
-        if (totalBytes > 0) {
-            return new LogDirState(directory.path(), totalBytes, place.getUsableSpace(), Optional.empty(), isCordoned);
-        }
-        try { // Reads the mount table, and throws with the cause if the directory is unavailable.
+        boolean cordoned = placement.isCordoned(directory);
+        try {
+            environment.mounts().requireMounted(directory.path());
+            File place = directory.path().toFile();
+            long totalBytes = place.getTotalSpace();
+            if (totalBytes > 0) {
+                return new LogDirState(
+                        directory.path(), totalBytes, place.getUsableSpace(), Optional.empty(), cordoned);
+            }
+            // Reads the mount table, and throws with the cause if the directory is unavailable.
             FileStore store = Files.getFileStore(directory.path());
             return new LogDirState(
-                    directory.path(), store.getTotalSpace(), store.getUsableSpace(), Optional.empty(), isCordoned);
-        } catch (IOException unreadable) {
-            return new LogDirState(directory.path(), -1, -1, Optional.of(unreadable.toString()), isCordoned);
+                    directory.path(), store.getTotalSpace(), store.getUsableSpace(), Optional.empty(), cordoned);
+        } catch (IOException unavailable) {
+            return new LogDirState(
+                    directory.path(), -1, -1, Optional.of(FileErrorMessages.describe(unavailable)), cordoned);
         }
     }
 

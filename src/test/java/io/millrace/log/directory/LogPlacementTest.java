@@ -9,6 +9,8 @@ import io.millrace.common.TopicPartition;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.TopicConfig;
 import io.millrace.testkit.ManualClock;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,14 +47,35 @@ class LogPlacementTest {
                 .containsExactly(3L, 3L, 3L);
     }
 
+    @Test
+    void avoidsADirectoryWhileItIsMissing(@TempDir Path home) throws Exception {
+        Path a = home.resolve("a");
+        Path b = home.resolve("b");
+        try (LogManager logs = LogManager.open(
+                BrokerConfig.defaults().with("log.dirs", a + "," + b), topic -> CONFIG, new ManualClock(0))) {
+            Files.move(a, home.resolve("elsewhere"));
+            assertThat(logs.directories().get(0).offlineReason()).contains(a + " does not exist");
+            assertThat(create(logs, 0)).hasParent(b);
+            assertThat(create(logs, 1)).hasParent(b);
+
+            Files.move(home.resolve("elsewhere"), a);
+            assertThat(create(logs, 2)).hasParent(a);
+        }
+    }
+
+    private static Path create(LogManager logs, int partition) throws IOException {
+        return logs.create(new TopicPartition("orders", partition), new TopicId(1, 2), CONFIG)
+                .directory();
+    }
+
     private static List<Callable<Path>> creations(LogManager logs) {
         CyclicBarrier together = new CyclicBarrier(PARTITIONS);
         List<Callable<Path>> creations = new ArrayList<>();
         for (int number = 0; number < PARTITIONS; number++) {
-            TopicPartition partition = new TopicPartition("orders", number);
+            int partition = number;
             creations.add(() -> {
                 together.await();
-                return logs.create(partition, new TopicId(1, 2), CONFIG).directory();
+                return create(logs, partition);
             });
         }
         return creations;
