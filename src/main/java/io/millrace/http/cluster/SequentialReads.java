@@ -40,6 +40,23 @@ public record SequentialReads(RoutedReads reads, RoutedOffsets offsets, int remo
         });
     }
 
+    /**
+     * As {@link #read}, for a caller that has seen the high watermark at {@code knownEnd}. Fails with a retriable error
+     * instead of returning an empty result from a new leader that has not reached that offset.
+     */
+    public Future<Outcome<InMemoryFetchResult>> readBelow(
+            PartitionRef partition, long offset, long knownEnd, int maxBytes, FetchIsolation isolation) {
+        return read(partition, offset, maxBytes, isolation)
+                .map(found -> found instanceof Outcome.Done<InMemoryFetchResult> done
+                                && !done.value().batches().hasRemaining()
+                                && done.value().highWatermark() < knownEnd
+                        ? Outcome.refused(
+                                Reason.OFFSET_NOT_AVAILABLE,
+                                partition.topic() + "-" + partition.partition()
+                                        + " has a new leader whose high watermark has not caught up yet. Retry shortly.")
+                        : found);
+    }
+
     private Future<Outcome<InMemoryFetchResult>> readOnce(FetchCommand command) {
         return reads.read(command).map(outcomes -> outcomes.get(0));
     }

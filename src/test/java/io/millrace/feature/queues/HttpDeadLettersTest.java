@@ -24,6 +24,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -337,6 +338,56 @@ class HttpDeadLettersTest {
         assertThat(plan.getMap()).containsEntry("dry_run", true).containsEntry("rate", 1);
         assertThat(http.get(redrive).json().getString("state")).isEqualTo("running");
         assertThat(http.delete(redrive).json().getString("state")).isEqualTo("cancelled");
+    }
+
+    @Test
+    void aCancelledRedriveDoesNotContinueAsPartOfTheNextOne() throws Exception {
+        reject("replaced", 6);
+        post("/admin/topics", "{\"topic_name\":\"odd\"}");
+        String redrive = "/admin/dead-letters/dlq.replaced/redrive";
+        String second =
+                "{\"filter\":\"headers['dlq.error'] == 'reason 1'\",\"to\":\"topic\",\"topic\":\"odd\",\"rate\":1}";
+        post(redrive + "?dry_run=true", second); // Compiling the first filter takes longer than a pause of the task.
+        post(redrive, "{\"all\":true,\"to\":\"source\",\"rate\":1}");
+        Await.until(
+                "the first record is redriven", () -> http.get(redrive).json().getLong("redriven") > 0);
+
+        assertThat(http.delete(redrive).json().getString("state")).isEqualTo("cancelled");
+        post(redrive, second);
+        Await.until(
+                "the second redrive is done",
+                ClientSession.PATIENCE,
+                () -> http.get(redrive).json().getString("state").equals("done"));
+
+        assertThat(read("odd", 0, http.get(redrive).json().getInteger("redriven")))
+                .extracting(ConsumerRecord::value)
+                .doesNotHaveDuplicates()
+                .isSubsetOf("v1", "v3", "v5")
+                .contains("v5");
+    }
+
+    @Test
+    void advancesACommittedOffsetThatIsBelowTheLogStartOffset() throws Exception {
+        createLetters("trimmed");
+        post("/admin/topics", "{\"topic_name\":\"trimmed\",\"partitions_count\":1}");
+        http.postKafka(
+                "/topics/trimmed", "text", "{\"records\":[{\"value\":\"a\"},{\"value\":\"b\"},{\"value\":\"c\"}]}");
+        post("/admin/groups/trimmed/reset", "{\"topic\":\"trimmed\",\"to\":\"offset\",\"offset\":0}");
+        set("trimmed", "errors.deadletterqueue.topic.name", "dlq.trimmed");
+        try (Admin admin = Clients.admin(node.bootstrap())) {
+            admin.deleteRecords(Map.of(new TopicPartition("trimmed", 0), RecordsToDelete.beforeOffset(1)))
+                    .all()
+                    .get();
+        }
+
+        JsonObject result = post(
+                        "/admin/groups/trimmed/dead-letters",
+                        "{\"topic\":\"trimmed\",\"partition\":0,\"offsets\":[1],\"advance\":true}")
+                .json();
+
+        assertThat(result.getJsonObject("position").getMap())
+                .containsEntry("before", 0)
+                .containsEntry("after", 2);
     }
 
     private static String command(String... args) {

@@ -25,6 +25,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class SequentialReadsTest {
@@ -86,6 +87,24 @@ class SequentialReadsTest {
     }
 
     @Test
+    void failsIfANewLeaderHasNotReachedTheKnownEnd() {
+        Outcome<InMemoryFetchResult> result = readBelow(20, HIGH_WATERMARK, empty(7, 7));
+
+        assertThat(result.error().reason()).isEqualTo(Reason.OFFSET_NOT_AVAILABLE);
+        assertThat(result.error().message()).startsWith("orders-0 has a new leader");
+    }
+
+    @Test
+    void returnsTheRecordsThatALaggingLeaderAlreadyHas() {
+        assertThat(size(readBelow(30, HIGH_WATERMARK, records()))).isEqualTo(BYTES);
+    }
+
+    @Test
+    void anOpenTransactionBelowTheKnownEndIsNotAnError() {
+        assertThat(size(readBelow(20, LAST_STABLE_OFFSET, empty(20, OFFSET)))).isZero();
+    }
+
+    @Test
     void failsIfTheLocalLogStartOffsetIsUnknown() {
         Outcome<Long> moved = Outcome.refused(Reason.NOT_LEADER, "moved");
 
@@ -109,9 +128,22 @@ class SequentialReadsTest {
                 highWatermark, lastStableOffset, 0, List.of(), new FakeSlice(new byte[bytes]), Optional.empty()));
     }
 
-    /** Reads from a leader that returns exactly these responses to its fetches, including those that only wait. */
     private Outcome<InMemoryFetchResult> read(
             FetchIsolation isolation, Outcome<Long> localStart, List<Outcome<FetchedPartition>> responses) {
+        return run(localStart, responses, reads -> reads.read(PARTITION, OFFSET, 1_000, isolation));
+    }
+
+    private Outcome<InMemoryFetchResult> readBelow(
+            long knownEnd, FetchIsolation isolation, Outcome<FetchedPartition> response) {
+        return run(
+                ALL_LOCAL, List.of(response), reads -> reads.readBelow(PARTITION, OFFSET, knownEnd, 1_000, isolation));
+    }
+
+    /** Reads from a leader that returns exactly these responses to its fetches, including those that only wait. */
+    private Outcome<InMemoryFetchResult> run(
+            Outcome<Long> localStart,
+            List<Outcome<FetchedPartition>> responses,
+            Function<SequentialReads, Future<Outcome<InMemoryFetchResult>>> read) {
         Leader leader = new Leader(localStart, new ArrayDeque<>(responses), clock);
         ClusterView cluster = () -> ClusterState.empty(1).image();
         SequentialReads reads = new SequentialReads(
@@ -119,8 +151,7 @@ class SequentialReadsTest {
                 new RoutedOffsets(leader, cluster, new NoPeers(), 1),
                 5_000);
 
-        Outcome<InMemoryFetchResult> result =
-                reads.read(PARTITION, OFFSET, 1_000, isolation).await();
+        Outcome<InMemoryFetchResult> result = read.apply(reads).await();
 
         assertThat(leader.responses()).as("responses that were not fetched").isEmpty();
         return result;

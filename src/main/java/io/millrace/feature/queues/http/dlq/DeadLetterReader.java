@@ -78,7 +78,7 @@ final class DeadLetterReader {
      * @param gaps offsets without a committed record, such as transaction markers
      * @param next the next offset to read; unchanged at the end of the partition
      */
-    record Chunk(List<DeadLetterRecord> deadLetters, List<Long> gaps, long next, long highWatermark) {}
+    record Chunk(List<DeadLetterRecord> deadLetters, List<Long> gaps, long next) {}
 
     /** The offset range of a partition. Immutable. */
     record Span(long first, long end) {}
@@ -91,15 +91,20 @@ final class DeadLetterReader {
         return Future.all(first, end).map(found -> new Span(first.result(), end.result()));
     }
 
-    /** Reads batches from an offset, up to a size limit. */
-    Future<InMemoryFetchResult> batches(TopicRegistration topic, int partition, long from) {
-        return batches(topic, partition, from, FetchIsolation.HIGH_WATERMARK);
+    /** Reads batches from an offset, up to a size limit. Fails if the leader cannot yet return all of {@code span}. */
+    Future<InMemoryFetchResult> batches(TopicRegistration topic, int partition, long from, Span span) {
+        return batches(topic, partition, from, span, FetchIsolation.HIGH_WATERMARK);
     }
 
     private Future<InMemoryFetchResult> batches(
-            TopicRegistration topic, int partition, long from, FetchIsolation isolation) {
+            TopicRegistration topic, int partition, long from, Span span, FetchIsolation isolation) {
         return new SequentialReads(reads, offsets, REMOTE_WAIT_MS)
-                .read(new PartitionRef(topic.id(), topic.name(), partition, -1), from, READ_BYTES, isolation)
+                .readBelow(
+                        new PartitionRef(topic.id(), topic.name(), partition, -1),
+                        from,
+                        span.end(),
+                        READ_BYTES,
+                        isolation)
                 .map(Problems::valueOf);
     }
 
@@ -148,8 +153,8 @@ final class DeadLetterReader {
     }
 
     /** Reads the next chunk from an offset, skipping records that are not DLQ records. */
-    Future<Chunk> read(TopicRegistration topic, int partition, long from) {
-        return batches(topic, partition, from, FetchIsolation.LAST_STABLE_OFFSET)
+    Future<Chunk> read(TopicRegistration topic, int partition, long from, Span span) {
+        return batches(topic, partition, from, span, FetchIsolation.LAST_STABLE_OFFSET)
                 .compose(found -> runThrottled(() -> {
                     List<DeadLetterRecord> letters = new ArrayList<>();
                     long[] bytes = {0};
@@ -168,7 +173,7 @@ final class DeadLetterReader {
                         return true;
                     });
                     addGap(gaps, expected[0], unpacking.nextOffset());
-                    return new Chunk(letters, gaps, unpacking.nextOffset(), found.highWatermark());
+                    return new Chunk(letters, gaps, unpacking.nextOffset());
                 }));
     }
 

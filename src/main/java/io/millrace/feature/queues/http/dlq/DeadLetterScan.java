@@ -3,8 +3,6 @@ package io.millrace.feature.queues.http.dlq;
 import io.millrace.feature.queues.http.dlq.DeadLetterScanRequests.ScanCaller;
 import io.millrace.filter.RecordFilter;
 import io.millrace.http.AsyncLoop;
-import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRejectedException;
 import io.millrace.http.decoding.DecodedRecord;
 import io.millrace.http.decoding.PayloadDecoder;
 import io.millrace.metadata.TopicRegistration;
@@ -97,7 +95,7 @@ final class DeadLetterScan {
 
     /**
      * Delivers records until none are left, the limit is reached, {@code take} returns false, or the caller stops
-     * waiting. Returns true if none are left.
+     * waiting. Returns true if none are left. After a failed read, another call continues at the same offset.
      */
     Future<Boolean> run(Function<Page, Future<Boolean>> take) {
         return AsyncLoop.whileTrue(() -> step(take)).map(over -> complete);
@@ -140,30 +138,21 @@ final class DeadLetterScan {
 
     private Future<Boolean> part(Bounds known, Function<Page, Future<Boolean>> take) {
         long from = offset;
-        return reads.read(topic, partition, from)
-                .compose(chunk -> {
-                    if (chunk.next() <= from
-                            && chunk.highWatermark() < known.span().end()) {
-                        throw new RequestRejectedException(
-                                ProblemCode.TIMED_OUT,
-                                topic.name() + "-" + partition
-                                        + " has a new leader whose high watermark has not caught up yet. Retry shortly.");
-                    }
-                    return findMatches(chunk, known.resolved());
-                })
-                .compose(meant -> {
-                    left -= meant.deadLetters().size();
-                    offset = meant.next() > from
-                            ? meant.next()
+        return reads.read(topic, partition, from, known.span())
+                .compose(chunk -> findMatches(chunk, known.resolved()))
+                .compose(matches -> {
+                    left -= matches.deadLetters().size();
+                    offset = matches.next() > from
+                            ? matches.next()
                             : known.span().end(); // Otherwise there is nothing to read.
-                    return meant.deadLetters().isEmpty()
+                    return matches.deadLetters().isEmpty()
                             ? Future.succeededFuture(true)
                             : take.apply(new Page(
                                     partition,
                                     known.span().first(),
                                     known.resolved(),
-                                    meant.deadLetters(),
-                                    meant.gaps()));
+                                    matches.deadLetters(),
+                                    matches.gaps()));
                 });
     }
 

@@ -137,7 +137,7 @@ final class DeadLetterViews {
         if (offsets == 0 || !topics.isOfScheduleTopic(topic.name())) {
             return Future.succeededFuture(offsets);
         }
-        return reading.next(() -> reads.read(topic, partition, Math.max(span.first(), resolved.startOffset()))
+        return reading.next(() -> reads.read(topic, partition, Math.max(span.first(), resolved.startOffset()), span)
                 .map(chunk -> offsets
                         - chunk.gaps().stream()
                                 .filter(gap -> gap < span.end() && resolved.isOpen(gap))

@@ -85,7 +85,12 @@ final class GroupDeadLetterResource {
 
     /** The records to send to the DLQ. Immutable by convention. */
     private record WriteRequest(
-            String groupId, TopicRegistration topic, int partition, TreeSet<Long> offsets, boolean advance) {
+            String groupId,
+            TopicRegistration topic,
+            int partition,
+            DeadLetterReader.Span span,
+            TreeSet<Long> offsets,
+            boolean advance) {
         TopicPartition topicPartition() {
             return new TopicPartition(topic.name(), partition);
         }
@@ -126,7 +131,7 @@ final class GroupDeadLetterResource {
                         "None of the offsets is in the log: " + topic.name() + "-" + partition + " has offsets "
                                 + span.first() + " to " + (span.end() - 1) + ".");
             }
-            WriteRequest target = new WriteRequest(groupId, topic, partition, there, body.advance());
+            WriteRequest target = new WriteRequest(groupId, topic, partition, span, there, body.advance());
             DeadLetterMetadata deadLetterMetadata = new DeadLetterMetadata(
                     groupId, target.topicPartition(), topic.id(), DeadLetterReason.NACK, 0, member, error, 0);
             return write(target, offsets, dryRun ? Optional.empty() : Optional.of(deadLetterMetadata), config);
@@ -154,24 +159,25 @@ final class GroupDeadLetterResource {
         Long[] next = {target.offsets().first()};
         return AsyncLoop.whileTrue(() -> {
             long from = next[0];
-            return reads.batches(target.topic(), target.partition(), from).compose(read -> {
-                FetchedRecordExtractor extractor = extract(target, from, read);
-                TreeSet<Long> here = new TreeSet<>();
-                extractor.forEach(record -> {
-                    if (target.offsets().contains(record.offset())) {
-                        here.add(record.offset());
-                    }
-                    return true;
-                });
-                found.addAll(here);
-                Future<Integer> written = metadata.isEmpty() || here.isEmpty()
-                        ? Future.succeededFuture(0)
-                        : deadLetterWriter
-                                .write(metadata.get(), config, read.batches(), here::contains)
-                                .map(Problems::valueOf);
-                next[0] = target.offsets().ceiling(extractor.nextOffset());
-                return written.map(count -> next[0] != null && extractor.nextOffset() > from);
-            });
+            return reads.batches(target.topic(), target.partition(), from, target.span())
+                    .compose(read -> {
+                        FetchedRecordExtractor extractor = extract(target, from, read);
+                        TreeSet<Long> here = new TreeSet<>();
+                        extractor.forEach(record -> {
+                            if (target.offsets().contains(record.offset())) {
+                                here.add(record.offset());
+                            }
+                            return true;
+                        });
+                        found.addAll(here);
+                        Future<Integer> written = metadata.isEmpty() || here.isEmpty()
+                                ? Future.succeededFuture(0)
+                                : deadLetterWriter
+                                        .write(metadata.get(), config, read.batches(), here::contains)
+                                        .map(Problems::valueOf);
+                        next[0] = target.offsets().ceiling(extractor.nextOffset());
+                        return written.map(count -> next[0] != null && extractor.nextOffset() > from);
+                    });
         });
     }
 
@@ -195,7 +201,10 @@ final class GroupDeadLetterResource {
         if (!target.advance()) {
             return Future.succeededFuture(new GroupDlqResult.Committed(before, before));
         }
-        return offsetAfter(target, now < 0 ? target.offsets().first() : now).compose(next -> {
+        // Retention may have deleted the record at the committed offset.
+        long first =
+                now < 0 ? target.offsets().first() : Math.max(now, target.span().first());
+        return offsetAfter(target, first).compose(next -> {
             SkipRecords skip = new SkipRecords(target.groupId(), target.topic().id(), target.topicPartition(), next);
             return (dryRun || next <= now
                             ? Future.<Void>succeededFuture()
@@ -210,7 +219,7 @@ final class GroupDeadLetterResource {
         long[] next = {first};
         return AsyncLoop.whileTrue(() -> {
                     long from = next[0];
-                    return reads.batches(target.topic(), target.partition(), from)
+                    return reads.batches(target.topic(), target.partition(), from, target.span())
                             .map(read -> {
                                 boolean[] stopped = {false};
                                 FetchedRecordExtractor extractor = extract(target, from, read);

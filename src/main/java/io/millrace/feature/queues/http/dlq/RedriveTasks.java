@@ -4,7 +4,6 @@ import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
 import io.millrace.coordinator.runtime.CoordinatorLookup;
 import io.millrace.feature.queues.http.dlq.DeadLetterScanRequests.ScanCaller;
-import io.millrace.filter.RecordFilter;
 import io.millrace.http.AsyncLoop;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
@@ -15,11 +14,12 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -34,6 +34,13 @@ final class RedriveTasks {
     private static final Logger log = LoggerFactory.getLogger(RedriveTasks.class);
     private static final long CHECK_INTERVAL_MS = 2_000;
     private static final int MAX_CHUNK_RECORDS = 500;
+    private static final Set<ProblemCode> RETRIABLE = EnumSet.of(
+            ProblemCode.NO_LEADER,
+            ProblemCode.NO_COORDINATOR,
+            ProblemCode.NODE_NOT_AVAILABLE,
+            ProblemCode.NOT_READY,
+            ProblemCode.RETRIABLE,
+            ProblemCode.TIMED_OUT);
 
     private final Vertx vertx;
     private final Context context;
@@ -47,7 +54,11 @@ final class RedriveTasks {
     private final DeadLetterReader reads;
     private final DeadLetterLedger ledger;
     private final Redrive redrive;
-    private final Map<TopicId, RedriveTask> running = new HashMap<>();
+    private final Map<TopicId, Run> running = new HashMap<>();
+    /** Count the writes of final states. Until such a write completes, the store still has the task as running. */
+    private long endsStarted;
+
+    private long endsFinished;
 
     RedriveTasks(
             Vertx vertx,
@@ -95,109 +106,126 @@ final class RedriveTasks {
             running.clear(); // A running task notices this before its next chunk.
             return;
         }
+        long endsBeforeRead = endsFinished;
         taskStore
                 .all()
                 .onSuccess(tasks -> tasks.forEach((topic, task) -> {
-                    if (task.isRunning() && !running.containsKey(topic.id())) {
+                    if (task.isRunning() && !running.containsKey(topic.id()) && endsStarted == endsBeforeRead) {
                         log.info(
                                 "Resuming the redrive of {} on this broker after {} records",
                                 topic.name(),
                                 task.redriven());
-                        run(topic, task);
+                        Run run = new Run(topic, task);
+                        running.put(topic.id(), run);
+                        execute(run);
                     }
                 }));
     }
 
     /** Returns a topic's latest redrive task, running or not. */
     Future<Optional<RedriveTask>> latest(TopicRegistration topic) {
-        RedriveTask here = running.get(topic.id());
-        return here != null
-                ? Future.succeededFuture(Optional.of(here))
+        Run run = running.get(topic.id());
+        return run != null
+                ? Future.succeededFuture(Optional.of(run.task.progress(0, 0, run.retryReason)))
                 : taskStore.all().map(tasks -> Optional.ofNullable(tasks.get(topic)));
     }
 
     Future<RedriveTask> begin(TopicRegistration topic, RedriveTask task) {
-        if (running.containsKey(topic.id())) {
+        Run run = new Run(topic, task);
+        if (running.putIfAbsent(topic.id(), run) != null) {
             throw new RequestRejectedException(
                     ProblemCode.ILLEGAL_STATE,
                     "A redrive of " + topic.name()
                             + " is already in progress. Wait for it to finish, or cancel it with DELETE.");
         }
-        running.put(topic.id(), task);
         return taskStore
                 .write(topic, task)
-                .onFailure(unknown -> running.remove(topic.id()))
-                .map(kept -> {
-                    run(topic, task);
+                .onFailure(failure -> running.remove(topic.id(), run))
+                .map(stored -> {
+                    execute(run);
                     return task;
                 });
     }
 
+    /** Also cancels a stored task that this broker has not resumed yet. */
     Future<Optional<RedriveTask>> cancel(TopicRegistration topic) {
-        RedriveTask task = running.remove(topic.id());
-        if (task == null) {
-            return latest(topic);
-        }
-        RedriveTask cancelled = task.end("cancelled", "", clock.getAsLong());
-        return taskStore.write(topic, cancelled).map(kept -> Optional.of(cancelled));
+        return latest(topic).compose(found -> {
+            Run run = running.remove(topic.id());
+            Optional<RedriveTask> task = run == null ? found : Optional.of(run.task);
+            if (task.isEmpty() || !task.get().isRunning()) {
+                return Future.succeededFuture(task);
+            }
+            RedriveTask cancelled = task.get().end("cancelled", "", clock.getAsLong());
+            return storeEnd(topic, cancelled).map(stored -> Optional.of(cancelled));
+        });
     }
 
-    private void run(TopicRegistration topic, RedriveTask task) {
-        running.put(topic.id(), task);
-        DeadLetterSelection choice = task.selection();
-        vertx.executeBlocking(choice::compiled)
-                .compose(filter -> walk(topic, task, choice, filter))
-                .onComplete(done -> end(topic, "done", ""), broken -> {
-                    log.warn("The redrive of {} failed", topic.name(), broken);
-                    end(topic, "failed", String.valueOf(broken.getMessage()));
+    private boolean isActive(Run run) {
+        return run.equals(running.get(run.topic.id())) && isHere();
+    }
+
+    private void execute(Run run) {
+        DeadLetterSelection selection = run.task.selection();
+        vertx.executeBlocking(selection::compiled)
+                .map(filter -> new DeadLetterScan(
+                        reads, ledger, run.topic, selection, filter, run.task.beganMs(), ScanCaller.withoutDeadline()))
+                .compose(scan -> AsyncLoop.whileTrue(() -> scanOrWait(run, scan)))
+                .onComplete(done -> end(run, "done", ""), failure -> {
+                    log.warn("The redrive of {} failed", run.topic.name(), failure);
+                    end(run, "failed", String.valueOf(failure.getMessage()));
                 });
     }
 
-    private Future<Void> walk(
-            TopicRegistration topic, RedriveTask task, DeadLetterSelection choice, RecordFilter filter) {
-        return new DeadLetterScan(reads, ledger, topic, choice, filter, task.beganMs(), ScanCaller.withoutDeadline())
-                .run(found -> inParts(topic, found))
-                .mapEmpty();
+    /**
+     * Returns whether the scan must be continued. Only reads are retried: repeating a chunk whose records could not be
+     * marked as resolved would write copies without end.
+     */
+    private Future<Boolean> scanOrWait(Run run, DeadLetterScan scan) {
+        return scan.run(page -> redrivePage(run, page)).map(false).recover(failure -> {
+            if (run.writing
+                    || !(failure instanceof RequestRejectedException rejected)
+                    || !RETRIABLE.contains(rejected.problem().code())) {
+                return Future.failedFuture(failure);
+            }
+            run.retryReason = "Retrying: " + failure.getMessage();
+            return vertx.timer(CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS).map(due -> isActive(run));
+        });
     }
 
-    private Future<Boolean> inParts(TopicRegistration topic, DeadLetterScan.Page found) {
+    private Future<Boolean> redrivePage(Run run, DeadLetterScan.Page page) {
+        run.retryReason = "";
+        run.writing = true;
         int[] next = {0};
-        return AsyncLoop.whileTrue(() -> running.containsKey(topic.id())
-                                && isHere()
-                                && next[0] < found.deadLetters().size()
-                        ? part(topic, found, next[0]).map(to -> {
-                            next[0] = to;
-                            return true;
-                        })
-                        : Future.succeededFuture(false))
-                .map(over -> next[0] >= found.deadLetters().size());
+        return AsyncLoop.whileTrue(() ->
+                        isActive(run) && next[0] < page.deadLetters().size()
+                                ? redriveChunk(run, page, next[0]).map(to -> {
+                                    next[0] = to;
+                                    return true;
+                                })
+                                : Future.succeededFuture(false))
+                .map(ended -> {
+                    run.writing = false;
+                    return next[0] >= page.deadLetters().size();
+                });
     }
 
     /** Redrives one chunk at the task's rate, and returns where the next one starts. */
-    private Future<Integer> part(TopicRegistration topic, DeadLetterScan.Page found, int from) {
-        RedriveTask task = Objects.requireNonNull(running.get(topic.id()));
-        int most = Math.min(MAX_CHUNK_RECORDS, Math.max(1, task.ratePerSecond() / 2));
-        int to = Math.min(found.deadLetters().size(), from + most);
-        List<DeadLetterRecord> part = found.deadLetters().subList(from, to);
-        long pauseMs = Math.max(1, part.size() * 1_000L / task.ratePerSecond());
+    private Future<Integer> redriveChunk(Run run, DeadLetterScan.Page page, int from) {
+        int rate = run.task.ratePerSecond();
+        int to = Math.min(page.deadLetters().size(), from + Math.min(MAX_CHUNK_RECORDS, Math.max(1, rate / 2)));
+        List<DeadLetterRecord> chunk = page.deadLetters().subList(from, to);
+        long pauseMs = Math.max(1, chunk.size() * 1_000L / rate);
         Future<Void> paced = vertx.timer(pauseMs, TimeUnit.MILLISECONDS).mapEmpty();
-        return redriveAndResolve(topic, found, part, task.to())
-                .compose(tally -> {
-                    RedriveTask now = running.get(topic.id());
-                    if (now == null) {
-                        return Future.succeededFuture();
-                    }
-                    String trouble =
-                            tally.failures().isEmpty() ? "" : tally.failures().get(0);
-                    RedriveTask next = now.progress(
-                            tally.redriven().size(),
-                            part.size() - tally.redriven().size(),
-                            trouble);
-                    running.put(topic.id(), next);
-                    return taskStore.write(topic, next);
+        return redriveAndResolve(run.topic, page, chunk, run.task.to())
+                .compose(result -> {
+                    int redriven = result.redriven().size();
+                    String error =
+                            result.failures().isEmpty() ? "" : result.failures().get(0);
+                    run.task = run.task.progress(redriven, chunk.size() - redriven, error);
+                    return isActive(run) ? taskStore.write(run.topic, run.task) : Future.succeededFuture();
                 })
-                .compose(kept -> paced)
-                .map(later -> to);
+                .compose(stored -> paced)
+                .map(to);
     }
 
     /** Redrives records of one partition, and only then marks the successful ones as resolved. */
@@ -213,13 +241,37 @@ final class RedriveTasks {
         });
     }
 
-    private void end(TopicRegistration topic, String how, String why) {
-        RedriveTask task = running.remove(topic.id());
-        if (task != null && isHere() && cluster.image().topic(topic.id()).isPresent()) {
-            taskStore
-                    .write(topic, task.end(how, why, clock.getAsLong()))
-                    .onFailure(unknown ->
-                            log.warn("Failed to store the final state of the redrive of {}", topic.name(), unknown));
+    private void end(Run run, String state, String message) {
+        TopicRegistration topic = run.topic;
+        if (running.remove(topic.id(), run)
+                && isHere()
+                && cluster.image().topic(topic.id()).isPresent()) {
+            storeEnd(topic, run.task.end(state, message, clock.getAsLong()))
+                    .onFailure(failure ->
+                            log.warn("Failed to store the final state of the redrive of {}", topic.name(), failure));
+        }
+    }
+
+    private Future<Void> storeEnd(TopicRegistration topic, RedriveTask ended) {
+        endsStarted++;
+        return taskStore.write(topic, ended).onComplete(result -> endsFinished++);
+    }
+
+    /**
+     * One execution of a task. It is compared by identity, so that a cancelled execution does not continue when the next
+     * task of its topic begins.
+     */
+    private static final class Run {
+        final TopicRegistration topic;
+        RedriveTask task;
+        /** Whether records are being redriven, rather than read. */
+        boolean writing;
+
+        String retryReason = "";
+
+        Run(TopicRegistration topic, RedriveTask task) {
+            this.topic = topic;
+            this.task = task;
         }
     }
 }
