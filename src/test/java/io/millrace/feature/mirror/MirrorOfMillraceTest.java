@@ -180,6 +180,13 @@ class MirrorOfMillraceTest {
             east.http().produceNumbers("orders", 10, 13); // Never seen in the west.
             west.http().produceNumbers("orders", 100, 105);
             assertThat(planToReverse(east, west).getLong("cut")).isEqualTo(3);
+            HttpProbe.Answer wrongDirection = west.http()
+                    .post(
+                            "/admin/mirrors?dry_run",
+                            "{\"name\":\"back\",\"existing\":true,\"topics\":[\"orders\"],\"source\":{\"bootstrap.servers\":\"%s\"}}"
+                                    .formatted(east.bootstrap()));
+            assertThat(wrongDirection.status()).isEqualTo(409);
+            assertThat(wrongDirection.body()).contains("orders-0 was written to here from offset 10");
             link(east, west, true);
             awaitEnd(east, 15);
 

@@ -107,11 +107,7 @@ public final class Comparisons {
                 .filter(key -> !Objects.equals(here.get(key), source.get(key)))
                 .map(key -> {
                     String both = "%s: %s is %s here and %s at the source."
-                            .formatted(
-                                    subject,
-                                    key,
-                                    here.getOrDefault(key, "not set"),
-                                    source.getOrDefault(key, "not set"));
+                            .formatted(subject, key, displayValue(here.get(key)), displayValue(source.get(key)));
                     return required.contains(key) && !reasons.containsKey(key)
                             ? Difference.different(Check.CONFIGS, both)
                             : Difference.warning(Check.CONFIGS, (both + " " + reasons.getOrDefault(key, "")).strip());
@@ -169,5 +165,12 @@ public final class Comparisons {
                         : Difference.warning(
                                 Check.ACLS, "An ACL exists only %s: %s.".formatted(direction.target, acl)));
         return Stream.concat(missing, extra).toList();
+    }
+
+    private static String displayValue(@Nullable String config) {
+        if (config == null) {
+            return "not set";
+        }
+        return config.isEmpty() ? "empty" : config;
     }
 }

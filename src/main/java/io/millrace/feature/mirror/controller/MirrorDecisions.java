@@ -231,12 +231,14 @@ public final class MirrorDecisions {
             return image.mirrors().sourceOf(topic.id()).isPresent()
                     ? Optional.empty()
                     : Optional.of(
-                            "it is already a writable topic in this cluster. Use 'millrace mirror reverse' to make it a"
-                                    + " mirror topic.");
+                            "it is already a writable topic in this cluster. After a failover to the source, use 'millrace mirror"
+                                    + " reverse'. To migrate again after a rollback, delete the topic and its link here first.");
         }
         return Optional.ofNullable(image.mirrors().topics().get(topic.id()))
                 .filter(known -> known.link().equals(link))
-                .map(known -> "it was deleted in this cluster, and the same link does not recreate it.");
+                .map(
+                        known ->
+                                "it was deleted in this cluster, and the same link does not recreate it. Use a new link to mirror it again.");
     }
 
     private Outcome<List<MetadataChange>> mirror(ClusterState state, String link, SourceTopic topic, boolean existing) {

@@ -133,14 +133,16 @@ public final class MirrorResource {
         requireAddress(wanted);
         Future<LinkPlans.AclsAndQuotas> limits =
                 mapSourceErrors(() -> mirrors.plans().fetchAclsAndQuotas(wanted, body.rules(), body.quotas()));
-        Future<LinkPlan> plan = limits.compose(found ->
-                mapSourceErrors(() -> mirrors.plans().plan(wanted, existing)).map(topics -> describe(topics, found)));
+        Future<LinkPlan> plan = limits.compose(
+                        found -> mapSourceErrors(() -> mirrors.plans().plan(wanted, existing))
+                                .map(topics -> describe(topics, found)))
+                .compose(planned -> existing ? verifyReverse(request).map(planned) : Future.succeededFuture(planned));
         if (request.dryRun()) {
             return plan;
         }
         rejectIfReadOnly(request);
         // The link is created last, so its existence implies that all other steps succeeded.
-        return plan.compose(planned -> (existing ? prepareReverse(request) : Future.<Void>succeededFuture())
+        return plan.compose(planned -> (existing ? rewindGroups(request) : Future.<Void>succeededFuture())
                 .compose(prepared -> mirrors.importAclsAndQuotas(limits.result()))
                 .map(Problems::valueOf)
                 .map(imported -> body.rules()
@@ -160,21 +162,24 @@ public final class MirrorResource {
         }
     }
 
-    private Future<Void> prepareReverse(ApiRequest request) {
-        return reports.run(VERIFY_SHARED, request)
-                .compose(shared -> {
-                    NodeReports.requireClean(
-                            shared,
-                            "Nothing was changed, because the records before the failover could not be verified as"
-                                    + " identical. Exclude each topic whose records differ, or back it up and delete it from this"
-                                    + " cluster:");
-                    return reports.run(REWIND_GROUPS, request);
-                })
-                .map(rewound -> {
-                    NodeReports.requireClean(
-                            rewound, "No topic was changed, because not all committed offsets could be replaced:");
-                    return null;
-                });
+    /** Part of the plan, whose count of truncated records holds only if this passes. */
+    private Future<Void> verifyReverse(ApiRequest request) {
+        return reports.run(VERIFY_SHARED, request).map(shared -> {
+            NodeReports.requireClean(
+                    shared,
+                    "Nothing was changed, because the logs here could not be verified as a copy of those at the new"
+                            + " source. Exclude each topic that differs, or back it up and delete it from this cluster:",
+                    " ");
+            return null;
+        });
+    }
+
+    private Future<Void> rewindGroups(ApiRequest request) {
+        return reports.run(REWIND_GROUPS, request).map(rewound -> {
+            NodeReports.requireClean(
+                    rewound, "No topic was changed, because not all committed offsets could be replaced:", " ");
+            return null;
+        });
     }
 
     /** The body contains the fields to change. New source configs are tested before they are stored. */

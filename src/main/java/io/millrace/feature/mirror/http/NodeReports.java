@@ -57,17 +57,16 @@ final class NodeReports {
         });
     }
 
-    /** Rejects the request if the report has a difference or an unknown. */
-    static void requireClean(Report report, String heading) {
-
+    /** Rejects the request if the report has a difference or an unknown, each of which follows a separator. */
+    static void requireClean(Report report, String heading, String separator) {
         List<Difference> blocking =
                 report.differences().stream().filter(Difference::blocks).toList();
         if (!blocking.isEmpty()) {
             String named = blocking.stream()
                     .limit(MAX_NAMED)
-                    .map(difference -> "\n  " + difference)
+                    .map(difference -> separator + difference)
                     .collect(Collectors.joining());
-            String more = blocking.size() > MAX_NAMED ? "\n  and more" : "";
+            String more = blocking.size() > MAX_NAMED ? separator + "and more" : "";
             throw new RequestRejectedException(ProblemCode.ILLEGAL_STATE, heading + named + more);
         }
     }

@@ -145,7 +145,7 @@ final class Promotion {
                             .compose(last -> {
                                 rejectIfLagging(last);
                                 rejectIfSourceWritten(last.writtenSince(first));
-                                NodeReports.requireClean(report, "Not ready for the cut-over:");
+                                NodeReports.requireClean(report, "Not ready for the cut-over:", "\n  ");
                                 if (!last.topics().equals(first.topics())) {
                                     throw new RequestRejectedException(
                                             ProblemCode.ILLEGAL_STATE,

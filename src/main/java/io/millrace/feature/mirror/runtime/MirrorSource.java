@@ -69,6 +69,9 @@ public interface MirrorSource {
     /** The log start offsets of partitions. */
     Future<Map<TopicPartition, Long>> logStartOffsets(List<TopicPartition> partitions);
 
+    /** The current leader epochs of partitions. A source that does not report them returns none. */
+    Future<Map<TopicPartition, Integer>> leaderEpochs(List<TopicPartition> partitions);
+
     /** Checksums of the records in a range of each partition. Partitions that could not be read in time are missing. */
     Future<Map<TopicPartition, List<RecordChecksum>>> checksums(Map<TopicPartition, OffsetRange> ranges);
 

@@ -18,7 +18,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The steps that each broker runs before this cluster's topics become mirrors of the cluster that took over. Both steps
@@ -42,7 +44,10 @@ public final class ReversePreparation {
         this.groups = groups;
     }
 
-    /** Leader epochs show where two logs diverge. This checks that the records before that point are in fact the same. */
+    /**
+     * Leader epochs show where two logs diverge. This checks that the source can do so, and that the records before that
+     * point are in fact the same.
+     */
     public Future<Report> verifySharedRecords(MirrorLink link) {
         return withDivergence(link, (source, diverging) -> {
             List<HostedPartition> partitions = led.of(diverging.keySet().stream()
@@ -50,25 +55,47 @@ public final class ReversePreparation {
                     .distinct()
                     .flatMap(topic -> cluster.image().topic(topic).stream())
                     .toList());
-            return source.logStartOffsets(partitions.stream()
-                            .map(HostedPartition::topicPartition)
-                            .toList())
-                    .compose(starts -> {
-                        Map<HostedPartition, OffsetRange> ranges = new HashMap<>();
-                        Map<TopicPartition, OffsetRange> named = new HashMap<>();
-                        for (HostedPartition hosted : partitions) {
-                            TopicPartition partition = hosted.topicPartition();
-                            OffsetRange range = LedPartitions.tail(
-                                    hosted,
-                                    starts.getOrDefault(partition, 0L),
-                                    Objects.requireNonNull(diverging.get(partition))
-                                            .start());
-                            ranges.put(hosted, range);
-                            named.put(partition, range);
-                        }
-                        return source.checksums(named).compose(checksums -> led.compare(ranges, checksums));
-                    });
+            return source.leaderEpochs(topicPartitions(partitions)).compose(epochs -> {
+                List<Difference> newer = partitions.stream()
+                        .flatMap(hosted -> newerRecords(hosted, epochs.get(hosted.topicPartition())).stream())
+                        .toList();
+                return newer.isEmpty() ? compareShared(source, partitions, diverging) : Future.succeededFuture(newer);
+            });
         });
+    }
+
+    /** A source cannot tell where a log diverges whose last record has a later leader epoch than its own. */
+    private static Optional<Difference> newerRecords(HostedPartition hosted, @Nullable Integer sourceEpoch) {
+        return Optional.ofNullable(sourceEpoch)
+                .flatMap(hosted.log()::endOffsetForEpoch)
+                .map(end -> Math.max(end.endOffsetExclusive(), hosted.snapshot().logStartOffset()))
+                .filter(first -> first < LedPartitions.end(hosted))
+                .map(first -> Difference.different(
+                        Check.RECORDS,
+                        hosted.topicPartition() + " was written to here from offset " + first
+                                + " in a leader epoch that the source has not reached, as happens after a cut-over."));
+    }
+
+    private Future<List<Difference>> compareShared(
+            MirrorSource source, List<HostedPartition> partitions, Map<TopicPartition, OffsetRange> diverging) {
+        return source.logStartOffsets(topicPartitions(partitions)).compose(starts -> {
+            Map<HostedPartition, OffsetRange> ranges = new HashMap<>();
+            Map<TopicPartition, OffsetRange> named = new HashMap<>();
+            for (HostedPartition hosted : partitions) {
+                TopicPartition partition = hosted.topicPartition();
+                OffsetRange range = LedPartitions.tail(
+                        hosted,
+                        starts.getOrDefault(partition, 0L),
+                        Objects.requireNonNull(diverging.get(partition)).start());
+                ranges.put(hosted, range);
+                named.put(partition, range);
+            }
+            return source.checksums(named).compose(checksums -> led.compare(ranges, checksums));
+        });
+    }
+
+    private static List<TopicPartition> topicPartitions(List<HostedPartition> partitions) {
+        return partitions.stream().map(HostedPartition::topicPartition).toList();
     }
 
     /**

@@ -125,6 +125,11 @@ final class KafkaSource implements MirrorSource {
     }
 
     @Override
+    public Future<Map<TopicPartition, Integer>> leaderEpochs(List<TopicPartition> partitions) {
+        return admin.leaderEpochs(partitions);
+    }
+
+    @Override
     public Future<Map<TopicPartition, List<RecordChecksum>>> checksums(Map<TopicPartition, OffsetRange> ranges) {
         return admin.checksums(ranges);
     }

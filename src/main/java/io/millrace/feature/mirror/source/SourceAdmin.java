@@ -352,6 +352,16 @@ final class SourceAdmin {
         });
     }
 
+    Future<Map<TopicPartition, Integer>> leaderEpochs(Collection<TopicPartition> partitions) {
+        return listOffsets(partitions, OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED)
+                .map(found -> {
+                    Map<TopicPartition, Integer> epochs = new HashMap<>();
+                    found.forEach((partition, listed) ->
+                            listed.leaderEpoch().ifPresent(epoch -> epochs.put(fromKafka(partition), epoch)));
+                    return epochs;
+                });
+    }
+
     private Future<Map<org.apache.kafka.common.TopicPartition, ListOffsetsResultInfo>> listOffsets(
             Collection<TopicPartition> partitions, OffsetSpec spec, IsolationLevel isolation) {
         Map<org.apache.kafka.common.TopicPartition, OffsetSpec> wanted = new HashMap<>();

@@ -239,6 +239,29 @@ class MigrationVerificationTest {
     }
 
     @Test
+    void migratesAgainAfterARollbackButDoesNotReverse() throws Exception {
+        try (TwoClusters both = new TwoClusters(dir)) {
+            both.east.http().produceNumbers("orders", 0, 10);
+            both.migrate("");
+            run(both.west, "mirror failover --all -y").succeeds();
+            send(both.west, 0, "same");
+            send(both.east, 0, "same", "only east"); // As after 'mirror back': equal records in another leader epoch.
+
+            run(both.west, "mirror reverse back -y --from " + both.east.bootstrap())
+                    .fails("Nothing was changed", "orders-0 was written to here from offset 10");
+            send(both.west, 0, "still writable");
+
+            both.westAdmin.deleteTopics(List.of("orders")).all().get();
+            run(both.west, "mirror delete migration -y").succeeds();
+            both.migrate("");
+            run(both.west, "migrate --verify").succeeds("no differences");
+            assertThat(CommittedReader.read(both.west.bootstrap(), "orders", 1))
+                    .hasSize(12)
+                    .endsWith("same", "only east");
+        }
+    }
+
+    @Test
     void agreesWithTheNewSourceAfterBothSidesAddedAPartition() throws Exception {
         try (TwoClusters both = new TwoClusters(dir)) {
             both.east.http().produceNumbers("orders", 0, 10);
