@@ -669,6 +669,7 @@
                     <exclude>META-INF/DEPENDENCIES</exclude>
                     <exclude>LICENSE</exclude>
                     <exclude>NOTICE</exclude>
+                    <exclude>THIRD-PARTY.txt</exclude>
                   </excludes>
                 </filter>
               </filters>
@@ -676,6 +677,10 @@
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
                   <resource>META-INF/io.netty.versions.properties</resource>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>META-INF/LICENSE</resource>
+                  <file>${project.basedir}/LICENSE</file>
                 </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>io.millrace.Main</mainClass>
@@ -1003,7 +1008,7 @@
                 </goals>
                 <configuration>
                   <includeScope>runtime</includeScope>
-                  <includes>**/*LICENSE*,**/*NOTICE*,**/COPYING*,**/license/**,**/licenses/**</includes>
+                  <includes>**/*LICENSE*,**/*NOTICE*,THIRD-PARTY.txt,**/COPYING*,**/license/**,**/licenses/**</includes>
                   <excludes>**/*.class</excludes>
                   <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
                   <outputDirectory>${millrace.notices.directory}</outputDirectory>

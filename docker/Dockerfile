@@ -5,7 +5,7 @@ WORKDIR /build
 COPY docker/kafka-tools.xml docker/
 RUN mvn -q -B -ntp -f docker/kafka-tools.xml org.apache.maven.plugins:maven-dependency-plugin:3.9.0:copy-dependencies \
     -DincludeScope=runtime -DoutputDirectory=/build/kafka-tools
-COPY pom.xml ./
+COPY pom.xml LICENSE ./
 COPY .mvn .mvn
 COPY src/main src/main
 RUN mvn -q -B -ntp -DskipTests -Dmaven.test.skip=true -Dquick -Pnotices package

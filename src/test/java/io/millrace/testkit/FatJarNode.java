@@ -17,7 +17,7 @@ public final class FatJarNode implements TestBroker {
     static final List<String> JVM_OPTIONS =
             List.of("-Xmx256m", "-XX:MaxDirectMemorySize=128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
 
-    static final Path JAR = Path.of(System.getProperty("millrace.it.jar", "target/millrace.jar"))
+    public static final Path JAR = Path.of(System.getProperty("millrace.it.jar", "target/millrace.jar"))
             .toAbsolutePath();
     private static final Duration READY_PATIENCE = Duration.ofMinutes(10);
 
