@@ -4,24 +4,28 @@ import io.millrace.cli.client.Topics;
 import io.millrace.metadata.ElectionState;
 import io.millrace.metadata.PartitionRegistration;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** Converts what the Kafka protocol reports about partitions into the input of the controller's rules. Stateless. */
 final class DescribedPartitions {
+    /** Each topic's response has all of its configs. */
+    private static final int TOPICS_PER_REQUEST = 1_000;
+
     private DescribedPartitions() {}
 
     /** Returns the partitions of all topics that the user may describe, including internal ones, sorted by topic. */
@@ -40,20 +44,40 @@ final class DescribedPartitions {
             throws InterruptedException, ExecutionException {
         Map<TopicPartition, PartitionRegistration> partitions = all(topics);
         partitions.values().removeIf(partition -> !partition.replicas().contains(node));
-        List<ConfigResource> resources = partitions.keySet().stream()
-                .map(TopicPartition::topic)
-                .distinct()
-                .map(Topics::resource)
-                .toList();
-        Set<String> views = topics.admin().describeConfigs(resources).all().get().entrySet().stream()
-                .filter(topic -> Optional.ofNullable(topic.getValue().get("view.of"))
-                        .map(ConfigEntry::value)
-                        .filter(source -> !source.isEmpty())
-                        .isPresent())
-                .map(topic -> topic.getKey().name())
-                .collect(Collectors.toSet());
+        Set<String> views = views(topics, partitions.keySet().stream().map(TopicPartition::topic), true);
         partitions.keySet().removeIf(partition -> views.contains(partition.topic()));
         return partitions;
+    }
+
+    /** Returns which of the topics are views. One whose configs the user may not describe counts as a topic. */
+    static Set<String> knownViews(Topics topics, Stream<String> names) throws InterruptedException, ExecutionException {
+        return views(topics, names, false);
+    }
+
+    private static Set<String> views(Topics topics, Stream<String> names, boolean requirePermission)
+            throws InterruptedException, ExecutionException {
+        List<ConfigResource> resources = names.distinct().map(Topics::resource).toList();
+        Set<String> views = new HashSet<>();
+        for (int from = 0; from < resources.size(); from += TOPICS_PER_REQUEST) {
+            List<ConfigResource> batch = resources.subList(from, Math.min(resources.size(), from + TOPICS_PER_REQUEST));
+            for (var topic : topics.admin().describeConfigs(batch).values().entrySet()) {
+                try {
+                    ConfigEntry source = topic.getValue().get().get("view.of");
+                    if (source != null
+                            && source.value() != null
+                            && !source.value().isEmpty()) {
+                        views.add(topic.getKey().name());
+                    }
+                } catch (ExecutionException failed) {
+                    boolean unknown = failed.getCause() instanceof UnknownTopicOrPartitionException
+                            || (!requirePermission && failed.getCause() instanceof AuthorizationException);
+                    if (!unknown) {
+                        throw failed;
+                    }
+                }
+            }
+        }
+        return views;
     }
 
     /** Omits the topics that have been deleted. */

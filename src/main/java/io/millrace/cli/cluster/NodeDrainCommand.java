@@ -22,6 +22,7 @@ import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigResource;
 import picocli.CommandLine.Command;
@@ -162,15 +163,26 @@ final class NodeDrainCommand implements Callable<Integer> {
                 .listTopics(new ListTopicsOptions().listInternal(true))
                 .names()
                 .get();
+        Collection<TopicDescription> described = topics.describeExisting(names).values();
+        Set<String> views = DescribedPartitions.knownViews(
+                topics, described.stream().filter(this::hasReplica).map(TopicDescription::name));
         return new ReplicaDrainPlan(
                 node,
-                topics.describeExisting(names).values(),
+                described.stream()
+                        .filter(topic -> !views.contains(topic.name()))
+                        .toList(),
                 DescribedBrokers.planner(topics.admin(), nodes, node, console),
                 topics.admin()
                         .listPartitionReassignments()
                         .reassignments()
                         .get()
                         .keySet());
+    }
+
+    private boolean hasReplica(TopicDescription topic) {
+        return topic.partitions().stream()
+                .flatMap(partition -> partition.replicas().stream())
+                .anyMatch(replica -> replica.id() == node);
     }
 
     private static List<String> plan(String moving, ReplicaDrainPlan replicas) {

@@ -78,6 +78,10 @@ final class PartitionElectCommand implements Callable<Integer> {
                 offline.values().removeIf(PartitionRegistration::hasLeader);
                 if (chosen != null) {
                     offline.keySet().retainAll(chosen);
+                } else {
+                    Set<String> views = DescribedPartitions.knownViews(
+                            topics, offline.keySet().stream().map(TopicPartition::topic));
+                    offline.keySet().removeIf(partition -> views.contains(partition.topic()));
                 }
                 List<String> plan = new ArrayList<>();
                 plan.add("An unclean leader election for " + which

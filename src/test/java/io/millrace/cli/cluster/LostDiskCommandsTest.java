@@ -6,6 +6,7 @@ import io.millrace.cli.terminal.CapturedConsole;
 import io.millrace.log.file.DeletionQueue;
 import io.millrace.server.ThreeHttpNodes;
 import io.millrace.testkit.Await;
+import io.millrace.testkit.RequiresFeature;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +76,29 @@ class LostDiskCommandsTest {
             assertThat(command.get()).as(console::err).isZero();
             assertThat(console.err()).contains("broker 3 has lost records");
             assertThat(dir.resolve("3/orders-0/00000000000000000000.log")).isNotEmptyFile();
+        }
+    }
+
+    @Test
+    @RequiresFeature("views")
+    void leavesViewsOutOfThePlansForADeadBroker(@TempDir Path dir) throws Exception {
+        try (ThreeHttpNodes nodes = new ThreeHttpNodes(dir);
+                Admin admin = Admin.create(Map.<String, Object>of("bootstrap.servers", nodes.bootstrap()))) {
+            admin.createTopics(List.of(
+                            new NewTopic("orders", Map.of(0, List.of(3, 2)))
+                                    .configs(Map.of("min.insync.replicas", "1")),
+                            new NewTopic("single", Map.of(0, List.of(3)))))
+                    .all()
+                    .get();
+            run(nodes, 0, "topic create orders-view -c view.of=orders");
+            run(nodes, 0, "topic create single-view -c view.of=single");
+            nodes.stop(3);
+            awaitOutput(nodes, "broker drain 3", "is down. Replicas to rebuild on other brokers: 1 partition");
+
+            assertThat(run(nodes, 0, "broker drain 3 -y")).doesNotContain("-view");
+            CapturedConsole election = new CapturedConsole("");
+            run(nodes, election, "partition elect --unclean");
+            assertThat(election.err()).contains("single-0").doesNotContain("-view");
         }
     }
 
