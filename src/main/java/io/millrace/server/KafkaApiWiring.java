@@ -69,7 +69,7 @@ final class KafkaApiWiring {
         StreamsApis.addTo(apis, services.groups(), services.topics());
         TransactionApis.addTo(
                 apis, services.transactions(), services.producerIds(), services.transactionOwners()::recordOwner);
-        warnIfNoSuperUser();
+        warnAboutAccessControl();
         AclAuthorizer access = services.access();
         AccessApis.addTo(apis, new AccessService(services.metadata(), cluster, access));
         TokenApis.addTo(apis, tokens(clock));
@@ -85,12 +85,16 @@ final class KafkaApiWiring {
         return new TokenService(services.metadata(), cluster, tokens, TokenSecrets.of(tokens.secretKey()), clock);
     }
 
-    /** Without a super user, no principal could create the first ACL. */
-    private void warnIfNoSuperUser() {
-        boolean ruled = !cluster.image().security().acls().byPattern().isEmpty();
-        if (config.aclsEnabled() && config.superUsers().isEmpty() && !config.allowEveryoneIfNoAcl() && !ruled) {
+    private void warnAboutAccessControl() {
+        boolean hasAcls = !cluster.image().security().acls().byPattern().isEmpty();
+        if (config.aclsEnabled() && config.superUsers().isEmpty() && !config.allowEveryoneIfNoAcl() && !hasAcls) {
             log.warn("ACLs are enabled, but no ACLs or super users exist, so all requests will be denied. Only a"
                     + " super user can create the first ACL. Set super.users=User:NAME and restart the broker.");
+        } else if (!config.aclsEnabled() && (hasAcls || !config.superUsers().isEmpty())) {
+            log.warn(
+                    "{}, but this broker has no authorizer, so it allows every request. To enforce ACLs, set"
+                            + " authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer on every broker.",
+                    hasAcls ? "The cluster has ACLs" : "super.users is set");
         }
     }
 }

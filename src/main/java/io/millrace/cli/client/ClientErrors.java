@@ -82,7 +82,7 @@ public final class ClientErrors {
                     : message(cause);
             return "The broker rejected the request: " + reason
                     + (reason.contains("uthoriz") // Otherwise it is not about permissions.
-                            ? " Run 'millrace acl explain' to find the missing permission."
+                            ? " An administrator can find the missing permission with 'millrace acl explain'."
                             : "");
         }
         if (cause instanceof ApiException) {

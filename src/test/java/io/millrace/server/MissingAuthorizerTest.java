@@ -1,0 +1,53 @@
+package io.millrace.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.millrace.testkit.Clients;
+import io.millrace.testkit.HttpNode;
+import io.millrace.testkit.LogCapture;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A broker without an authorizer allows everything, and must say so if access control seems to be intended. */
+class MissingAuthorizerTest {
+    @Test
+    void warnsIfThereAreSuperUsersOrAcls(@TempDir Path data) throws Exception {
+        assertThat(startupLog(data)).doesNotContain("no authorizer");
+        assertThat(startupLog(data, "super.users", "User:ann"))
+                .contains("super.users is set, but this broker has no authorizer");
+
+        try (HttpNode node = HttpNode.start(
+                        data,
+                        "authorizer.class.name",
+                        "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+                        "super.users",
+                        "User:ANONYMOUS");
+                Admin admin = Clients.admin(node.bootstrap())) {
+            admin.createAcls(List.of(new AclBinding(
+                            new ResourcePattern(ResourceType.TOPIC, "orders", PatternType.LITERAL),
+                            new AccessControlEntry("User:bob", "*", AclOperation.READ, AclPermissionType.DENY))))
+                    .all()
+                    .get();
+        }
+
+        assertThat(startupLog(data)).contains("The cluster has ACLs, but this broker has no authorizer");
+    }
+
+    private static String startupLog(Path data, String... configs) throws IOException {
+        try (LogCapture log = new LogCapture(KafkaApiWiring.class)) {
+            HttpNode.start(data, configs).close();
+            return String.join("\n", log.messages());
+        }
+    }
+}
