@@ -32,8 +32,8 @@ class RedriveLeaderLossIT {
                 home,
                 3,
                 Map.of("offsets.topic.num.partitions", "3", "share.coordinator.state.topic.num.partitions", "3"))) {
-            cluster.start();
-            HttpProbe http = new HttpProbe("http://" + cluster.node(1).http());
+            cluster.start(1, 2, 3);
+            HttpProbe http = new HttpProbe(cluster.node(1).http());
             fillDlq(cluster, http);
             // The first redrive creates the internal topics, which needs all three brokers.
             redrive(http, "{\"all\":true,\"max\":1,\"to\":\"topic\",\"topic\":\"back\"}");
