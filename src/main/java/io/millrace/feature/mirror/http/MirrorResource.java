@@ -168,7 +168,8 @@ public final class MirrorResource {
             NodeReports.requireClean(
                     shared,
                     "Nothing was changed, because the logs here could not be verified as a copy of those at the new"
-                            + " source. Exclude each topic that differs, or back it up and delete it from this cluster:",
+                            + " source. If this is the cluster that took over, reverse the other one instead. Otherwise exclude"
+                            + " each topic that differs, or delete it here once its records are safe elsewhere:",
                     " ");
             return null;
         });

@@ -101,6 +101,11 @@ final class DeadLetterScan {
         return AsyncLoop.whileTrue(() -> step(take)).map(over -> complete);
     }
 
+    /** Call before continuing after a leader change, because an unclean election can lower the end offset. */
+    void reloadBounds() {
+        bounds = null;
+    }
+
     /** Returns the partition in which the next scan resumes. */
     int partition() {
         return partition;

@@ -53,26 +53,26 @@ final class RedriveTaskStore {
         });
     }
 
-    /**
-     * Returns each topic's latest redrive task. Empty if there has been no redrive or another broker is the
-     * coordinator.
-     */
-    Future<Map<TopicRegistration, RedriveTask>> all() {
+    /** Returns each topic's latest redrive task, or an error while this broker does not serve as the coordinator. */
+    Future<Outcome<Map<TopicRegistration, RedriveTask>>> all() {
         OffsetFetch fetch = new OffsetFetch(GROUP, Optional.empty(), -1, false, Optional.empty());
-        return groups.submit(GROUP, fetch).map(outcome -> {
-            Map<TopicRegistration, RedriveTask> tasks = new HashMap<>();
-            if (outcome instanceof Outcome.Done<OffsetFetch.Reply> done) {
-                done.value()
-                        .offsets()
-                        .forEach(position -> cluster.image()
-                                .topic(position.partition().topic())
-                                .filter(topic -> !position.metadata().isEmpty())
-                                .ifPresent(topic -> tasks.put(
-                                        topic,
-                                        RedriveTask.of(ApiJson.read(
-                                                Buffer.buffer(position.metadata()), RedriveStatus.class)))));
-            }
-            return tasks;
-        });
+        return groups.submit(GROUP, fetch)
+                .map(outcome -> outcome instanceof Outcome.Refused<OffsetFetch.Reply> refused
+                                && refused.error().reason() == OperationError.Reason.GROUP_ID_NOT_FOUND
+                        ? Outcome.done(Map.of())
+                        : outcome.map(this::tasks));
+    }
+
+    private Map<TopicRegistration, RedriveTask> tasks(OffsetFetch.Reply reply) {
+        Map<TopicRegistration, RedriveTask> tasks = new HashMap<>();
+        reply.offsets()
+                .forEach(position -> cluster.image()
+                        .topic(position.partition().topic())
+                        .filter(topic -> !position.metadata().isEmpty())
+                        .ifPresent(topic -> tasks.put(
+                                topic,
+                                RedriveTask.of(
+                                        ApiJson.read(Buffer.buffer(position.metadata()), RedriveStatus.class)))));
+        return tasks;
     }
 }

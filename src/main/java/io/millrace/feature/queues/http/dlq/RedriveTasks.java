@@ -6,6 +6,7 @@ import io.millrace.coordinator.runtime.CoordinatorLookup;
 import io.millrace.feature.queues.http.dlq.DeadLetterScanRequests.ScanCaller;
 import io.millrace.http.AsyncLoop;
 import io.millrace.http.ProblemCode;
+import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterView;
@@ -34,6 +35,8 @@ final class RedriveTasks {
     private static final Logger log = LoggerFactory.getLogger(RedriveTasks.class);
     private static final long CHECK_INTERVAL_MS = 2_000;
     private static final int MAX_CHUNK_RECORDS = 500;
+    private static final int LOAD_ATTEMPTS = 50;
+    private static final long LOAD_BACKOFF_MS = 100;
     private static final Set<ProblemCode> RETRIABLE = EnumSet.of(
             ProblemCode.NO_LEADER,
             ProblemCode.NO_COORDINATOR,
@@ -107,19 +110,22 @@ final class RedriveTasks {
             return;
         }
         long endsBeforeRead = endsFinished;
-        taskStore
-                .all()
-                .onSuccess(tasks -> tasks.forEach((topic, task) -> {
-                    if (task.isRunning() && !running.containsKey(topic.id()) && endsStarted == endsBeforeRead) {
-                        log.info(
-                                "Resuming the redrive of {} on this broker after {} records",
-                                topic.name(),
-                                task.redriven());
-                        Run run = new Run(topic, task);
-                        running.put(topic.id(), run);
-                        execute(run);
-                    }
-                }));
+        taskStore.all().onSuccess(stored -> {
+            // Otherwise the next check tries again.
+            if (stored instanceof Outcome.Done<Map<TopicRegistration, RedriveTask>> tasks
+                    && endsStarted == endsBeforeRead) {
+                tasks.value().forEach(this::resume);
+            }
+        });
+    }
+
+    private void resume(TopicRegistration topic, RedriveTask task) {
+        if (task.isRunning() && !running.containsKey(topic.id())) {
+            log.info("Resuming the redrive of {} on this broker after {} records", topic.name(), task.redriven());
+            Run run = new Run(topic, task);
+            running.put(topic.id(), run);
+            execute(run);
+        }
     }
 
     /** Returns a topic's latest redrive task, running or not. */
@@ -127,7 +133,18 @@ final class RedriveTasks {
         Run run = running.get(topic.id());
         return run != null
                 ? Future.succeededFuture(Optional.of(run.task.progress(0, 0, run.retryReason)))
-                : taskStore.all().map(tasks -> Optional.ofNullable(tasks.get(topic)));
+                : stored(topic, LOAD_ATTEMPTS);
+    }
+
+    /** Waits for a coordinator that is still loading, because it may have a task that is about to be resumed. */
+    private Future<Optional<RedriveTask>> stored(TopicRegistration topic, int attempts) {
+        return taskStore
+                .all()
+                .compose(tasks -> tasks instanceof Outcome.Refused<?> && attempts > 1
+                        ? vertx.timer(LOAD_BACKOFF_MS, TimeUnit.MILLISECONDS)
+                                .compose(due -> stored(topic, attempts - 1))
+                        : Future.succeededFuture(
+                                Optional.ofNullable(Problems.valueOf(tasks).get(topic))));
     }
 
     Future<RedriveTask> begin(TopicRegistration topic, RedriveTask task) {
@@ -181,6 +198,7 @@ final class RedriveTasks {
      * marked as resolved would write copies without end.
      */
     private Future<Boolean> scanOrWait(Run run, DeadLetterScan scan) {
+        run.retryReason = "";
         return scan.run(page -> redrivePage(run, page)).map(false).recover(failure -> {
             if (run.writing
                     || !(failure instanceof RequestRejectedException rejected)
@@ -188,12 +206,12 @@ final class RedriveTasks {
                 return Future.failedFuture(failure);
             }
             run.retryReason = "Retrying: " + failure.getMessage();
+            scan.reloadBounds();
             return vertx.timer(CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS).map(due -> isActive(run));
         });
     }
 
     private Future<Boolean> redrivePage(Run run, DeadLetterScan.Page page) {
-        run.retryReason = "";
         run.writing = true;
         int[] next = {0};
         return AsyncLoop.whileTrue(() ->
