@@ -6,12 +6,16 @@ import io.millrace.testkit.ChildProcess;
 import io.millrace.testkit.Rounds;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 @Tag("slow")
 class ParkedFetchInterleavingTest {
+    /** With {@code bin/test --long}, the search takes five minutes on two cores that it shares with other tests. */
     @Test
+    @Timeout(value = 16, unit = TimeUnit.MINUTES)
     void aParkedFetchIsWokenExactlyOnce() throws Exception {
         List<String> command = ChildProcess.smallJvm(
                 "-Xmx512m",
@@ -27,7 +31,7 @@ class ParkedFetchInterleavingTest {
                 Integer.toString(Rounds.of("millrace.interleavings", 300, 5_000)));
 
         try (ChildProcess search = ChildProcess.start("Lincheck", command)) {
-            int exitCode = search.awaitExit(Duration.ofMinutes(5));
+            int exitCode = search.awaitExit(Duration.ofMinutes(15));
 
             assertThat(exitCode).as(search::story).isZero();
             assertThat(search.stdout()).contains("passed: ");
