@@ -129,9 +129,12 @@ class TieringIT {
         TopicPartition partition = topic("dlq.tiered", Map.of("errors.deadletterqueue.group.enable", "true"));
         try (KafkaProducer<String, String> producer = Clients.producer(node.bootstrap(), Map.of())) {
             ProducerRecord<String, String> rejected = new ProducerRecord<>(partition.topic(), "rejected");
-            Map.of("topic", "orders", "partition", "0", "offset", "7", "group", "billing")
-                    .forEach((name, value) ->
-                            rejected.headers().add("__dlq.errors." + name, value.getBytes(StandardCharsets.UTF_8)));
+            // In Kafka's order: the headers before the topic are those of the original record.
+            rejected.headers()
+                    .add("__dlq.errors.topic", "orders".getBytes(StandardCharsets.UTF_8))
+                    .add("__dlq.errors.partition", "0".getBytes(StandardCharsets.UTF_8))
+                    .add("__dlq.errors.offset", "7".getBytes(StandardCharsets.UTF_8))
+                    .add("__dlq.errors.group", "billing".getBytes(StandardCharsets.UTF_8));
             producer.send(rejected).get();
         }
         write(partition);
