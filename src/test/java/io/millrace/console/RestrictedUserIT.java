@@ -35,6 +35,7 @@ import org.openqa.selenium.WebElement;
 
 /** The console for somebody who may read one topic and one group: each page works, or says which right is missing. */
 @Tag("browser")
+@Tag("long")
 class RestrictedUserIT {
     private static final String PASSWORD = "looks-at-orders";
 

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
  * that many with the default limit instead.
  */
 @Tag("slow")
+@Tag("long")
 class CheckpointIdsIT {
 
     @Test

@@ -43,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Clients that log in with tokens of a real issuer, from before it is there until after it has come back with another key. */
 @Tag("slow")
+@Tag("long")
 class IssuerIT {
     private static final String ALLOWED = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
 

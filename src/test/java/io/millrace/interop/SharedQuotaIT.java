@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A client that writes to all nodes gets its quota once, not once from each. */
 @Tag("slow")
+@Tag("long")
 class SharedQuotaIT {
     private static final int NODES = 3;
     private static final int RATE = 200_000;

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A Kafka Streams application with {@code exactly_once_v2} that is killed, as is its broker: no count is missed or doubled. */
 @Tag("slow")
+@Tag("long")
 class StreamsIT {
     private static final int WORDS = 10;
     private static final int ROUND = 100;

@@ -20,9 +20,11 @@ import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class LostDiskCommandsTest {
     @Test
     void recoversFromTheLossOfTheLastInSyncReplicaOnlyWhenToldTo(@TempDir Path dir) throws Exception {

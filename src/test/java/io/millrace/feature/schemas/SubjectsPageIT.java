@@ -12,6 +12,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(ConsoleExtension.class)
 @Tag("browser")
+@Tag("long")
 class SubjectsPageIT {
     private static final String FIRST = schema("{\"name\":\"id\",\"type\":\"long\",\"doc\":\"<b>not bold</b>\"}");
     private static final String SECOND = schema("{\"name\":\"id\",\"type\":\"long\",\"doc\":\"<b>not bold</b>\"},"

@@ -46,6 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The Java clients read a view of 1% of a topic from three brokers. bin/views-test covers other languages. */
 @Tag("slow")
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("long")
 class ViewClientsIT {
     private static final String VIEW = "orders-eu";
     private static final TopicPartition PARTITION = new TopicPartition(VIEW, 0);

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A migration, its rollback and a failover, with the commands and both brokers run from the fat jar. */
 @Tag("slow")
+@Tag("long")
 class MirrorCommandsIT {
     private final Path dir;
 

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code mirror back --finish} runs the same checks as the verification of a link. */
 @Tag("slow")
+@Tag("long")
 class RollbackVerificationTest {
     private final Path dir;
 
