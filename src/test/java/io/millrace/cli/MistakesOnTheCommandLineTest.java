@@ -21,6 +21,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclBinding;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What people type wrongly, against a node: nothing happens, and they hear what to do. */
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("slow")
 class MistakesOnTheCommandLineTest {
     private HttpNode node;
     private CapturedConsole console = new CapturedConsole("");

@@ -12,6 +12,7 @@ import java.util.Map;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
     "tiering",
     "views"
 })
+@Tag("slow")
 class ContractTest {
     /** Records the facts of new steps from the version on the class path. The arguments are a directory and a test's name. */
     public static void main(String[] args) throws Exception {

@@ -2,6 +2,7 @@ package io.millrace.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.testkit.Rounds;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The first seeds of {@code bin/differential-test}, with one restart. */
 @Tag("slow")
 class DifferentialIT {
-    private static final int SEEDS = 64;
+    private static final int SEEDS = Rounds.of("millrace.differential.seeds", 24, 64);
 
     @Test
     void findsNoUnlistedDifferenceFromKafka(@TempDir Path home) throws Exception {

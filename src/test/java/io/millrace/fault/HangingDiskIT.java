@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("root")
 @TestInstance(Lifecycle.PER_CLASS)
 @TestMethodOrder(OrderAnnotation.class)
+@Tag("long")
 class HangingDiskIT {
     private static final int TWO_DISKS = 1;
     private static final int ONE_DISK = 2;
@@ -77,7 +78,6 @@ class HangingDiskIT {
     /** Runs first: while both disks are empty, some partitions of a new topic go to the second. */
     @Test
     @Order(1)
-    @Tag("long")
     void anotherNodeDecidesWhenASecondDiskOfTheControllerHangsUnderANewTopic() throws Exception {
         String topic = "new";
         makeController(TWO_DISKS);

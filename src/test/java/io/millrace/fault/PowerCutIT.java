@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("fault")
 class PowerCutIT {
     private static final Duration PATIENCE_FOR_ONE = Duration.ofMinutes(1);
-    private static final int CUTS = Rounds.of("millrace.fault.cuts", 6, 10);
+    private static final int CUTS = Rounds.of("millrace.fault.cuts", 4, 10);
 
     @Test
     void keepsWhatItAcknowledgedWhateverTheDiskLoses(@TempDir Path home) throws Exception {

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A node with rules that may be old keeps its records to itself, also those of a partition that needs no other node. */
 @Tag("fault")
 @Tag("root")
+@Tag("long")
 class StaleRightsIT {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final String DOUBT = "ACLs may be stale";

@@ -7,10 +7,13 @@ import io.millrace.testkit.KafkaTools;
 import io.millrace.testkit.TestBroker;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kafka's own tool for access rules. */
+@Tag("slow")
+@Tag("long")
 class AclToolIT {
     private static final String TOOL = "org.apache.kafka.tools.AclCommand";
 

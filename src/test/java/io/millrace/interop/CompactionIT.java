@@ -20,10 +20,12 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A compacted log over a restart: for clients, and for Kafka's own dump tool. */
+@Tag("slow")
 class CompactionIT {
     private static final String DUMP_LOG = "org.apache.kafka.tools.DumpLogSegments";
     private static final int WRITES = 500;

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("browser")
 @Tag("root")
 @Tag("programs")
+@Tag("long")
 class FirstMinuteIT {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final Pattern PASSWORD = Pattern.compile("password=\"([^\"]+)\"");

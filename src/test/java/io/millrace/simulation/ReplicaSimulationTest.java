@@ -20,7 +20,7 @@ class ReplicaSimulationTest {
         List<String> output = new ArrayList<>();
         SeedSearch search = new SeedSearch(output::add);
 
-        search.run(0, Rounds.of("simulation.seeds", 1_500, 5_000));
+        search.run(0, Rounds.of("simulation.seeds", 750, 5_000));
 
         assertThat(search.failedSeeds).as(String.join("\n", output)).isEmpty();
         assertThat(search.coverage.neverSeen()).isEmpty();

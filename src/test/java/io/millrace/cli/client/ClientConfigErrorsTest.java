@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Mistakes in the file of {@code --command-config}. In the tables, {@code ~} separates the lines of a file. */
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag("slow")
+@Tag("long")
 class ClientConfigErrorsTest {
     private static final String SCRAM = "org.apache.kafka.common.security.scram.ScramLoginModule";
     private static final String SASL = "security.protocol=SASL_PLAINTEXT~";

@@ -6,9 +6,11 @@ import io.millrace.testkit.Await;
 import io.millrace.testkit.HttpNode;
 import io.millrace.testkit.HttpProbe.Answer;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class TableNamesTest {
     private static final String TABLES = "/iceberg/v1/namespaces/topics/tables";
     private static final String REJECTED = "/iceberg/v1/namespaces/rejected/tables";

@@ -22,11 +22,13 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.header.Header;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What a share group gives up ends in its dead-letter topic, with everything in it. */
 @ExtendWith(BrokerExtension.class)
+@Tag("slow")
 class DeadLetterIT {
     private static final Duration TURN = Duration.ofMillis(200);
 

@@ -36,12 +36,14 @@ import org.apache.kafka.common.message.ShareFetchRequestData;
 import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.NullUnmarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Share groups, as Java consumers and administrators work with them. */
 @ExtendWith(BrokerExtension.class)
 @NullUnmarked // A response that lacks what a test looks up should fail that test.
+@Tag("slow")
 class ShareConsumerIT {
     private static final Duration TURN = Duration.ofMillis(200);
 

@@ -7,9 +7,11 @@ import io.millrace.testkit.Rounds;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.LongConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Many lives of a {@link SimulatedQuorum}; {@code -Dseed=N} runs one, {@code -Dseeds=N} as many, from a random one on. */
+@Tag("slow")
 class QuorumSimulationTest {
     private static final Faults MILD = new Faults(0.02, 0.02, 0, false, false, false);
     private static final Faults WILD = new Faults(0.1, 0.1, 0.001, true, false, false);

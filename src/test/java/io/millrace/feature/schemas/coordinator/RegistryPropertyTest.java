@@ -14,8 +14,10 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 
 /** Random lives of a registry with failovers and a log that is compacted: an id stands for one content, whatever happens. */
+@Tag("slow")
 class RegistryPropertyTest {
     private static final SchemaEventCodec CODEC = new SchemaEventCodec();
 

@@ -15,11 +15,13 @@ import io.millrace.testkit.Seeds;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class JsonSchemaCompatibilityTest {
     /** What Confluent's registry decides with its strict policy, which is its default. */
     @ParameterizedTest

@@ -39,6 +39,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -48,6 +49,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A restore reports success only if the bucket has all that it should have. */
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("slow")
 class RestoreChecksTest {
     private final MemoryStore store = new MemoryStore();
     private final FaultyStore proxy = new FaultyStore(store.port()).unreliable();

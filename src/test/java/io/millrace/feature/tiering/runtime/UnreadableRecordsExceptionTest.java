@@ -50,6 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A node whose objects somebody deletes and damages says what is missing and where readers can go on, until all is well again. */
 @SuppressWarnings("NullAway.Init")
 @Tag("slow")
+@Tag("long")
 class UnreadableRecordsExceptionTest {
     private static final String ALERT = "remote_records_unreadable";
     private static final int RECORDS = 120;
