@@ -51,6 +51,9 @@ final class FaultRun {
         remedy.apply();
         cluster.awaitFullIsr();
         long inSyncMs = WatchedLoad.nowMs();
+        if (Balancing.ENABLED) {
+            awaitReadyBrokers();
+        }
         load.awaitFlow(FLOW_RECORDS);
         struck.add(new Struck(fault, beganMs, healedMs, inSyncMs, WatchedLoad.nowMs(), backoff));
         System.out.printf(
@@ -60,6 +63,18 @@ final class FaultRun {
         long allowedMs = Slack.of(fault.silenceMax()).plus(backoff).toMillis();
         load.silences(allowedMs, beganMs, WatchedLoad.nowMs())
                 .forEach(silence -> FaultReport.announce(fault.name() + ": no writes to " + silence));
+    }
+
+    /** Complete ISRs do not show that a broker has recovered, if the balancer has moved its replicas to other brokers. */
+    private void awaitReadyBrokers() {
+        for (String http : cluster.https()) {
+            HttpProbe probe = new HttpProbe(http);
+            Await.until(
+                    http + " is ready",
+                    FaultCluster.PATIENCE,
+                    () -> probe.get("/health/ready"),
+                    response -> response.status() == 200);
+        }
     }
 
     /** Returns by how much the brokers have lengthened their failure detection timeout, at most. */

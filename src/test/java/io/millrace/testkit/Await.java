@@ -21,7 +21,7 @@ public final class Await {
 
     private Await() {}
 
-    /** Asks until the answer is as wanted; an exception counts as "not yet". Returns that answer. */
+    /** Polls until the result is as wanted, and returns it. Retries after an exception or a failed HTTP connection. */
     public static <T> T until(String what, Duration patience, Callable<T> question, Predicate<T> wanted) {
         return poll(what, patience, POLL_INTERVAL, question, wanted);
     }
@@ -37,13 +37,13 @@ public final class Await {
                     return answer;
                 }
                 last = answer;
-            } catch (Exception notYet) {
+            } catch (Exception | HttpProbe.ConnectionFailure notYet) {
                 last = notYet;
             }
             if (System.nanoTime() > deadlineNanos) {
                 throw new AssertionError(
                         "not within %s: %s; last seen: %s".formatted(patience, what, last),
-                        last instanceof Exception cause ? cause : null);
+                        last instanceof Throwable cause ? cause : null);
             }
             LockSupport.parkNanos(interval.toNanos());
         }
