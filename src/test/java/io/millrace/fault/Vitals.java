@@ -23,6 +23,12 @@ final class Vitals {
     /** Makes the whole heap resident from the start. Otherwise the first use of its pages looks like a native leak. */
     static final List<String> JVM_OPTIONS = List.of("-Xms256m", "-XX:+AlwaysPreTouch");
 
+    /**
+     * Makes glibc return the free memory at the top of its arenas, which {@code System.trim_native_heap} leaves resident. By default, the
+     * threshold rises to twice the largest freed block, and one arena after another then keeps megabytes. That looks like a native leak.
+     */
+    static final Map<String, String> ENVIRONMENT = Map.of("MALLOC_TRIM_THRESHOLD_", "131072");
+
     private static final Duration INTERVAL = Duration.ofSeconds(10);
     private static final double MEGABYTE = 1 << 20;
 

@@ -1,5 +1,6 @@
 package io.millrace.testkit;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -20,6 +21,8 @@ public record NodePlace(String host, List<String> commandPrefix, Map<String, Str
     }
 
     public NodePlace withEnvironment(Map<String, String> more) {
-        return new NodePlace(host, commandPrefix, more);
+        Map<String, String> merged = new HashMap<>(environment);
+        merged.putAll(more);
+        return new NodePlace(host, commandPrefix, merged);
     }
 }
