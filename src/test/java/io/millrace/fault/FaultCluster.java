@@ -97,7 +97,10 @@ public final class FaultCluster implements AutoCloseable {
         this.forOperator = gear.contains(Gear.OPERATOR);
         List<NodePlace> places = new ArrayList<>();
         for (int node = 1; node <= size; node++) {
-            NodePlace place = networks.place(node).withEnvironment(Vitals.ENVIRONMENT);
+            NodePlace place = networks.place(node);
+            if (!gear.isEmpty()) {
+                place = place.withEnvironment(Vitals.ENVIRONMENT);
+            }
             if (gear.contains(Gear.CLOCK)) {
                 clocks.add(new ClockShift(Files.createDirectories(home.resolve("clock-" + node))));
                 place = place.withEnvironment(clocks.get(node - 1).environment());

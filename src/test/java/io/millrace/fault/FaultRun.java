@@ -1,5 +1,7 @@
 package io.millrace.fault;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.millrace.fault.history.Verdict;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.HttpProbe;
@@ -69,11 +71,10 @@ final class FaultRun {
     private void awaitReadyBrokers() {
         for (String http : cluster.https()) {
             HttpProbe probe = new HttpProbe(http);
-            Await.until(
-                    http + " is ready",
-                    FaultCluster.PATIENCE,
-                    () -> probe.get("/health/ready"),
-                    response -> response.status() == 200);
+            Await.untilAsserted(http + " is ready", FaultCluster.PATIENCE, () -> {
+                HttpProbe.Answer response = probe.get("/health/ready");
+                assertThat(response.status()).as(response.body()).isEqualTo(200);
+            });
         }
     }
 

@@ -21,7 +21,7 @@ public final class Await {
 
     private Await() {}
 
-    /** Polls until the result is as wanted, and returns it. Retries after an exception or a failed HTTP connection. */
+    /** Asks until the answer is as wanted; an exception counts as "not yet". Returns that answer. */
     public static <T> T until(String what, Duration patience, Callable<T> question, Predicate<T> wanted) {
         return poll(what, patience, POLL_INTERVAL, question, wanted);
     }
@@ -37,13 +37,13 @@ public final class Await {
                     return answer;
                 }
                 last = answer;
-            } catch (Exception | HttpProbe.ConnectionFailure notYet) {
+            } catch (Exception notYet) {
                 last = notYet;
             }
             if (System.nanoTime() > deadlineNanos) {
                 throw new AssertionError(
                         "not within %s: %s; last seen: %s".formatted(patience, what, last),
-                        last instanceof Throwable cause ? cause : null);
+                        last instanceof Exception cause ? cause : null);
             }
             LockSupport.parkNanos(interval.toNanos());
         }
@@ -63,9 +63,14 @@ public final class Await {
 
     /** Checks until everything holds, as long as anything may take; what failed last is told. */
     public static void untilAsserted(String what, Assertions assertions) {
+        untilAsserted(what, PATIENCE, assertions);
+    }
+
+    /** Retries until all assertions hold, and reports the last failure at the deadline. */
+    public static void untilAsserted(String what, Duration patience, Assertions assertions) {
         until(
                 what,
-                PATIENCE,
+                patience,
                 () -> {
                     try {
                         assertions.check();

@@ -9,7 +9,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
@@ -54,15 +53,6 @@ public final class HttpProbe {
     /** Where the server is. */
     public URI uri() {
         return URI.create(base);
-    }
-
-    /** A refused or closed connection. It fails a test, except that {@link Await} retries it, because a broker may be restarting. */
-    static final class ConnectionFailure extends AssertionError {
-        private static final long serialVersionUID = 1L;
-
-        ConnectionFailure(String request, IOException cause) {
-            super(request + " failed: " + cause, cause);
-        }
     }
 
     /** An answer; its body as text. */
@@ -158,10 +148,8 @@ public final class HttpProbe {
                 validate(response, type);
             }
             return new Answer(response.statusCode(), type, response.body(), response);
-        } catch (HttpTimeoutException timeout) {
-            throw new AssertionError(method + " " + base + path + " timed out", timeout);
         } catch (IOException failure) {
-            throw new ConnectionFailure(method + " " + base + path, failure);
+            throw new AssertionError(method + " " + base + path + " was not answered", failure);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new AssertionError("interrupted", interrupted);
