@@ -36,6 +36,9 @@ provide_jar() {
       maven -P '!checks' -DskipTests package
       jar=$tree/target/millrace.jar
     fi
+    # A jar stores the names of its entries uncompressed.
+    grep -qaF META-INF/third-party/millrace.cdx.json "$jar" ||
+      fail "$jar has no SBOM. Build it without -Dquick, and not in Maven's offline mode."
     mkdir -p "$artifacts.new"
     cp "$jar" "$artifacts.new/millrace.jar"
     find "${jar%/*}" -maxdepth 1 -name 'millrace-*.tar.gz' | sort -V | tail -n 1 | xargs -I{} cp {} "$artifacts.new/millrace.tar.gz"

@@ -39,6 +39,8 @@ expect_runs() {
 
 git init -q
 commit
+check 2 --only good # The jar has no SBOM.
+printf '%s\n' META-INF/third-party/millrace.cdx.json jar >../millrace.jar
 check 2 --only good,typo
 check 1 --only bad,good,rebuilds
 expect good 'passed | total 3 in log'
