@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,12 +42,12 @@ final class KeptLogNote {
                 log.endOffset() == 0 ? FileReplacement.Durability.LATER : FileReplacement.Durability.FULL);
     }
 
-    /** Without a valid note, nothing is known about the log, and it does not count as intact. */
-    static KeptLog read(Path directory, PartitionId partition) {
+    /** Returns empty if the note is missing or invalid. */
+    static Optional<KeptLog> read(Path directory, PartitionId partition) {
         try {
             List<String> lines = CheckpointFile.readLines(directory.resolve(FILE));
             if (lines.size() >= 7) {
-                return new KeptLog(
+                return Optional.of(new KeptLog(
                         partition,
                         Long.parseLong(lines.get(0)),
                         Long.parseLong(lines.get(1)),
@@ -54,12 +55,12 @@ final class KeptLogNote {
                         Integer.parseInt(lines.get(3)),
                         Long.parseLong(lines.get(4)),
                         Long.parseLong(lines.get(5)),
-                        Boolean.parseBoolean(lines.get(6)));
+                        Boolean.parseBoolean(lines.get(6))));
             }
         } catch (IOException | NumberFormatException unreadable) {
             LOG.warn("Cannot read {}: {}", directory.resolve(FILE), unreadable.toString());
         }
-        return new KeptLog(partition, 0, 0, 0, -1, 0, -1, false);
+        return Optional.empty();
     }
 
     static boolean exists(Path directory) {

@@ -13,6 +13,7 @@ import io.millrace.log.checkpoint.MissingRecordsMarker;
 import io.millrace.log.file.DestructionReason;
 import io.millrace.log.file.LogFiles;
 import io.millrace.log.file.RecordDestruction;
+import io.millrace.log.recovery.KeptLogScan;
 import io.millrace.log.recovery.LogLoader;
 import io.millrace.log.recovery.MissingRecords;
 import java.io.IOException;
@@ -68,17 +69,28 @@ public final class KeptLogs {
     }
 
     /** Returns the kept logs in a log directory. Changes nothing. */
-    public static List<Entry> list(Path logDirectory) throws IOException {
+    private List<Entry> list(Path logDirectory) throws IOException {
         List<Entry> found = new ArrayList<>();
         try (DirectoryStream<Path> children = Files.newDirectoryStream(logDirectory, "*" + SUFFIX)) {
             for (Path child : children) {
                 Matcher name = NAME.matcher(child.getFileName().toString());
                 Optional<TopicId> id = name.matches() ? TopicId.parse(name.group(3)) : Optional.empty();
                 id.ifPresent(topic -> found.add(new Entry(
-                        child, KeptLogNote.read(child, new PartitionId(topic, Integer.parseInt(name.group(2)))))));
+                        child, describe(child, new PartitionId(topic, Integer.parseInt(name.group(2)))))));
             }
         }
         return found;
+    }
+
+    /** A full disk leaves no note. Such a log must not count as empty, or a restore would prefer a shorter replica. */
+    private KeptLog describe(Path directory, PartitionId partition) {
+        Optional<KeptLog> noted = KeptLogNote.read(directory, partition);
+        try {
+            return noted.isPresent() ? noted.get() : KeptLogScan.read(environment.opener(), directory, partition);
+        } catch (IOException unreadable) {
+            LOG.warn("Cannot read {}, so a restore will prefer other replicas: {}", directory, unreadable.toString());
+            return new KeptLog(partition, 0, 0, 0, -1, 0, -1, false);
+        }
     }
 
     /** Finds the kept logs of earlier processes, and the logs whose deletion or restore they did not complete. */
@@ -95,7 +107,7 @@ public final class KeptLogs {
         }
         for (PartitionLog log : logs) {
             if (KeptLogNote.exists(log.directory())) {
-                resume(log, KeptLogNote.read(log.directory(), idOf(log)));
+                resume(log, describe(log.directory(), idOf(log)));
             }
         }
     }
@@ -236,7 +248,9 @@ public final class KeptLogs {
         }
         try {
             FileReplacement.move(entry.directory(), home);
-            long recoveryPoint = KeptLogNote.exists(home) ? kept.endOffset() : 0;
+            long recoveryPoint = KeptLogNote.read(home, kept.partition())
+                    .map(KeptLog::endOffset)
+                    .orElse(0L);
             PartitionLog log = new LogLoader(environment)
                     .load(
                             name,
