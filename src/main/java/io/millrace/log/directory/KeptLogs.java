@@ -13,8 +13,8 @@ import io.millrace.log.checkpoint.MissingRecordsMarker;
 import io.millrace.log.file.DestructionReason;
 import io.millrace.log.file.LogFiles;
 import io.millrace.log.file.RecordDestruction;
-import io.millrace.log.recovery.KeptLogScan;
 import io.millrace.log.recovery.LogLoader;
+import io.millrace.log.recovery.LogSurvey;
 import io.millrace.log.recovery.MissingRecords;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -69,7 +69,7 @@ public final class KeptLogs {
     }
 
     /** Returns the kept logs in a log directory. Changes nothing. */
-    private List<Entry> list(Path logDirectory) throws IOException {
+    private static List<Entry> list(Path logDirectory) throws IOException {
         List<Entry> found = new ArrayList<>();
         try (DirectoryStream<Path> children = Files.newDirectoryStream(logDirectory, "*" + SUFFIX)) {
             for (Path child : children) {
@@ -83,14 +83,31 @@ public final class KeptLogs {
     }
 
     /** A full disk leaves no note. Such a log must not count as empty, or a restore would prefer a shorter replica. */
-    private KeptLog describe(Path directory, PartitionId partition) {
+    private static KeptLog describe(Path directory, PartitionId partition) {
         Optional<KeptLog> noted = KeptLogNote.read(directory, partition);
         try {
-            return noted.isPresent() ? noted.get() : KeptLogScan.read(environment.opener(), directory, partition);
+            return noted.isPresent() ? noted.get() : survey(directory, partition);
         } catch (IOException unreadable) {
             LOG.warn("Cannot read {}, so a restore will prefer other replicas: {}", directory, unreadable.toString());
             return new KeptLog(partition, 0, 0, 0, -1, 0, -1, false);
         }
+    }
+
+    /** The topic's config is unknown, so gaps are taken as valid. The files cannot prove that the log is intact. */
+    private static KeptLog survey(Path directory, PartitionId partition) throws IOException {
+        LogSurvey found = LogSurvey.of(
+                directory,
+                TopicConfig.defaults().with("cleanup.policy", "compact"),
+                new LogLoader.Checkpoints(0, 0, false, false, false));
+        return new KeptLog(
+                partition,
+                found.startOffset(),
+                found.endOffset(),
+                0,
+                found.lastRecordEpoch(),
+                found.sizeBytes(),
+                -1,
+                false);
     }
 
     /** Finds the kept logs of earlier processes, and the logs whose deletion or restore they did not complete. */

@@ -47,7 +47,8 @@ public record LogSurvey(
         LongStream.Builder missing = LongStream.builder();
         MissingRecordsMarker.read(directory).ifPresent(missing);
         MissingSegments.find(names, checkpoints).ifPresent(missing);
-        long start = Math.max(checkpoints.logStartOffset(), bases.isEmpty() ? 0 : bases.first());
+        NavigableSet<Long> withSwaps = MissingSegments.baseOffsetsAfterSwaps(names);
+        long start = Math.max(checkpoints.logStartOffset(), withSwaps.isEmpty() ? 0 : withSwaps.first());
         if (dense && checkpoints.clean() && start > checkpoints.logStartOffset()) {
             missing.add(checkpoints.logStartOffset());
         }

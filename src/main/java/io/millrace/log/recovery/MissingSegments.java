@@ -33,8 +33,7 @@ final class MissingSegments {
 
     /** Returns the value for the {@link MissingRecordsMarker} of a directory with these files; empty if no segment is missing. */
     static OptionalLong find(List<String> names, LogLoader.Checkpoints checkpoints) {
-        NavigableSet<Long> present = baseOffsets(names, LogFiles.RECORDS);
-        present.addAll(baseOffsets(names, LogFiles.RECORDS + LogFiles.SWAP));
+        NavigableSet<Long> present = baseOffsetsAfterSwaps(names);
         // Kafka and earlier versions rename the log file first.
         Set<Long> halfDeleted = baseOffsets(names, LogFiles.RECORDS + LogFiles.DELETED);
         halfDeleted.removeAll(baseOffsets(names, LogFiles.OFFSET_INDEX + LogFiles.DELETED));
@@ -58,5 +57,12 @@ final class MissingSegments {
                 .flatMapToLong(name -> LogFiles.offsetOf(name).stream())
                 .boxed()
                 .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Includes the outputs of finished compactions, which replace their sources when the log is loaded. */
+    static NavigableSet<Long> baseOffsetsAfterSwaps(List<String> names) {
+        NavigableSet<Long> bases = baseOffsets(names, LogFiles.RECORDS);
+        bases.addAll(baseOffsets(names, LogFiles.RECORDS + LogFiles.SWAP));
+        return bases;
     }
 }

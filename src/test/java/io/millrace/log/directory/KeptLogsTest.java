@@ -91,4 +91,18 @@ class KeptLogsTest {
             assertThat(restored.logEnd().offset()).isEqualTo(4);
         }
     }
+
+    @Test
+    void aLogWithoutItsNoteKeepsAFirstSegmentThatIsBeingSwapped(@TempDir Path logDir) throws IOException {
+        Path directory = keep(logDir, 20).directory();
+        KeptLogNote.delete(directory);
+        Files.createFile(LogFiles.of(directory, 20, LogFiles.RECORDS));
+        Files.move(
+                LogFiles.of(directory, 0, LogFiles.RECORDS),
+                LogFiles.of(directory, 0, LogFiles.RECORDS + LogFiles.SWAP));
+
+        try (LogManager logs = open(logDir.toString())) {
+            assertThat(kept(logs).log().startOffset()).isZero();
+        }
+    }
 }
