@@ -232,7 +232,9 @@ public final class LogMoves {
         // Includes the copy, or a crash after the rename would lose the log start offset.
         environment.checkpoints().write(future.target());
         Path home = log.directory();
-        Path former = home.resolveSibling(LogDirectory.deletedName(log.topicPartition(), log.topicId()));
+        // Unique, because the directory that an earlier move has left may be being deleted.
+        Path former = home.resolveSibling(
+                LogFiles.directoryName(log.topicPartition(), uniqueId(), LogFiles.DELETED_DIRECTORY));
         Path next = future.target().resolve(log.topicPartition().toString());
         RecordDestruction.delete(former, DestructionReason.MARKED);
         swapDirectories(future, home, former, next);

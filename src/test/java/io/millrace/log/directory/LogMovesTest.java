@@ -152,6 +152,18 @@ class LogMovesTest {
     }
 
     @Test
+    void theDeletionOfAnEarlierMoveLeavesTheSourceOfALaterOneAlone() throws IOException {
+        move(target());
+        move(target());
+        clock.advanceMs(config.fileDeleteDelayMs());
+        move(target());
+
+        manager.deleteExpiredFiles();
+
+        assertThat(partitionDirectories()).as("the log and its last source").isEqualTo(2);
+    }
+
+    @Test
     void keepsALeaderEpochThatIsNotYetWritten() throws IOException {
         manager.close();
         open(home);
