@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.common.TopicPartition;
+import io.millrace.log.directory.LogManager;
 import io.millrace.log.file.LogFiles;
 import io.millrace.log.producer.AppendOrigin;
 import io.millrace.log.record.RecordSlice;
@@ -193,5 +194,21 @@ class WriteBehindTest {
         log.components().closeForRename();
 
         assertThat(segment).hasSize(sizeBytes);
+    }
+
+    @Test
+    void aShutdownFailsIfRecordsRemainOnlyInTheWal() throws IOException {
+        fixture.disk.freeBytes = 10;
+
+        assertThatThrownBy(fixture::close)
+                .hasMessageContainingAll(
+                        "only in the write-ahead log",
+                        WalFixture.logDirectory(log).toString());
+
+        fixture.disk.freeBytes = Long.MAX_VALUE;
+        try (LogManager restarted = fixture.open(fixture.fsyncedCopy(), "0")) {
+            assertThat(LogFixture.timestampsOf(restarted.log(PARTITION).orElseThrow()))
+                    .containsExactly(1L, 2L);
+        }
     }
 }

@@ -99,6 +99,10 @@ public record DirectoryScan(
         return identity.map(MetaProperties::directoryId);
     }
 
+    public boolean hasWal() throws IOException {
+        return WalRecovery.hasFiles(path);
+    }
+
     /**
      * Reads the write-ahead log, if there is one, without replaying it.
      *

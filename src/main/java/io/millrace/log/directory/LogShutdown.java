@@ -4,6 +4,8 @@ import io.millrace.log.LogEnvironment;
 import io.millrace.log.PartitionLog;
 import io.millrace.log.wal.WriteAheadLog;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -20,8 +22,10 @@ record LogShutdown(LogEnvironment environment, List<LogDirectory> online, LogChe
     void close(Collection<PartitionLog> logs, Collection<LogDirectory> withUnreadableLogs) throws IOException {
         Set<LogDirectory> unclean = new HashSet<>(withUnreadableLogs);
         unclean.removeIf(LogDirectory::stoppedCleanly); // A log whose recovery has failed still needs it.
+        List<Path> withWal = new ArrayList<>();
         for (LogDirectory directory : online) {
             if (!closeWriteAheadLog(directory)) {
+                withWal.add(directory.path());
                 unclean.add(directory);
             }
         }
@@ -47,6 +51,11 @@ record LogShutdown(LogEnvironment environment, List<LogDirectory> online, LogChe
             for (LogDirectory directory : online) {
                 directory.close();
             }
+        }
+        if (!withWal.isEmpty()) {
+            throw new IOException(
+                    "Some records may be only in the write-ahead log of " + withWal
+                            + ". Check the disk and its free space. Start and stop the broker before you copy partitions or open them with Kafka.");
         }
     }
 

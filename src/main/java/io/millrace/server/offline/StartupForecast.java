@@ -130,6 +130,10 @@ final class StartupForecast {
             if (directory.identity().isEmpty()) {
                 steps.add("It formats " + path + ".");
             } else if (!directory.stoppedCleanly()) {
+                if (directory.hasWal()) {
+                    steps.add("It replays the write-ahead log in " + path
+                            + ", which can have records after the listed end offsets.");
+                }
                 steps.add("It recovers the logs in " + path + ", which can change their end offsets.");
             }
         }

@@ -61,6 +61,16 @@ class OfflineCommandsTest {
     }
 
     @Test
+    void inspectMentionsAWriteAheadLog() throws Exception {
+        Files.delete(broker.a.resolve(".kafka_cleanshutdown"));
+        assertThat(run(0, "inspect", broker.a.toString())).doesNotContain("write-ahead log");
+
+        Files.write(broker.a.resolve("millrace-wal.0"), new byte[64 << 10]);
+
+        assertThat(run(0, "inspect", broker.a.toString())).contains("It replays the write-ahead log in " + broker.a);
+    }
+
+    @Test
     void recoversALogAsANewTopic() throws Exception {
         String[] recover = {
             "log-dir", "recover", stray.toString(), "--data", broker.a.toString(), "--as", "found", "--yes"
