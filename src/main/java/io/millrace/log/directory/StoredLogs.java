@@ -37,6 +37,7 @@ public record StoredLogs(
     /** Omits the empty directories that a startup removes. */
     public static StoredLogs in(DirectoryScan scan, Function<String, TopicConfig> topicConfigs) throws IOException {
         DirectoryCheckpoints checkpoints = DirectoryCheckpoints.read(scan.path());
+        boolean hasWal = scan.hasWal();
         List<Log> readable = new ArrayList<>();
         Map<TopicPartition, String> unreadable = new HashMap<>();
         List<Path> children;
@@ -53,7 +54,7 @@ public record StoredLogs(
                             name,
                             child,
                             PartitionMetadataFile.read(child).orElse(TopicId.ZERO),
-                            LogSurvey.of(child, topicConfigs.apply(name.topic()), marks)));
+                            LogSurvey.of(child, topicConfigs.apply(name.topic()), marks, hasWal)));
                 }
             } catch (IOException failed) {
                 unreadable.put(Objects.requireNonNull(name), FileErrorMessages.describe(failed));

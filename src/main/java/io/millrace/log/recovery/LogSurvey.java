@@ -37,6 +37,12 @@ public record LogSurvey(
 
     public static LogSurvey of(Path directory, TopicConfig config, LogLoader.Checkpoints checkpoints)
             throws IOException {
+        return of(directory, config, checkpoints, false);
+    }
+
+    /** If a write-ahead log awaits its replay, a log that ends before its recovery point has not lost records. */
+    public static LogSurvey of(Path directory, TopicConfig config, LogLoader.Checkpoints checkpoints, boolean hasWal)
+            throws IOException {
         List<String> names;
         try (Stream<Path> files = Files.list(directory)) {
             names = files.map(file -> file.getFileName().toString()).toList();
@@ -80,7 +86,7 @@ public record LogSurvey(
             }
             gap.ifPresent(missing);
         }
-        if (end < checkpoints.recoveryPoint()) {
+        if (!hasWal && end < checkpoints.recoveryPoint()) {
             missing.add(end);
         }
         return new LogSurvey(

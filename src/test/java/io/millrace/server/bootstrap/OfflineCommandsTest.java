@@ -4,10 +4,12 @@ import static io.millrace.server.bootstrap.SmallInstallation.TOPIC;
 import static io.millrace.server.bootstrap.SmallInstallation.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.log.file.LogFiles;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -61,13 +63,19 @@ class OfflineCommandsTest {
     }
 
     @Test
-    void inspectMentionsAWriteAheadLog() throws Exception {
+    void inspectReportsAShortLogAsALossOnlyWithoutAWriteAheadLog() throws Exception {
         Files.delete(broker.a.resolve(".kafka_cleanshutdown"));
-        assertThat(run(0, "inspect", broker.a.toString())).doesNotContain("write-ahead log");
+        Path segment = LogFiles.of(broker.a.resolve("orders-0"), 0, LogFiles.RECORDS);
+        Files.copy(stray.resolve(segment.getFileName()), segment, StandardCopyOption.REPLACE_EXISTING);
+        assertThat(run(0, "inspect", broker.a.toString()))
+                .contains("orders-0 may be lost")
+                .doesNotContain("write-ahead log");
 
         Files.write(broker.a.resolve("millrace-wal.0"), new byte[64 << 10]);
 
-        assertThat(run(0, "inspect", broker.a.toString())).contains("It replays the write-ahead log in " + broker.a);
+        assertThat(run(0, "inspect", broker.a.toString()))
+                .contains("It replays the write-ahead log in " + broker.a)
+                .doesNotContain("may be lost");
     }
 
     @Test
