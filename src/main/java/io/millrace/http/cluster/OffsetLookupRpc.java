@@ -21,6 +21,9 @@ record OffsetLookupRpc(PartitionRef partition, OffsetQuery query) {
     private static final byte AT_TIMESTAMP = 3;
     private static final byte READABLE = 4;
 
+    /** Brokers before 0.4 reject it. */
+    private static final byte EARLIEST_LOCAL = 5;
+
     private static final class RequestCodec implements PeerCodec<OffsetLookupRpc> {
         @Override
         public void write(DataOutput out, OffsetLookupRpc call) throws IOException {
@@ -41,8 +44,12 @@ record OffsetLookupRpc(PartitionRef partition, OffsetQuery query) {
             } else if (query instanceof OffsetQuery.EarliestReadable readable) {
                 out.writeByte(READABLE);
                 out.writeLong(readable.fromOffset());
-            } else {
+            } else if (query instanceof OffsetQuery.EarliestLocal) {
+                out.writeByte(EARLIEST_LOCAL);
+            } else if (query instanceof OffsetQuery.Earliest) {
                 out.writeByte(EARLIEST);
+            } else {
+                throw new IOException(query + " cannot be sent to another broker");
             }
         }
 
@@ -53,6 +60,7 @@ record OffsetLookupRpc(PartitionRef partition, OffsetQuery query) {
             byte kind = in.readByte();
             OffsetQuery query = switch (kind) {
                 case EARLIEST -> new OffsetQuery.Earliest();
+                case EARLIEST_LOCAL -> new OffsetQuery.EarliestLocal();
                 case LATEST -> new OffsetQuery.Latest(isolation(in));
                 case MAX_TIMESTAMP -> new OffsetQuery.MaxTimestamp(isolation(in));
                 case AT_TIMESTAMP -> {
