@@ -71,7 +71,9 @@ public enum ChangeKind {
     /** Brokers at this level also enforce the scope of a token in a forwarded request. */
     API_TOKEN(121, "API tokens"),
     /** Has no metadata change. Brokers at this level serve the RPCs of idempotency keys, HTTP queues and group streams. */
-    APPLICATION_API(122, "The application API");
+    APPLICATION_API(122, "The application API"),
+    /** Has no metadata change. From this level on, only an operator raises the level. */
+    FINALIZED_UPGRADES(130, "Version 1.0");
 
     /** The highest feature level that this version supports. */
     public static final int HIGHEST = values()[values().length - 1].number;

@@ -104,6 +104,7 @@ final class FeatureChangeCodec {
                     RECORD_VALIDATION,
                     DELETION_PROTECTION,
                     APPLICATION_API,
+                    FINALIZED_UPGRADES,
                     RETENTION_HOLDS,
                     SCHEDULE_PARTITIONING,
                     SHARE_ORDERING,
