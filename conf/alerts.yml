@@ -135,6 +135,11 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: A share group has exceeded share.deadletter.max.per.minute, so a downstream dependency may be down. See /admin/alerts for the group.
+      - alert: DeliveryLimitReached
+        expr: sum(millrace_group_alerts{kind="delivery-limit"}) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: Records of a share group have reached share.delivery.count.limit. See /admin/alerts for the group and what became of them.
       - alert: PoisonMessage
         expr: sum(millrace_group_alerts{kind="poison"}) > 0
         labels: {severity: warning}

@@ -52,6 +52,7 @@ class GroupMetricsTest {
                         new Sample(0, List.of("kind", "poison")),
                         new Sample(0, List.of("kind", "dead-letters")),
                         new Sample(0, List.of("kind", "dead-letter-flood")),
+                        new Sample(0, List.of("kind", "delivery-limit")),
                         new Sample(0, List.of("kind", "group_falling_behind")));
     }
 

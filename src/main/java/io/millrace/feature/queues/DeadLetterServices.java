@@ -7,6 +7,7 @@ import io.millrace.feature.queues.dlq.DeadLetterMetrics;
 import io.millrace.feature.queues.dlq.DeadLetterTopics;
 import io.millrace.feature.queues.dlq.DeadLetterWriter;
 import io.millrace.feature.queues.partition.AcknowledgementMetrics;
+import io.millrace.feature.queues.partition.DeliveryLimitAlerts;
 import io.millrace.http.cluster.RoutedAppends;
 
 /** The components of a broker that write DLQ records and count share consumer acknowledgements. Immutable. */
@@ -14,6 +15,7 @@ record DeadLetterServices(
         DeadLetterTopics topics,
         DeadLetterWriter writer,
         DeadLetterMetrics metrics,
+        DeliveryLimitAlerts deliveryLimits,
         AcknowledgementMetrics acknowledgements) {
     static DeadLetterServices open(BrokerServices services, Clock clock) {
         RoutedAppends appends = RoutedAppends.forInternalWrites(
@@ -28,6 +30,7 @@ record DeadLetterServices(
                 topics,
                 new DeadLetterWriter(topics, appends::append, clock, metrics),
                 metrics,
+                new DeliveryLimitAlerts(clock, services.groupAlerts()),
                 new AcknowledgementMetrics());
     }
 }

@@ -38,6 +38,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Wires share consumers and dead-letter queues on a broker. Confined to the startup thread. */
 final class QueuesWiring implements BrokerFeature {
+    private static final long ALERT_CHECK_MS = 60_000;
+
     private final FeatureContext context;
     private final BrokerContext broker;
     private final ShareCoordination coordination;
@@ -68,6 +70,8 @@ final class QueuesWiring implements BrokerFeature {
     @Override
     public void start(BrokerServices services) {
         DeadLetterServices deadLetters = DeadLetterServices.open(services, broker.clock());
+        broker.vertx()
+                .setPeriodic(ALERT_CHECK_MS, due -> deadLetters.deliveryLimits().clearOld());
         ShareService shares = coordination.serve(services, context.partitions(), deadLetters);
         ShareOffsets offsets =
                 new ShareOffsets(services.groups(), services.cluster(), coordination.states(), services.logViews());
@@ -99,7 +103,7 @@ final class QueuesWiring implements BrokerFeature {
     @Override
     public List<MetricsSource> metrics() {
         DeadLetterServices deadLetters = started().deadLetters();
-        return List.of(deadLetters.metrics(), deadLetters.acknowledgements());
+        return List.of(deadLetters.metrics(), deadLetters.deliveryLimits(), deadLetters.acknowledgements());
     }
 
     @Override

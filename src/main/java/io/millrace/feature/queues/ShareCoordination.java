@@ -131,6 +131,7 @@ final class ShareCoordination {
                 settings,
                 deadLetters.writer(),
                 core.groupAlerts(),
+                deadLetters.deliveryLimits(),
                 deadLetters.acknowledgements(),
                 heap,
                 vertx.createSharedWorkerExecutor("millrace-share-keys", broker.networkInstances()));

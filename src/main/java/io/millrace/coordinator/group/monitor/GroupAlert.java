@@ -33,6 +33,9 @@ public record GroupAlert(Kind kind, String groupId, String message, long raisedM
         /** So many records are being dead-lettered that a dependency of the consumers is probably down. */
         DEAD_LETTER_FLOOD("dead-letter-flood"),
 
+        /** Records of a share group have reached the delivery limit. */
+        DELIVERY_LIMIT("delivery-limit"),
+
         /** The consumers make progress, but their backlog is not shrinking. */
         FALLING_BEHIND("group_falling_behind");
 

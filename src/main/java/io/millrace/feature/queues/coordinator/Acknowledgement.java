@@ -4,7 +4,8 @@ package io.millrace.feature.queues.coordinator;
  * A consumer's acknowledgment of a range of acquired records. Immutable.
  *
  * @param last the last offset, inclusive
- * @param backoffMs the backoff before released records are redelivered; {@link #AS_CONFIGURED} for the group's backoff
+ * @param backoffMs the backoff before released records are redelivered, or the duration of a renewed lock; {@link
+ *     #AS_CONFIGURED} for the group's
  * @param error a human-readable reason for a rejection, or empty if the consumer gave none
  */
 public record Acknowledgement(long first, long last, AcknowledgeType type, long backoffMs, String error) {
@@ -17,6 +18,11 @@ public record Acknowledgement(long first, long last, AcknowledgeType type, long 
     /** Creates an acknowledgment with only the fields that Kafka's protocol has. */
     public Acknowledgement(long first, long last, AcknowledgeType type) {
         this(first, last, type, AS_CONFIGURED, "");
+    }
+
+    /** Returns how long a renewal locks its records. */
+    public int lockMs(int configuredMs) {
+        return backoffMs == AS_CONFIGURED ? configuredMs : (int) backoffMs;
     }
 
     /** The acknowledgment type. */

@@ -23,6 +23,13 @@ public final class SharePartition {
 
     private final ShareRecords records;
     private ShareLimits limits;
+    private DeliveryLimitListener limitListener = (first, last) -> {};
+
+    /** Learns of the records that reach the delivery limit. */
+    @FunctionalInterface
+    public interface DeliveryLimitListener {
+        void onLimitReached(long first, long last);
+    }
 
     /**
      * Restores a partition from persisted state.
@@ -44,6 +51,10 @@ public final class SharePartition {
     /** Sets new limits, which apply to subsequent deliveries. */
     public void setLimits(ShareLimits changed) {
         limits = changed;
+    }
+
+    public void setLimitListener(DeliveryLimitListener listener) {
+        limitListener = listener;
     }
 
     /** Starts ordering by key, with an empty look-ahead. Records must then be acquired through the result. */
@@ -181,7 +192,8 @@ public final class SharePartition {
         Delivery delivery = run.value();
         records.unlock(run);
         switch (said.type()) {
-            case RENEW -> lock(run, delivery.count(), delivery.memberId(), nowMs);
+            case RENEW ->
+                records.lock(run, delivery.count(), delivery.memberId(), nowMs + said.lockMs(limits.lockMs()));
             case ACCEPT -> records.setState(run.first(), run.last(), RecordState.ACKNOWLEDGED, delivery.count());
             case GAP -> records.setState(run.first(), run.last(), RecordState.ARCHIVED, delivery.count());
             case REJECT -> markArchiving(run, new DeliveryFailure(true, delivery.memberId(), said.error()));
@@ -197,6 +209,7 @@ public final class SharePartition {
     private void releaseRun(Run<Delivery> run, long dueMs, long nowMs) {
         Delivery delivery = run.value();
         if (delivery.count() >= limits.maxDeliveries()) {
+            limitListener.onLimitReached(run.first(), run.last());
             markArchiving(run, new DeliveryFailure(false, delivery.memberId(), ""));
             return;
         }

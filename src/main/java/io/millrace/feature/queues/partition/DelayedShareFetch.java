@@ -275,7 +275,7 @@ final class DelayedShareFetch {
                 });
     }
 
-    private static void close(Outcome<FetchedPartition> outcome) {
+    static void close(Outcome<FetchedPartition> outcome) {
         if (outcome instanceof Outcome.Done<FetchedPartition> done) {
             done.value().records().close();
         }

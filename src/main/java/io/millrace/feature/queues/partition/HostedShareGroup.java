@@ -33,6 +33,7 @@ final class HostedShareGroup {
     private final Map<String, ShareSession> sessions = new HashMap<>();
     private final SharePartitions partitions;
     private final Set<DelayedShareFetch> waiting = new LinkedHashSet<>();
+    private final Set<RecordWatch> watches = new LinkedHashSet<>();
     private final GroupDeadLetterState deadLetterState;
     private final ShareGroupHeapAccount heap;
     private final Consumer<HostedShareGroup> onIdle;
@@ -222,7 +223,9 @@ final class HostedShareGroup {
                             "This broker has just become the partition leader, so no records are acquired."))))
                     .onSuccess(refusal -> answers.put(place, refusal)));
         });
-        wake(); // Released records are available to other members.
+        if (!acknowledgements.isEmpty()) {
+            wake(); // Released records are available to other members.
+        }
         scheduleExpiry();
         return Future.join(all).map(done -> answers);
     }
@@ -230,11 +233,20 @@ final class HostedShareGroup {
     /** Retries all waiting fetches. */
     void wake() {
         List.copyOf(waiting).forEach(DelayedShareFetch::tryComplete);
+        List.copyOf(watches).forEach(RecordWatch::recheck);
     }
 
     /** See {@link DelayedShareFetch#resumeWatching}. */
     void resumeWatching() {
         List.copyOf(waiting).forEach(DelayedShareFetch::resumeWatching);
+        List.copyOf(watches).forEach(RecordWatch::recheck);
+    }
+
+    /** See {@link RecordWatch}. */
+    Future<Void> watch(List<PartitionId> watched, int maxWaitMs) {
+        RecordWatch watch = new RecordWatch(this, watched);
+        watches.add(watch);
+        return watch.begin(maxWaitMs).andThen(done -> watches.remove(watch));
     }
 
     void park(DelayedShareFetch fetching) {
@@ -283,6 +295,7 @@ final class HostedShareGroup {
     void stop(OperationError why) {
         services.vertx().cancelTimer(timer);
         List.copyOf(waiting).forEach(DelayedShareFetch::end);
+        List.copyOf(watches).forEach(RecordWatch::end);
         partitions.stop(why);
         sessions.clear();
         deadLetterState.stop();

@@ -58,6 +58,7 @@ final class HostedSharePartition {
     private final ShareStateWriter writes;
     private final ShareServices services;
     private final ShareDeadLetterWriter deadLetterWriter;
+    private final DeliveryLimitReporter limitReporter;
     private final HostedShareGroup host;
     /** Null unless the group is ordered by key. */
     private @Nullable KeyOrderedReader ordered;
@@ -80,6 +81,8 @@ final class HostedSharePartition {
         this.services = host.services();
         this.host = host;
         this.deadLetterWriter = new ShareDeadLetterWriter(host, this, partition, writes);
+        this.limitReporter = new DeliveryLimitReporter(host, source(), partition.endOffset());
+        partition.setLimitListener(limitReporter);
     }
 
     PartitionId partitionId() {
@@ -167,6 +170,7 @@ final class HostedSharePartition {
         }
         long offset = next.getAsLong();
         reading = true;
+        limitReporter.beforeFetch(partition.endOffset());
         Future<Optional<ShareFetchResult>> result = ordered != null
                 ? ordered.fetch(memberId, params)
                 : readNow(offset, readBytes(params), isolation(config))

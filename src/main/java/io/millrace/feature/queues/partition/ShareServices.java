@@ -30,6 +30,7 @@ public record ShareServices(
         ShareSettings settings,
         DeadLetterWriter deadLetterWriter,
         RaisedAlerts alerts,
+        DeliveryLimitAlerts deliveryLimits,
         AcknowledgementMetrics acknowledgements,
         CoordinatorHeap heap,
         WorkerExecutor keyWorkers) {}

@@ -96,14 +96,18 @@ final class ShareVerticle extends VerticleBase {
                     .remember(LockOwners.consumerOf(fetchSessionless.memberId()), fetchSessionless.client());
         }
         host.linger();
+        if (wishes.onlyWaits()) {
+            return host.watch(fetchSessionless.partitions(), wishes.maxWaitMs())
+                    .map(done -> new ShareReply(host.config().lockMs(), Map.of(), List.of()));
+        }
         ShareReadAuthorizer right = ShareReadAuthorizer.ALREADY_AUTHORIZED;
         var acknowledged = host.acknowledge(fetchSessionless.memberId(), right, fetchSessionless.acknowledgements());
         var fetched = new DelayedShareFetch(
                         host, fetchSessionless.memberId(), right, fetchSessionless.partitions(), wishes)
                 .begin();
         return acknowledged
-                .compose(answers ->
-                        fetched.map(records -> new ShareReply(host.config().lockMs(), answers, records)))
+                .compose(answers -> fetched.map(records ->
+                        new ShareReply(fetchSessionless.lockMs(host.config().lockMs()), answers, records)))
                 .onComplete(done -> host.updateHeapUsage());
     }
 

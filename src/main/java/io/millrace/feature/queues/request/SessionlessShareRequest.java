@@ -21,4 +21,14 @@ public record SessionlessShareRequest(
         partitions = List.copyOf(partitions);
         acknowledgements = Map.copyOf(acknowledgements);
     }
+
+    /** Returns the lock duration to report: that of a renewal, which confirms it to the client, or else the group's. */
+    public int lockMs(int configuredMs) {
+        for (List<Acknowledgement> ofPartition : acknowledgements.values()) {
+            if (!ofPartition.isEmpty() && ofPartition.get(0).type() == Acknowledgement.AcknowledgeType.RENEW) {
+                return ofPartition.get(0).lockMs(configuredMs);
+            }
+        }
+        return configuredMs;
+    }
 }

@@ -12,6 +12,11 @@ public record ShareFetchParams(
     /** For requests that only acknowledge. */
     public static final ShareFetchParams NOTHING = new ShareFetchParams(0, 0, 0, 0, 1, false);
 
+    /** Whether a sessionless request waits for records without acquiring them. A leader of version 0.4 responds at once. */
+    public boolean onlyWaits() {
+        return maxWaitMs > 0 && maxRecords == 0;
+    }
+
     public boolean any() {
         return maxBytes > 0 && maxRecords > 0;
     }

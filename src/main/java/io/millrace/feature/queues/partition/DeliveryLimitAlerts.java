@@ -1,0 +1,91 @@
+package io.millrace.feature.queues.partition;
+
+import io.millrace.common.Clock;
+import io.millrace.common.TopicPartition;
+import io.millrace.common.config.group.ShareConfig;
+import io.millrace.common.metrics.Exposition;
+import io.millrace.common.metrics.MetricsSource;
+import io.millrace.common.text.Amounts;
+import io.millrace.coordinator.group.monitor.GroupAlert.Kind;
+import io.millrace.coordinator.group.service.RaisedAlerts;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Counts the records that reach the delivery limit on this broker, and raises an alert for their group until none has for an
+ * hour. The alert outlives the group's state on this broker. Thread-safe because a group's entry changes atomically.
+ */
+public final class DeliveryLimitAlerts implements MetricsSource {
+    /** Attempts that were all used within this time cannot outlast an outage. */
+    static final long QUICK_MS = 30_000;
+
+    static final long ALERT_MS = 3_600_000;
+
+    /** Further groups share one counter and one alert, under an empty name. */
+    private static final int MAX_GROUPS = 1_000;
+
+    private final Clock clock;
+    private final RaisedAlerts alerts;
+    private final Map<String, Count> groups = new ConcurrentHashMap<>();
+
+    /** @param alerted the records since the alert was raised; 0 without an alert */
+    private record Count(long total, long alerted, long latestMs, boolean quickly) {
+        static final Count NONE = new Count(0, 0, 0, false);
+    }
+
+    public DeliveryLimitAlerts(Clock clock, RaisedAlerts alerts) {
+        this.clock = clock;
+        this.alerts = alerts;
+    }
+
+    void count(String groupId, ShareConfig config, TopicPartition source, long first, long last, boolean quickly) {
+        long records = last - first + 1;
+        groups.compute(groups.size() < MAX_GROUPS || groups.containsKey(groupId) ? groupId : "", (name, known) -> {
+            Count before = Objects.requireNonNullElse(known, Count.NONE);
+            Count count = new Count(
+                    before.total() + records,
+                    before.alerted() + records,
+                    clock.monotonicMs(),
+                    before.quickly() || quickly);
+            alerts.raise(
+                    Kind.DELIVERY_LIMIT, name, message(groupId, config, count, "offset " + last + " of " + source));
+            return count;
+        });
+    }
+
+    private static String message(String groupId, ShareConfig config, Count count, String latest) {
+        String outcome = config.deadLetters().isEnabled()
+                ? "Such records go to the DLQ " + config.deadLetters().topic() + ", from which you can redrive them."
+                : "Such records are dropped. To keep them, set errors.deadletterqueue.topic.name.";
+        String advice = count.quickly()
+                ? " All attempts were used within " + QUICK_MS / 1_000 + " seconds, so set a longer backoff:"
+                        + " millrace config set --group " + groupId + " share.retry.backoff.ms="
+                        + Math.max(10_000, 2L * config.backoffMs())
+                : "";
+        return Amounts.count(count.alerted(), "record") + " of group " + groupId + " reached the limit of "
+                + config.maxDeliveries() + " deliveries (share.delivery.count.limit), most recently " + latest + ". "
+                + outcome + advice;
+    }
+
+    /** Clears the alerts of groups without a recent failure. Call it periodically. */
+    public void clearOld() {
+        for (String group : groups.keySet()) {
+            groups.computeIfPresent(group, (name, count) -> {
+                if (clock.monotonicMs() - count.latestMs() < ALERT_MS) {
+                    return count;
+                }
+                alerts.clear(Kind.DELIVERY_LIMIT, name);
+                return new Count(count.total(), 0, count.latestMs(), false);
+            });
+        }
+    }
+
+    @Override
+    public void addTo(Exposition out) {
+        out.counter(
+                "millrace_share_delivery_limit_records_total",
+                "Records that reached share.delivery.count.limit on this broker, by group");
+        groups.forEach((group, count) -> out.sample(count.total(), "group", group));
+    }
+}
