@@ -6,7 +6,9 @@ import java.util.Optional;
 /**
  * The kinds of {@link MetadataChange}, ordered by feature level. Levels only grow, and a version that supports one
  * level supports all lower ones. A cluster accepts a change only once all brokers support its kind; see {@link
- * ClusterState#featureLevel}. To add a kind, add a constant here, return it from the change's {@link MetadataChange#kind}, and
+ * ClusterState#featureLevel}. Levels above {@link #LAST_AUTOMATIC} also wait until an operator finalizes the upgrade.
+ *
+ * <p>To add a kind, add a constant here, return it from the change's {@link MetadataChange#kind}, and
  * extend the metadata log codec, {@code ClusterStateBuilder.apply} and {@link ClusterState#toChanges}. {@code MetadataChangeCoverageTest} fails if one of them is forgotten.
  */
 public enum ChangeKind {
@@ -72,11 +74,17 @@ public enum ChangeKind {
     API_TOKEN(121, "API tokens"),
     /** Has no metadata change. Brokers at this level serve the RPCs of idempotency keys, HTTP queues and group streams. */
     APPLICATION_API(122, "The application API"),
-    /** Has no metadata change. From this level on, only an operator raises the level. */
-    FINALIZED_UPGRADES(130, "Version 1.0");
+    /** Has no metadata change. Brokers at this level leave it to an operator to raise the level. */
+    FINALIZED_UPGRADES(130, "Protection from versions that would misread the data");
 
     /** The highest feature level that this version supports. */
     public static final int HIGHEST = values()[values().length - 1].number;
+
+    /** The highest level that brokers reach without an operator: that of {@link #ROLLBACK_VERSION}. */
+    public static final int LAST_AUTOMATIC = APPLICATION_API.number;
+
+    /** The release that can open the data until an upgrade is finalized. */
+    public static final String ROLLBACK_VERSION = "0.4";
 
     private final int number;
     private final String subject;
@@ -93,6 +101,11 @@ public enum ChangeKind {
 
     public int number() {
         return number;
+    }
+
+    /** Returns whether an upgraded installation supports this kind only after {@code millrace cluster finalize}. */
+    public boolean requiresFinalization() {
+        return number > LAST_AUTOMATIC;
     }
 
     /** Returns what changes of this kind affect, as the subject of a sentence such as "... cannot be changed". */

@@ -133,7 +133,8 @@ public record ClusterState(
      */
     public boolean isSupported(ChangeKind kind) {
         return kind.number() <= Math.max(featureLevel, ChangeKind.FIRST.number())
-                || toChanges().stream().anyMatch(change -> change.kind().number() >= kind.number());
+                || (!kind.requiresFinalization()
+                        && toChanges().stream().anyMatch(change -> change.kind().number() >= kind.number()));
     }
 
     /**

@@ -27,15 +27,15 @@ public interface ClusterView {
 
     /**
      * Returns the feature level: the number of the highest {@link ChangeKind} that all brokers are known to support; 0
-     * if there are no other brokers to agree with.
+     * until it is determined.
      */
     default int featureLevel() {
         return 0;
     }
 
-    /** Returns whether all brokers are known to support a kind of change. A standalone broker supports every kind. */
+    /** Returns whether all brokers are known to support a kind of change. A standalone broker waits only for finalization. */
     default boolean supports(ChangeKind kind) {
-        return controllerEpoch() == 0 || featureLevel() >= kind.number();
+        return featureLevel() >= kind.number() || (controllerEpoch() == 0 && !kind.requiresFinalization());
     }
 
     /** Returns the highest ID that a context of the schema registry is known to have used; 0 if there is none. */

@@ -60,6 +60,7 @@ final class KafkaApiWiring {
         AdminApis.addTo(
                 apis,
                 cluster,
+                services.metadata(),
                 services.configs(),
                 services.partitions(),
                 services.logDirs(),

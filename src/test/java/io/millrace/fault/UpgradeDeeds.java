@@ -174,7 +174,7 @@ final class UpgradeDeeds {
                 Await.until("node " + id + " knows " + done, () -> found(admin).equals(done));
                 Await.until(
                         "node " + id + " tells the level",
-                        () -> levelIn(admin.describeFeatures().featureMetadata().get()) == ChangeKind.HIGHEST);
+                        () -> levelIn(admin.describeFeatures().featureMetadata().get()) == ChangeKind.LAST_AUTOMATIC);
             }
         }
     }

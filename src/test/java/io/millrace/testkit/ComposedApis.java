@@ -53,6 +53,7 @@ public final class ComposedApis {
         AdminApis.addTo(
                 apis,
                 metadata,
+                metadata,
                 metadata.configs(),
                 metadata.partitions(),
                 logDirs(),

@@ -14,7 +14,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "cluster",
         synopsisSubcommandLabel = "COMMAND",
-        description = "Show cluster status, grow or shrink it, set up inter-broker mTLS, and recover from quorum loss.")
+        description =
+                "Show cluster status, finalize an upgrade, resize, set up inter-broker mTLS, and recover from quorum loss.")
 public final class ClusterCommand implements Runnable {
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -22,6 +23,7 @@ public final class ClusterCommand implements Runnable {
     public static CommandLine withSubcommands(Console console, Clock clock) {
         return new CommandLine(new ClusterCommand())
                 .addSubcommand("status", new ClusterStatusCommand(console))
+                .addSubcommand("finalize", new ClusterFinalizeCommand(console))
                 .addSubcommand("grow", new ClusterGrowCommand(console, clock))
                 .addSubcommand("shrink", new ClusterShrinkCommand(console, clock))
                 .addSubcommand("ca", new ClusterCaCommand(console, clock))

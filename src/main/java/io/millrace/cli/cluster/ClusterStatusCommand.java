@@ -10,6 +10,8 @@ import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.JsonOption;
 import io.millrace.cli.terminal.Table;
+import io.millrace.metadata.ChangeKind;
+import io.millrace.metadata.controller.FeatureLevelDecisions;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -63,6 +65,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
             @Nullable Integer controller,
             List<Broker> brokers,
             @Nullable String demotion,
+            DescribedFeatureLevel featureLevel,
             Quorum quorum,
             Partitions partitions,
             List<LogDir> logDirs) {}
@@ -119,6 +122,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
                     stale || nodes.size() == 1
                             ? null
                             : DescribedDemotion.read(admin, answering, failures).orElse(null),
+                    DescribedFeatureLevel.read(admin, answering, failures),
                     new Quorum(
                             stale,
                             quorum.highWatermark(),
@@ -159,6 +163,10 @@ final class ClusterStatusCommand implements Callable<Integer> {
         }
         console.println(quorumSummary(status.quorum()));
         printPartitions(status.partitions());
+        DescribedFeatureLevel level = status.featureLevel();
+        if (level.current() < level.highestSupported() && level.highestSupported() > ChangeKind.LAST_AUTOMATIC) {
+            console.println(FeatureLevelDecisions.describeUnfinalized(level.current(), level.highestSupported()));
+        }
         status.logDirs().forEach(this::printIfUnhealthy);
     }
 

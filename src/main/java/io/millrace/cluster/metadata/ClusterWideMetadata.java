@@ -15,6 +15,7 @@ import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -98,5 +99,10 @@ public final class ClusterWideMetadata implements MetadataCommands {
     @Override
     public Set<Integer> liveBrokers(ClusterState state) {
         return metadata.liveBrokers(state);
+    }
+
+    @Override
+    public Map<Integer, Integer> supportedLevels(ClusterState state) {
+        return metadata.supportedLevels(state);
     }
 }

@@ -80,7 +80,7 @@ public final class LeaderEpochConfirmation implements LeadershipCheck {
 
     /** Followers are not queried on a standalone broker, or until the cluster has recorded its feature level. */
     private boolean canQueryFollowers() {
-        return cluster.featureLevel() >= ChangeKind.LEADER_EPOCH_CHECKS.number();
+        return cluster.controllerEpoch() > 0 && cluster.featureLevel() >= ChangeKind.LEADER_EPOCH_CHECKS.number();
     }
 
     private Future<Optional<OperationError>> confirm(

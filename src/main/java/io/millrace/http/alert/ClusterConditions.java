@@ -2,9 +2,11 @@ package io.millrace.http.alert;
 
 import io.millrace.common.text.Amounts;
 import io.millrace.metadata.BrokerRegistration;
+import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.controller.FeatureLevelDecisions;
 import io.millrace.monitoring.QuorumStatus;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -19,6 +21,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Detects broker and partition faults, and marks those no older than a restart as pending ("young"). One event loop
@@ -107,8 +110,10 @@ final class ClusterConditions {
         all.addAll(tooFew.partitions().keySet());
         all.addAll(behind.partitions().keySet());
         all.addAll(away.keySet());
-        Optional<JsonObject> unreplicated = SingleReplicaTopics.notice(image);
-        unreplicated.map(Alerts::kind).ifPresent(all::add);
+        List<JsonObject> notices = Stream.of(SingleReplicaTopics.notice(image), upgradeNotice(image))
+                .flatMap(Optional::stream)
+                .toList();
+        notices.forEach(notice -> all.add(Alerts.kind(notice)));
         Optional<JsonObject> demoted = image.demotedBroker().map(ClusterConditions::demotionAlert);
         demoted.map(Alerts::key).ifPresent(all::add);
         conditionAges.observe(all, nowNanos);
@@ -134,11 +139,21 @@ final class ClusterConditions {
                 conditionAges.ageMs(state, nowNanos),
                 afterMs,
                 nowMs)));
-        unreplicated.ifPresent(notice ->
+        notices.forEach(notice ->
                 now.add(Alerts.withTimestamps(notice, conditionAges.ageMs(Alerts.kind(notice), nowNanos), 0, nowMs)));
         demoted.ifPresent(alert ->
                 now.add(Alerts.withTimestamps(alert, conditionAges.ageMs(Alerts.key(alert), nowNanos), 0, nowMs)));
         found = List.copyOf(now);
+    }
+
+    private static Optional<JsonObject> upgradeNotice(ClusterImage image) {
+        int level = image.featureLevel();
+        return level == 0 || level >= ChangeKind.HIGHEST
+                ? Optional.empty()
+                : Optional.of(Alerts.of(
+                        "upgrade_not_finalized",
+                        Alerts.NOTICE,
+                        FeatureLevelDecisions.describeUnfinalized(level, ChangeKind.HIGHEST)));
     }
 
     /** Raised immediately, because a restart cannot explain it. */

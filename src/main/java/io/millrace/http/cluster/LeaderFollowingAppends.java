@@ -61,8 +61,9 @@ public final class LeaderFollowingAppends {
 
     /** Appends each command to its partition. The outcomes are in command order. */
     public Future<List<Outcome<AppendReply>>> append(List<AppendCommand> commands, short acks, int timeoutMs) {
-        // Older versions also return NOT_LEADER for a batch that the new leader may have.
-        if (cluster.featureLevel() < ChangeKind.QUORUM_OBSERVER.number()) {
+        // A standalone broker has no other leader. Older versions also return NOT_LEADER for a batch that the new
+        // leader may have.
+        if (cluster.controllerEpoch() == 0 || cluster.featureLevel() < ChangeKind.QUORUM_OBSERVER.number()) {
             return sender.append(cluster.image(), commands, acks, timeoutMs);
         }
         Call call = new Call(commands, acks, timeoutMs);

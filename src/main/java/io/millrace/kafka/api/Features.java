@@ -5,7 +5,7 @@ public final class Features {
     /** Tells producers that each of their transactions gets its own epoch (KIP-890). */
     public static final String TRANSACTION_VERSION = "transaction.version";
 
-    /** The metadata feature level that all brokers support. The cluster raises it automatically. */
+    /** The feature level of the stored data. Updating it finalizes an upgrade. */
     public static final String METADATA_LEVEL = "millrace.metadata.level";
 
     private static final short TRANSACTION_V2 = 2;

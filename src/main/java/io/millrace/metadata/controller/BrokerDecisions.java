@@ -120,10 +120,11 @@ public final class BrokerDecisions {
     /**
      * Returns the state in which a broker registers. A new broker is an observer until it proposes {@link #markReady},
      * which commits only if its metadata log is up to date. Older versions count every registered broker as a voter, so
-     * there are no observers until all brokers are upgraded.
+     * there are no observers until all brokers are upgraded. The brokers that bootstrap a cluster vote at once.
      */
     public static State initialState(ClusterState state, int nodeId) {
-        boolean observes = state.featureLevel() >= ChangeKind.QUORUM_OBSERVER.number()
+        boolean observes = state.controllerEpoch() > 0
+                && state.featureLevel() >= ChangeKind.QUORUM_OBSERVER.number()
                 && !state.image().voters().contains(nodeId);
         return observes ? State.JOINING : State.STARTING;
     }

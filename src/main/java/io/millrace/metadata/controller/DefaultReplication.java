@@ -6,9 +6,8 @@ import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.EffectiveConfigs;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.BrokerConfigChanged;
-import io.millrace.metadata.MetadataChange.ClusterIdSet;
+import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * The cluster's own default for {@code default.replication.factor}, which applies unless that key is configured. It is
@@ -20,17 +19,9 @@ public final class DefaultReplication {
 
     private DefaultReplication() {}
 
-    /** Adds the default to the registration that creates a new cluster of at least three brokers. */
-    public static <R> Decision<R> atBootstrap(ClusterConfig cluster, RegisterBroker start, Decision<R> registration) {
-        boolean isNew = start.previousShutdown() == RegisterBroker.PreviousShutdown.NONE
-                && registration.changes().stream().anyMatch(ClusterIdSet.class::isInstance);
-        if (!isNew || cluster.bootstrapSize() < REPLICATED) {
-            return registration;
-        }
-        return new Decision<>(
-                Stream.concat(registration.changes().stream(), Stream.of(set(REPLICATED)))
-                        .toList(),
-                registration.reply());
+    /** Returns the default of a new cluster, if it has at least three brokers. */
+    public static List<MetadataChange> atBootstrap(ClusterConfig cluster) {
+        return cluster.bootstrapSize() < REPLICATED ? List.of() : List.of(set(REPLICATED));
     }
 
     public static MetadataChange set(int replicationFactor) {

@@ -1,5 +1,6 @@
 package io.millrace.metadata.controller;
 
+import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.config.GroupOverrides;
@@ -22,7 +23,8 @@ import java.util.stream.Stream;
 
 /**
  * Enforces the feature level, so that a cluster commits only changes that all of its brokers support. A broker that
- * received an unreadable change would stall, and the cluster's metadata with it. Pure.
+ * received an unreadable change would stall, and the cluster's metadata with it. The level also keeps older versions from
+ * opening the data, so it rises above {@link ChangeKind#LAST_AUTOMATIC} only in a new installation or on request. Pure.
  */
 public final class FeatureLevelDecisions {
     /** An older broker would ignore these topic configs, and reject every later change to the configs of the topic. */
@@ -42,15 +44,76 @@ public final class FeatureLevelDecisions {
 
     private FeatureLevelDecisions() {}
 
+    /** Returns the level of a new installation that has these members, if it is one that they would not reach anyway. */
+    public static List<MetadataChange> atBootstrap(Map<Integer, Integer> supported) {
+        int all = lowest(supported);
+        return all > ChangeKind.LAST_AUTOMATIC ? List.of(new FeatureLevelRaised(all)) : List.of();
+    }
+
+    /** Returns the change with which a starting standalone broker records its level, before it writes anything else. */
+    public static List<MetadataChange> atStandaloneStart(ClusterState state, boolean newInstallation) {
+        int level = newInstallation ? ChangeKind.HIGHEST : ChangeKind.LAST_AUTOMATIC;
+        return level > state.featureLevel() ? List.of(new FeatureLevelRaised(level)) : List.of();
+    }
+
     /**
-     * Raises the feature level to the highest that all brokers support. All brokers must be up, since the level of one
+     * Raises the feature level at an operator's request. Every broker must be up and support the level.
+     *
+     * @param supported the highest level that each member supports, by node ID
+     * @return whether the level changed
+     */
+    public static Decision<Outcome<Boolean>> finalizeUpgrade(
+            ClusterState state, int level, Map<Integer, Integer> supported) {
+        if (level == state.featureLevel()) {
+            return new Decision<>(List.of(), Outcome.done(false));
+        }
+        if (level < state.featureLevel()) {
+            return reject("The feature level is " + state.featureLevel() + ", and cannot be lowered.");
+        }
+        if (ChangeKind.forNumber(level).isEmpty()) {
+            return reject("This broker does not know feature level " + level + ". Its highest level is "
+                    + ChangeKind.HIGHEST + ".");
+        }
+        List<String> obstacles = obstacles(state, level, supported);
+        return obstacles.isEmpty()
+                ? new Decision<>(List.of(new FeatureLevelRaised(level)), Outcome.done(true))
+                : reject("The upgrade cannot be finalized yet. " + String.join(" ", obstacles));
+    }
+
+    private static Decision<Outcome<Boolean>> reject(String message) {
+        return new Decision<>(List.of(), Outcome.refused(Reason.UNSUPPORTED_VERSION, message));
+    }
+
+    /** Returns the error for a request that needs a kind which {@link ChangeKind#requiresFinalization}. */
+    public static OperationError notFinalizedError(ChangeKind kind) {
+        return new OperationError(
+                Reason.UNSUPPORTED_VERSION,
+                kind.subject() + " cannot be used until the upgrade is finalized. Once all brokers are upgraded, run"
+                        + " 'millrace cluster finalize'. After that, you cannot return to version "
+                        + ChangeKind.ROLLBACK_VERSION + ".");
+    }
+
+    /** Describes an upgrade that is not finalized, for operators. */
+    public static String describeUnfinalized(int level, int highest) {
+        return "The upgrade is not finalized (feature level " + level + " of " + highest
+                + "), so you can still return to version " + ChangeKind.ROLLBACK_VERSION
+                + ". To enable the new formats, upgrade all brokers and run 'millrace cluster finalize'.";
+    }
+
+    private static int lowest(Map<Integer, Integer> supported) {
+        return supported.values().stream().mapToInt(Integer::intValue).min().orElse(0);
+    }
+
+    /**
+     * Raises the feature level as far as all brokers support it and no operator is needed. All brokers must be up, since the level of one
      * that is down is unknown. Brokers may be down afterwards, because only versions that support the level can rejoin.
      *
-     * @param followed the highest level that each member supports, by node ID
+     * @param supported the highest level that each member supports, by node ID
      */
-    public static List<MetadataChange> raise(ClusterState state, Map<Integer, Integer> followed) {
-        int all = followed.values().stream().mapToInt(Integer::intValue).min().orElse(0);
-        boolean complete = followed.keySet().containsAll(state.image().brokers().keySet());
+    public static List<MetadataChange> raise(ClusterState state, Map<Integer, Integer> supported) {
+        int all = Math.min(lowest(supported), ChangeKind.LAST_AUTOMATIC);
+        boolean complete =
+                supported.keySet().containsAll(state.image().brokers().keySet());
         return complete && all >= ChangeKind.LEVEL.number() && all > state.featureLevel()
                 ? List.of(new FeatureLevelRaised(all))
                 : List.of();
@@ -66,31 +129,49 @@ public final class FeatureLevelDecisions {
      * naming the brokers that lack support.
      */
     public static Outcome<List<MetadataChange>> admit(
-            ClusterState state, List<MetadataChange> changes, Map<Integer, Integer> followed) {
+            ClusterState state, List<MetadataChange> changes, Map<Integer, Integer> supported) {
         Optional<ChangeKind> unknown = firstUnsupported(state, changes);
         if (unknown.isEmpty()) {
             return Outcome.done(changes);
         }
-        List<MetadataChange> behindLevel = new ArrayList<>(raise(state, followed));
-        if (!behindLevel.isEmpty()
-                && firstUnsupported(state.apply(behindLevel), changes).isEmpty()) {
-            behindLevel.addAll(changes);
-            return Outcome.done(behindLevel);
+        Outcome<List<MetadataChange>> finalized = admitStandalone(state, changes);
+        if (finalized instanceof Outcome.Refused<?>) {
+            return finalized;
         }
-        return Outcome.refused(Reason.UNSUPPORTED_VERSION, errorMessage(state, unknown.get(), followed));
+        List<MetadataChange> withLevel = new ArrayList<>(raise(state, supported));
+        if (!withLevel.isEmpty()
+                && firstUnsupported(state.apply(withLevel), changes).isEmpty()) {
+            withLevel.addAll(changes);
+            return Outcome.done(withLevel);
+        }
+        return Outcome.refused(
+                Reason.UNSUPPORTED_VERSION,
+                unknown.get().subject() + " cannot be changed until all brokers support this feature. "
+                        + String.join(" ", obstacles(state, unknown.get().number(), supported)));
+    }
+
+    /** Admits all changes except those that wait for the finalization of an upgrade. */
+    public static Outcome<List<MetadataChange>> admitStandalone(ClusterState state, List<MetadataChange> changes) {
+        return requiredKinds(changes)
+                .filter(kind -> kind.requiresFinalization() && !state.isSupported(kind))
+                .findFirst()
+                .<Outcome<List<MetadataChange>>>map(kind -> new Outcome.Refused<>(notFinalizedError(kind)))
+                .orElseGet(() -> Outcome.done(changes));
+    }
+
+    private static Optional<ChangeKind> firstUnsupported(ClusterState state, List<MetadataChange> changes) {
+        return requiredKinds(changes).filter(kind -> !state.isSupported(kind)).findFirst();
     }
 
     /** A level increase needs no check itself, because it is made only if all brokers support it. */
-    private static Optional<ChangeKind> firstUnsupported(ClusterState state, List<MetadataChange> changes) {
+    private static Stream<ChangeKind> requiredKinds(List<MetadataChange> changes) {
         return changes.stream()
                 .filter(change -> !(change instanceof FeatureLevelRaised))
                 .flatMap(change -> Stream.concat(
                         topicOverrides(change).keySet().stream()
                                 .flatMap(key -> Stream.ofNullable(KINDS_BY_TOPIC_KEY.get(key))),
                         Stream.of(enablesUncleanElections(change) ? ChangeKind.REPLICA_SAFETY : requiredKind(change))))
-                .distinct()
-                .filter(kind -> !state.isSupported(kind))
-                .findFirst();
+                .distinct();
     }
 
     /** Every version can store configs, but an older one would ignore or misread these. */
@@ -121,27 +202,27 @@ public final class FeatureLevelDecisions {
         return change instanceof MetadataChange.TopicConfigChanged changed ? changed.overrides() : Map.of();
     }
 
-    private static String errorMessage(ClusterState state, ChangeKind kind, Map<Integer, Integer> followed) {
-        List<Integer> older = followed.entrySet().stream()
-                .filter(member -> member.getValue() < kind.number())
+    /** Describes the brokers that keep the cluster from reaching a level. */
+    private static List<String> obstacles(ClusterState state, int level, Map<Integer, Integer> supported) {
+        List<Integer> older = supported.entrySet().stream()
+                .filter(member -> member.getValue() < level)
                 .map(Map.Entry::getKey)
                 .sorted()
                 .toList();
-        List<Integer> away = state.image().brokers().keySet().stream()
-                .filter(node -> !followed.containsKey(node))
+        List<Integer> unreachable = state.image().brokers().keySet().stream()
+                .filter(node -> !supported.containsKey(node))
                 .sorted()
                 .toList();
-        List<String> sentence = new ArrayList<>();
-        sentence.add(kind.subject() + " cannot be changed until all brokers support this feature.");
+        List<String> sentences = new ArrayList<>();
         if (!older.isEmpty()) {
-            sentence.add(nodes(older) + " running an older version. Upgrade " + (older.size() == 1 ? "it." : "them."));
+            sentences.add(nodes(older) + " running an older version. Upgrade " + (older.size() == 1 ? "it." : "them."));
         }
-        if (!away.isEmpty()) {
-            sentence.add(nodes(away)
+        if (!unreachable.isEmpty()) {
+            sentences.add(nodes(unreachable)
                     + " unreachable, so the version is unknown. Start each unreachable broker, or remove it from"
                     + " the cluster with 'millrace broker remove'.");
         }
-        return String.join(" ", sentence);
+        return sentences;
     }
 
     /** An older broker rejects this value, and could no longer resolve the config. */

@@ -94,6 +94,10 @@ public final class ControllerBackgroundTasks {
         return true;
     }
 
+    Map<Integer, Integer> supportedLevels() {
+        return membership.supportedLevels();
+    }
+
     Set<Integer> liveBrokers() {
         return membership.members().keySet();
     }

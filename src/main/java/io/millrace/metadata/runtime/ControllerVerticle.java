@@ -9,6 +9,7 @@ import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.ProducerIdsAllocated;
 import io.millrace.metadata.controller.Decision;
+import io.millrace.metadata.controller.FeatureLevelDecisions;
 import io.millrace.metadata.store.ClusterStore;
 import io.millrace.metadata.store.CommitOutcome;
 import io.vertx.core.Future;
@@ -19,6 +20,7 @@ import io.vertx.core.internal.ContextInternal;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -400,9 +402,10 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
         return changes;
     }
 
-    /** A standalone broker supports all of its own changes. */
     private Outcome<List<MetadataChange>> admit(ClusterState state, List<MetadataChange> changes) {
-        return backgroundTasks.map(upkeep -> upkeep.admit(state, changes)).orElseGet(() -> Outcome.done(changes));
+        return backgroundTasks
+                .map(tasks -> tasks.admit(state, changes))
+                .orElseGet(() -> FeatureLevelDecisions.admitStandalone(state, changes));
     }
 
     private void finish(List<PendingCommand<?>> batch) {
@@ -424,5 +427,12 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
         return backgroundTasks
                 .map(ControllerBackgroundTasks::liveBrokers)
                 .orElseGet(() -> MetadataCommands.super.liveBrokers(state));
+    }
+
+    @Override
+    public Map<Integer, Integer> supportedLevels(ClusterState state) {
+        return backgroundTasks
+                .map(ControllerBackgroundTasks::supportedLevels)
+                .orElseGet(() -> MetadataCommands.super.supportedLevels(state));
     }
 }

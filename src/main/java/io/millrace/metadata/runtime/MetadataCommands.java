@@ -1,10 +1,13 @@
 package io.millrace.metadata.runtime;
 
 import io.millrace.common.Outcome;
+import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.controller.Decision;
 import io.vertx.core.Future;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Port for submitting metadata commands to the controller. Callable from any thread; futures complete on the caller's
@@ -29,5 +32,10 @@ public interface MetadataCommands {
     /** Returns the IDs of the brokers whose processes are running. Without a membership, all are assumed to be. */
     default Set<Integer> liveBrokers(ClusterState state) {
         return state.image().brokers().keySet();
+    }
+
+    /** Returns the highest feature level of each running broker. Without a membership, all are assumed to run this version. */
+    default Map<Integer, Integer> supportedLevels(ClusterState state) {
+        return liveBrokers(state).stream().collect(Collectors.toMap(nodeId -> nodeId, nodeId -> ChangeKind.HIGHEST));
     }
 }

@@ -6,6 +6,7 @@ import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.runtime.MetadataCommands;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Evaluates metadata commands without committing them, for dry runs. Stateless and thread-safe. */
@@ -28,5 +29,10 @@ public final class DryRunMetadata implements MetadataCommands {
     @Override
     public Set<Integer> liveBrokers(ClusterState state) {
         return metadata.liveBrokers(state);
+    }
+
+    @Override
+    public Map<Integer, Integer> supportedLevels(ClusterState state) {
+        return metadata.supportedLevels(state);
     }
 }

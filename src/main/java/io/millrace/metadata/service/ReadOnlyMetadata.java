@@ -7,6 +7,7 @@ import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.runtime.MetadataCommands;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -44,5 +45,10 @@ public final class ReadOnlyMetadata implements MetadataCommands {
     @Override
     public Set<Integer> liveBrokers(ClusterState state) {
         return metadata.liveBrokers(state);
+    }
+
+    @Override
+    public Map<Integer, Integer> supportedLevels(ClusterState state) {
+        return metadata.supportedLevels(state);
     }
 }

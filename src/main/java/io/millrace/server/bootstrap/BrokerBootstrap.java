@@ -71,10 +71,11 @@ public final class BrokerBootstrap {
         KafkaDirectories kafka = KafkaDirectories.scan(config);
         ClusterStore store = StandaloneClusterStore.open(config.primaryLogDir(), config.nodeId());
         steps.done("the metadata store", store::close);
+        boolean newMetadata = store.state().image().version() == 0;
         boolean imported = kafka.importMetadata(store);
         ClusterImage before = store.state().image();
         RestoredMetadata.skipLostIds(config, plan.own(), store, Map::of, random);
-        Started started = start(plan, store, new MetadataStartup(config, store, random, imported));
+        Started started = start(plan, store, new MetadataStartup(config, store, random, imported, newMetadata));
         kafka.writeLeaderEpochs(store, before);
         return new BrokerResources(vertx, store, started.logs(), started.alerts(), Optional.empty());
     }

@@ -14,10 +14,10 @@ import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.DeletedTopicCleared;
 import io.millrace.metadata.controller.BrokerDecisions;
 import io.millrace.metadata.controller.Decision;
-import io.millrace.metadata.controller.DefaultReplication;
 import io.millrace.metadata.controller.RegisterBroker;
 import io.millrace.metadata.controller.RegisterBroker.PreviousShutdown;
 import io.millrace.metadata.controller.replica.ReplicaLoss;
+import io.millrace.metadata.controller.startup.ClusterBootstrap;
 import io.millrace.metadata.store.ClusterStore;
 import io.millrace.server.address.Endpoints;
 import java.io.IOException;
@@ -98,7 +98,11 @@ final class ClusterRegistration implements Registration {
             RegisterBroker start = registerCommand(state, contents, freshId);
             lost.clear();
             lost.addAll(BrokerDecisions.partitionsLostBy(state, start, losses));
-            return DefaultReplication.atBootstrap(config.cluster(), start, decisions.register(state, start, losses));
+            return ClusterBootstrap.withSettings(
+                    config.cluster(),
+                    link.membership().supportedLevels(),
+                    start,
+                    decisions.register(state, start, losses));
         });
         if (outcome instanceof Outcome.Refused<BrokerRegistration> refused) {
             throw new StorageException(refused.error().message());

@@ -5,6 +5,7 @@ import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.text.FileErrorMessages;
 import io.millrace.log.PartitionLog;
 import io.millrace.log.directory.DirectoryContents;
+import io.millrace.log.directory.DirectoryScan;
 import io.millrace.log.directory.LocalLog;
 import io.millrace.log.directory.LogManager;
 import io.millrace.log.directory.StorageException;
@@ -12,6 +13,7 @@ import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.controller.Decision;
+import io.millrace.metadata.controller.FeatureLevelDecisions;
 import io.millrace.metadata.controller.replica.ReplicaLoss;
 import io.millrace.metadata.controller.startup.LogAdoption;
 import io.millrace.metadata.controller.startup.LogAdoption.FoundLog;
@@ -39,18 +41,22 @@ final class MetadataStartup implements Registration {
     private final ClusterStore store;
     private final RandomGenerator random;
     private final boolean tookOver;
+    private final boolean newMetadata;
     private final UUID incarnation;
 
     /**
      * Prepares the registration of a new process.
      *
      * @param tookOver whether Kafka metadata was just imported, which started a new leader epoch on every partition
+     * @param newMetadata whether the metadata log was empty when it was opened
      */
-    MetadataStartup(BrokerConfig config, ClusterStore store, RandomGenerator random, boolean tookOver) {
+    MetadataStartup(
+            BrokerConfig config, ClusterStore store, RandomGenerator random, boolean tookOver, boolean newMetadata) {
         this.config = config;
         this.store = store;
         this.random = random;
         this.tookOver = tookOver;
+        this.newMetadata = newMetadata;
         this.incarnation = new UUID(random.nextLong(), random.nextLong());
     }
 
@@ -59,6 +65,7 @@ final class MetadataStartup implements Registration {
         return incarnation;
     }
 
+    /** Also records the feature level, so that an older version rejects the directories before their logs change. */
     @Override
     public Optional<String> admit(DirectoryContents contents) throws IOException {
         ClusterImage image = store.state().image();
@@ -68,7 +75,9 @@ final class MetadataStartup implements Registration {
         if (rejection.isPresent()) {
             throw new StorageException(rejection.get());
         }
-
+        boolean newInstallation =
+                newMetadata && contents.directories().stream().noneMatch(DirectoryScan::usedByMillrace);
+        commit(new Decision<>(FeatureLevelDecisions.atStandaloneStart(store.state(), newInstallation), List.of()));
         return clusterId.or(config.cluster()::initialId);
     }
 

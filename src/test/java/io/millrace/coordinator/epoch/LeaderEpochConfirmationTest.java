@@ -120,6 +120,11 @@ class LeaderEpochConfirmationTest {
             }
 
             @Override
+            public int controllerEpoch() {
+                return 1;
+            }
+
+            @Override
             public int featureLevel() {
                 return level;
             }

@@ -106,6 +106,11 @@ class LeaderFollowingAppendsTest {
         }
 
         @Override
+        public int controllerEpoch() {
+            return 1;
+        }
+
+        @Override
         public int featureLevel() {
             return level;
         }

@@ -8,6 +8,7 @@ import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.MetadataChange.BrokerConfigChanged;
 import io.millrace.metadata.MetadataChange.ClusterIdSet;
 import io.millrace.metadata.controller.RegisterBroker.PreviousShutdown;
+import io.millrace.metadata.controller.startup.ClusterBootstrap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,8 +35,8 @@ class DefaultReplicationTest {
             cluster.apply(new ClusterIdSet("id"));
         }
 
-        DefaultReplication.atBootstrap(
-                        config.cluster(), start, new BrokerDecisions(config).register(cluster.state, start))
+        ClusterBootstrap.withSettings(
+                        config.cluster(), Map.of(), start, new BrokerDecisions(config).register(cluster.state, start))
                 .changes()
                 .forEach(cluster::apply);
 

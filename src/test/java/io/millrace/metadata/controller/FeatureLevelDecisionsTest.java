@@ -25,7 +25,8 @@ import org.junit.jupiter.api.Test;
 
 class FeatureLevelDecisionsTest {
     private static final int OLDER = ChangeKind.FIRST.number();
-    private static final int THIS = ChangeKind.HIGHEST;
+    private static final int THIS = ChangeKind.LAST_AUTOMATIC;
+    private static final int NEWEST = ChangeKind.HIGHEST;
     private static final MetadataChange ROLE = new RoleChanged("readers", Set.of("User:ann"));
     private static final MetadataChange SECRET = new SharedSecretSet(Secret.of("s"));
 
@@ -41,6 +42,70 @@ class FeatureLevelDecisionsTest {
 
         assertThat(raised).containsExactly(new FeatureLevelRaised(THIS));
         assertThat(FeatureLevelDecisions.raise(three.apply(raised), Map.of(1, THIS, 2, THIS, 3, THIS)))
+                .isEmpty();
+    }
+
+    @Test
+    void leavesLevelsAboveThePreviousReleaseToAnOperator() {
+        Map<Integer, Integer> upgraded = Map.of(1, NEWEST, 2, NEWEST, 3, NEWEST);
+
+        ClusterState raised = three.apply(FeatureLevelDecisions.raise(three, upgraded));
+
+        assertThat(raised.featureLevel()).isEqualTo(122);
+        assertThat(FeatureLevelDecisions.raise(raised, upgraded)).isEmpty();
+        assertThat(raised.isSupported(ChangeKind.FINALIZED_UPGRADES)).isFalse();
+    }
+
+    @Test
+    void finalizesOnlyWhenEveryBrokerIsUpAndUpgraded() {
+        ClusterState state = three.apply(List.of(new FeatureLevelRaised(THIS)));
+
+        assertNotFinalized(
+                state, NEWEST, Map.of(1, NEWEST, 2, NEWEST, 3, THIS), "Broker 3 is running an older version");
+        assertNotFinalized(state, NEWEST, Map.of(1, NEWEST, 2, NEWEST), "Broker 3 is unreachable");
+        assertNotFinalized(state, NEWEST, Map.of(1, NEWEST, 2, NEWEST, 3, NEWEST, 4, THIS), "Broker 4");
+        assertThat(FeatureLevelDecisions.finalizeUpgrade(state, NEWEST, Map.of(1, NEWEST, 2, NEWEST, 3, NEWEST))
+                        .changes())
+                .containsExactly(new FeatureLevelRaised(NEWEST));
+    }
+
+    @Test
+    void neitherLowersTheLevelNorRecordsOneThatThisBrokerCouldNotRead() {
+        ClusterState state = three.apply(List.of(new FeatureLevelRaised(NEWEST)));
+        Map<Integer, Integer> later = Map.of(1, NEWEST + 1, 2, NEWEST + 1, 3, NEWEST + 1);
+
+        assertNotFinalized(state, THIS, later, "cannot be lowered");
+        assertNotFinalized(state, NEWEST + 1, later, "does not know");
+        assertThat(FeatureLevelDecisions.finalizeUpgrade(state, NEWEST, Map.of())
+                        .reply())
+                .isEqualTo(Outcome.done(false));
+    }
+
+    private static void assertNotFinalized(
+            ClusterState state, int level, Map<Integer, Integer> supported, String reason) {
+        Decision<Outcome<Boolean>> decision = FeatureLevelDecisions.finalizeUpgrade(state, level, supported);
+        assertThat(decision.changes()).isEmpty();
+        assertThat(decision.reply().toString()).contains(reason);
+    }
+
+    @Test
+    void aNewClusterStartsAtTheHighestLevelUnlessAMemberIsOlder() {
+        assertThat(FeatureLevelDecisions.atBootstrap(Map.of(1, NEWEST, 2, NEWEST)))
+                .containsExactly(new FeatureLevelRaised(NEWEST));
+        assertThat(FeatureLevelDecisions.atBootstrap(Map.of(1, NEWEST, 2, THIS)))
+                .isEmpty();
+    }
+
+    @Test
+    void aStandaloneBrokerFollowsTheRuleOfACluster() {
+        ClusterState unrecorded = registered(1);
+
+        assertThat(FeatureLevelDecisions.atStandaloneStart(unrecorded, true))
+                .containsExactly(new FeatureLevelRaised(NEWEST));
+        assertThat(FeatureLevelDecisions.atStandaloneStart(unrecorded, false))
+                .containsExactly(new FeatureLevelRaised(THIS));
+        assertThat(FeatureLevelDecisions.atStandaloneStart(
+                        unrecorded.apply(List.of(new FeatureLevelRaised(NEWEST))), false))
                 .isEmpty();
     }
 

@@ -109,7 +109,7 @@ class ClusteredControllerTest {
     void theControllerNotesByItselfHowFarAllNodesFollow() {
         for (int nodeId = 1; nodeId <= 3; nodeId++) {
             ControllerVerticle metadata = node(nodeId).metadata();
-            until("node " + nodeId + " knows the level", () -> metadata.featureLevel() == ChangeKind.HIGHEST);
+            until("node " + nodeId + " knows the level", () -> metadata.featureLevel() == ChangeKind.LAST_AUTOMATIC);
         }
     }
 

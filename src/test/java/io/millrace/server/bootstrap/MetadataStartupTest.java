@@ -28,7 +28,7 @@ class MetadataStartupTest {
                 LogManager logs = LogManager.open(config, topic -> TopicConfig.defaults(), new ManualClock(0))) {
             logs.create(new TopicPartition("deleted", 0), deleted, TopicConfig.defaults());
             logs.create(new TopicPartition("kept", 0), new TopicId(3, 4), TopicConfig.defaults());
-            MetadataStartup startup = new MetadataStartup(config, store, new Random(1), false);
+            MetadataStartup startup = new MetadataStartup(config, store, new Random(1), false, false);
             DirectoryContents contents = DirectoryContents.scan(config.logDirs());
             startup.register(logs, contents, (topic, partition) -> ReplicaLoss.NONE);
             store.commit(

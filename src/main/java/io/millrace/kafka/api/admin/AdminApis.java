@@ -9,6 +9,7 @@ import io.millrace.common.logging.LoggerLevels;
 import io.millrace.kafka.api.ApiTable;
 import io.millrace.kafka.api.RequiredPermission;
 import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.runtime.MetadataCommands;
 import io.millrace.metadata.service.ConfigService;
 import io.millrace.metadata.service.PartitionAdminService;
 import io.millrace.metadata.service.QuotaService;
@@ -23,6 +24,7 @@ public final class AdminApis {
     public static void addTo(
             ApiTable.Builder apis,
             ClusterView cluster,
+            MetadataCommands metadata,
             ConfigService configs,
             PartitionAdminService partitions,
             LogDirService logDirs,
@@ -92,7 +94,12 @@ public final class AdminApis {
                         0,
                         RequiredPermission.onCluster(ALTER),
                         new UnregisterBrokerHandler(partitions))
-                .add(ApiKeys.UPDATE_FEATURES, 0, 2, RequiredPermission.onCluster(ALTER), new UpdateFeaturesHandler())
+                .add(
+                        ApiKeys.UPDATE_FEATURES,
+                        0,
+                        2,
+                        RequiredPermission.onCluster(ALTER),
+                        new UpdateFeaturesHandler(metadata))
                 .add(
                         ApiKeys.DESCRIBE_CLIENT_QUOTAS,
                         0,

@@ -466,6 +466,7 @@ class AdminApisTest {
         AdminApis.addTo(
                 apis,
                 metadata,
+                metadata,
                 metadata.configs(),
                 metadata.partitions(),
                 logDirs,

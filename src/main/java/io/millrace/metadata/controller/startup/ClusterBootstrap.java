@@ -1,0 +1,37 @@
+package io.millrace.metadata.controller.startup;
+
+import io.millrace.common.config.ClusterConfig;
+import io.millrace.metadata.MetadataChange;
+import io.millrace.metadata.MetadataChange.ClusterIdSet;
+import io.millrace.metadata.controller.Decision;
+import io.millrace.metadata.controller.DefaultReplication;
+import io.millrace.metadata.controller.FeatureLevelDecisions;
+import io.millrace.metadata.controller.RegisterBroker;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** The settings that only a new cluster gets, and that no upgrade changes. Pure. */
+public final class ClusterBootstrap {
+    private ClusterBootstrap() {}
+
+    /**
+     * Adds the default replication factor and the feature level to the registration that creates a new cluster.
+     *
+     * @param supportedLevels the highest feature level of each member, by node ID
+     */
+    public static <R> Decision<R> withSettings(
+            ClusterConfig cluster,
+            Map<Integer, Integer> supportedLevels,
+            RegisterBroker start,
+            Decision<R> registration) {
+        if (start.previousShutdown() != RegisterBroker.PreviousShutdown.NONE
+                || registration.changes().stream().noneMatch(ClusterIdSet.class::isInstance)) {
+            return registration;
+        }
+        List<MetadataChange> changes = new ArrayList<>(registration.changes());
+        changes.addAll(DefaultReplication.atBootstrap(cluster));
+        changes.addAll(FeatureLevelDecisions.atBootstrap(supportedLevels));
+        return new Decision<>(changes, registration.reply());
+    }
+}
