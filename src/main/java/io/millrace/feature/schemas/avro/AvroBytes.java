@@ -15,8 +15,12 @@ import org.apache.avro.Schema;
 /** Converts a JSON string to a value of type bytes or fixed, which may have a logical type. Stateless. */
 final class AvroBytes {
 
-    /** An amount with a decimal comma, grouped digits or a unit. */
-    private static final Pattern FORMATTED_NUMBER = Pattern.compile("(?=.*\\d)[-+\\d.,'$£% ]{3,}");
+    /**
+     * An amount that a person wrote, such as 1.5, 1,999 or $20.50. The bytes of about one decimal in 50,000 match. Other
+     * short strings, such as "2", are the bytes of everyday values, and so do not match.
+     */
+    private static final Pattern WRITTEN_AMOUNT =
+            Pattern.compile("\\d[.,]\\d|(?=.{4})[-+$£]?\\.?\\d[\\d.,' ]*([eE][-+]?\\d+|%)?");
 
     private static final Pattern DURATION = Pattern.compile("P[\\d.YMWDTHS]+");
 
@@ -43,7 +47,7 @@ final class AvroBytes {
                     "expected a decimal as a number such as 12.50, but found " + JsonTrees.describe(string)));
             return LogicalValues.bytes(schema, number).orElseThrow();
         }
-        if (digits.isPresent() || FORMATTED_NUMBER.matcher(string.textValue()).matches()) {
+        if (WRITTEN_AMOUNT.matcher(string.textValue()).matches()) {
             throw SchemaMismatchException.ambiguous(JsonTrees.describe(string) + " is ambiguous. Write "
                     + digits.map(BigDecimal::toString).orElse("a number such as 12.50")
                     + " without quotes if it has the decimal's digits, or "

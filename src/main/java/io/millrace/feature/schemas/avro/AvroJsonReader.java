@@ -22,8 +22,8 @@ import org.apache.avro.Schema;
  * Converts JSON to Avro's binary encoding and reports mismatches. A missing field takes its default, or null if its
  * type allows that. Confined to one encoding.
  *
- * <p>A union value is tried against each branch, or may name its branch as in Avro's JSON encoding. A value with several
- * meanings is rejected.
+ * <p>A union value is tried against each branch, or may name its branch as in Avro's JSON encoding. The notation decides
+ * whether an object's only key names a branch. An unnamed value with several meanings is rejected.
  */
 final class AvroJsonReader {
     /** The total number of union branches to try. Nested unions would otherwise multiply the attempts. */
@@ -250,11 +250,6 @@ final class AvroJsonReader {
             return;
         }
         Schema chosen = UnionBranches.choose(List.copyOf(accepting.keySet()), value);
-        if (named != null
-                && tryBranch(union.getTypes().get(named), value.elements().next(), mismatches)
-                        .isPresent()) {
-            throw UnionBranches.nameOrKey(value, chosen);
-        }
         output.writeLong(union.getIndexNamed(chosen.getFullName()));
         output.writeFixed(Objects.requireNonNull(accepting.get(chosen)));
     }

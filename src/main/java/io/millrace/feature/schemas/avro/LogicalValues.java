@@ -94,13 +94,11 @@ final class LogicalValues {
         }
     }
 
-    /** Returns the time since the epoch in the unit of a logical type. */
-    private static long count(Instant time, String logicalType) throws SchemaMismatchException {
-        long unitNanos = unit(logicalType).getDuration().toNanos();
-        if (time.getNano() % unitNanos != 0) {
-            throw new SchemaMismatchException("the seconds have too many fractional digits for a " + logicalType);
-        }
-        return Duration.ofSeconds(time.getEpochSecond(), time.getNano()).dividedBy(Duration.ofNanos(unitNanos));
+    /** Returns the time since the epoch in the unit of a logical type, rounded down. */
+    private static long count(Instant time, String logicalType) {
+        TemporalUnit unit = unit(logicalType);
+        Instant whole = time.truncatedTo(unit);
+        return Duration.ofSeconds(whole.getEpochSecond(), whole.getNano()).dividedBy(unit.getDuration());
     }
 
     static boolean isDecimal(Schema schema) {
@@ -228,9 +226,6 @@ final class LogicalValues {
         int time = text.indexOf('T');
         Period days = time == 1 ? Period.ZERO : Period.parse(time < 0 ? text : text.substring(0, time));
         Duration rest = time < 0 ? Duration.ZERO : Duration.parse("P" + text.substring(time));
-        if (!rest.truncatedTo(ChronoUnit.MILLIS).equals(rest)) {
-            throw new ArithmeticException("not a whole number of milliseconds");
-        }
         return ByteBuffer.allocate(DURATION_BYTES)
                 .order(ByteOrder.LITTLE_ENDIAN)
                 .putInt(unsigned(days.toTotalMonths()))

@@ -20,8 +20,9 @@ final class UnionBranches {
             return first;
         }
         Schema second = accepting.get(1);
-        if (first.getType() == Schema.Type.ENUM && second.getType() == Schema.Type.STRING) {
-            return first;
+        boolean holdsBytes = first.getType() == Schema.Type.BYTES || first.getType() == Schema.Type.FIXED;
+        if (second.getType() == Schema.Type.STRING && !holdsBytes) {
+            return first; // A symbol, a time or NaN. The string branch takes all other text.
         }
         if (accepting.stream().allMatch(UnionBranches::isNumeric)) {
             return accepting.stream()
@@ -29,31 +30,14 @@ final class UnionBranches {
                     .findFirst()
                     .orElse(first.getType() == Schema.Type.DOUBLE ? first : second);
         }
-        throw ambiguous(
-                value, accepting.stream().map(branch -> named(branch, value)).toList());
-    }
-
-    /** Returns the error for an object that names a branch, and is also a value of the branch {@code other}. */
-    static SchemaMismatchException nameOrKey(JsonNode object, Schema other) {
-        return ambiguous(
-                object,
-                List.of(
-                        abbreviated(object.elements().next()) + " for the branch "
-                                + object.fieldNames().next(),
-                        named(other, object)));
-    }
-
-    private static SchemaMismatchException ambiguous(JsonNode value, List<String> spellings) {
-        return SchemaMismatchException.ambiguous(JsonTrees.describe(value)
-                + " is ambiguous, because it matches several branches of the union. Write " + Names.either(spellings));
+        throw SchemaMismatchException.ambiguous(JsonTrees.describe(value)
+                + " is ambiguous, because it matches several branches of the union. Write "
+                + Names.either(
+                        accepting.stream().map(branch -> named(branch, value)).toList()));
     }
 
     private static String named(Schema branch, JsonNode value) {
-        return "{\"" + branch.getFullName() + "\": " + abbreviated(value) + "}";
-    }
-
-    private static String abbreviated(JsonNode value) {
-        return JsonTrees.shortened(value.toString());
+        return "{\"" + branch.getFullName() + "\": " + JsonTrees.shortened(value.toString()) + "}";
     }
 
     private static boolean isNumeric(Schema branch) {

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Converts the JSON scalars that Avro and Protobuf share, and rejects those that a conversion would change. Stateless. */
+/** Converts the JSON scalars that Avro and Protobuf share, and rejects those that their type cannot represent. Stateless. */
 public final class JsonScalars {
 
     /** The JSON parser's limit for numbers. Parsing takes quadratic time. */
@@ -30,22 +30,18 @@ public final class JsonScalars {
         return NOT_FINITE.contains(value.asText());
     }
 
-    /** Returns the nearest float or double. An integer is not rounded, because it may be an ID. */
+    /** Returns the nearest float or double. */
     public static double floatingPoint(JsonNode value, boolean isFloat) throws SchemaMismatchException {
         if (isNotFinite(value)) {
             return Double.parseDouble(value.asText());
         }
-        BigDecimal exact = number(value.asText())
-                .orElseThrow(
-                        () -> new SchemaMismatchException("expected a number, but found " + JsonTrees.describe(value)));
-        String type = isFloat ? "float" : "double";
+        if (number(value.asText()).isEmpty()) {
+            throw new SchemaMismatchException("expected a number, but found " + JsonTrees.describe(value));
+        }
         double nearest = nearest(value.asText(), isFloat);
         if (Double.isInfinite(nearest)) {
-            throw new SchemaMismatchException(JsonTrees.describe(value) + " is out of range for a " + type);
-        }
-        if (exact.scale() == 0 && !value.isFloatingPointNumber() && !keepsDigits(exact, isFloat)) {
-            throw new SchemaMismatchException("a " + type + " cannot hold the integer " + exact + ". Write "
-                    + new BigDecimal(nearest).toPlainString() + ", or " + exact + ".0 to have it rounded");
+            throw new SchemaMismatchException(
+                    JsonTrees.describe(value) + " is out of range for a " + (isFloat ? "float" : "double"));
         }
         return nearest;
     }

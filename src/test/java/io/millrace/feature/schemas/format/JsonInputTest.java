@@ -30,6 +30,7 @@ class JsonInputTest {
             "RATIO", "{'type':'bytes','logicalType':'decimal','precision':2,'scale':2}",
             "FIXED", "{'type':'fixed','name':'F','size':4,'logicalType':'decimal','precision':9,'scale':2}",
             "MICROS", "{'type':'long','logicalType':'timestamp-micros'}",
+            "MILLIS", "{'type':'long','logicalType':'timestamp-millis'}",
             "DAY", "{'type':'int','logicalType':'date'}",
             "SPAN", "{'type':'fixed','name':'D','size':12,'logicalType':'duration'}",
             "GUID", "{'type':'fixed','name':'U','size':16,'logicalType':'uuid'}",
@@ -59,6 +60,15 @@ class JsonInputTest {
         ['double','long']  | 9007199254740993       | 9007199254740993
         ['float','double'] | 0.123456789012         | 0.123456789012
         'float'            | 16777217.0             | 1.6777216E7
+        'float'            | 123456789              | 1.23456792E8
+        'double'           | 9007199254740993       | 9.007199254740992E15
+        ['double','string'] | 'NaN'                 | 'NaN'
+        [DAY,'string']     | '2026-01-01'           | '2026-01-01'
+        MILLIS             | '2026-01-01T00:00:00.123999Z' | '2026-01-01T00:00:00.123Z'
+        MICROS             | '1969-12-31T23:59:59.1234567Z' | '1969-12-31T23:59:59.123456Z'
+        {'type':'int','logicalType':'time-millis'} | '12:00:00.123456' | '12:00:00.123'
+        {'type':'long','logicalType':'local-timestamp-millis'} | '2026-01-01T12:00:00.123456' | '2026-01-01T12:00:00.123'
+        SPAN               | 'PT3.5559S'            | 'P0M0DT3.555S'
         [OPENED,CLOSED]    | {'Closed':{'id':1}}    | {'id':1}
         """)
     void storesWhatWasMeant(String type, String input, String stored) {
@@ -74,10 +84,8 @@ class JsonInputTest {
         ['null',PRICE]     | 1e-999999999       | scale 2
         'long'             | 1e-999999999       | a long
         'float'            | 1e39               | out of range
-        'double'           | 9007199254740993   | 9007199254740992, or 9007199254740993.0
         'string'           | '\\ud83d'          | surrogate
         DAY                | '+999999999-01-01' | date
-        MICROS             | '2026-01-01T00:00:00.1234567Z' | fractional digits
         GUID               | '1-2-3-4-5'        | uuid
         [OPENED,CLOSED]    | {'id':1}           | {'Opened': {'id':1}} or {'Closed': {'id':1}}
         ['bytes','string'] | 'a'                | {'bytes': 'a'} or {'string': 'a'}
@@ -102,13 +110,45 @@ class JsonInputTest {
     }
 
     @Test
-    void aBranchNameIsNeverTakenForAMapKey() {
+    void theNotationDecidesBetweenABranchNameAndAMapKey() {
         ParsedSchema schema = avro("['string',{'type':'map','values':'string'}]");
         String input = json("{'string':'a'}");
 
         assertThat(roundTrip(schema, input, JsonNotation.UNDECLARED)).isEqualTo("\"a\"");
-        assertThat(schema.encode(input, JsonNotation.PLAIN).error().message())
-                .contains(json("{'map': {'string':'a'}}"));
+        assertThat(roundTrip(schema, input, JsonNotation.PLAIN)).isEqualTo(input);
+    }
+
+    @Test
+    void everyPriceOfTwoBytesIsAcceptedInAvrosEncoding() {
+        ParsedSchema schema = avro("PRICE");
+        for (int cents = Short.MIN_VALUE; cents <= Short.MAX_VALUE; cents++) {
+            byte[] stored = schema.encode(BigDecimal.valueOf(cents, 2).toString(), JsonNotation.PLAIN)
+                    .orElseThrow();
+
+            assertThat(schema.encode(decode(schema, stored, JsonForm.TYPED), JsonNotation.UNDECLARED)
+                            .orElseThrow())
+                    .isEqualTo(stored);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1.5", "1,5", "-1.5", "0.99", "19,9", "1999", "$1.5", ".995", "1e10"})
+    void aWrittenAmountIsNeverTakenForBytes(String amount) {
+        assertThat(avro("PRICE")
+                        .encode('"' + amount + '"', JsonNotation.UNDECLARED)
+                        .error()
+                        .message())
+                .contains("ambiguous");
+    }
+
+    @Test
+    void protobufRoundsAnIntegerToTheNearestFloat() {
+        ParsedSchema schema = parse(SchemaType.PROTOBUF, PROTO);
+
+        assertThat(schema.encode(json("{'f':123456789,'d':'9007199254740993'}"), JsonNotation.PLAIN)
+                        .orElseThrow())
+                .isEqualTo(schema.encode(json("{'f':123456792,'d':9007199254740992}"), JsonNotation.PLAIN)
+                        .orElseThrow());
     }
 
     @Test
@@ -126,7 +166,6 @@ class JsonInputTest {
                 assertThat(rejected.error().message()).contains("ambiguous", price);
             } else {
                 assertThat(roundTrip(schema, encoded, JsonNotation.UNDECLARED)).isEqualTo(price);
-                assertThat(schema.encode(encoded, JsonNotation.PLAIN)).isInstanceOf(Outcome.Refused.class);
             }
         }
     }
@@ -135,7 +174,6 @@ class JsonInputTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         {'f':1e39}                   | out of range
         {'d':'7d'}                   | expected a number
-        {'d':9007199254740993}       | 9007199254740992
         {'b':'eu'}                   | Base64
         {'e':[null]}                 | enum M.E
         {'user_id':'a','userId':'b'} | user_id or userId
