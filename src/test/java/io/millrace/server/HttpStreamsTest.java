@@ -172,6 +172,17 @@ class HttpStreamsTest {
     }
 
     @Test
+    void aGroupStreamIgnoresAHeaderThatIsNotAnEventId() throws IOException {
+        http.createTopic("initial-id", 1);
+        produce("initial-id", 0, 3);
+        List<Integer> values = new ArrayList<>();
+
+        read("/topics/initial-id/stream?group=initial-id&from=earliest", "0", 3, values);
+
+        assertThat(values).containsExactlyInAnyOrder(0, 1, 2);
+    }
+
+    @Test
     void describesItselfAsOpenApi() {
         JsonObject document = http.get("/openapi.json").json();
 

@@ -30,7 +30,7 @@ final class CorsPolicy implements Handler<RoutingContext> {
     }
 
     /** Browsers send an origin in lowercase, without a trailing slash or a default port. */
-    private static String normalize(String origin) {
+    static String normalize(String origin) {
         return origin.toLowerCase(Locale.ROOT)
                 .replaceFirst("/$", "")
                 .replaceFirst("^(http://.*):80$|^(https://.*):443$", "$1$2");
@@ -75,7 +75,7 @@ final class CorsPolicy implements Handler<RoutingContext> {
     private boolean allowOrReject(RoutingContext context) {
         String origin = context.request().getHeader("Origin");
         context.response().putHeader("Vary", "Origin");
-        if (origin != null && origins.contains(origin)) {
+        if (origin != null && origins.contains(normalize(origin))) {
             context.response().putHeader(ALLOW_ORIGIN, origin).putHeader("Access-Control-Expose-Headers", "*");
             return true;
         }

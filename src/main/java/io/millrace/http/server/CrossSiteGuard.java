@@ -6,7 +6,9 @@ import io.millrace.http.ProblemCode;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Prevents other sites from using the broker through a user's browser. It sets security headers and rejects cross-site
@@ -47,8 +49,16 @@ final class CrossSiteGuard {
         return "cross-site".equals(fetchSite)
                 || "same-site".equals(fetchSite)
                 || (origin != null
-                        && !origin.equals("http://" + request.authority())
-                        && !origin.equals("https://" + request.authority()));
+                        && !isOriginOf(origin, request.getHeader("Host"))
+                        && !isOriginOf(origin, Objects.toString(request.authority(), null)));
+    }
+
+    /** Both schemes match, because a proxy may terminate TLS. HTTP/2 has no Host header, and the authority lacks a default port. */
+    private static boolean isOriginOf(String origin, @Nullable String host) {
+        String normalized = CorsPolicy.normalize(origin);
+        return host != null
+                && (normalized.equals(CorsPolicy.normalize("http://" + host))
+                        || normalized.equals(CorsPolicy.normalize("https://" + host)));
     }
 
     /** Returns why a cross-origin request of any kind is rejected, unless the {@link CorsPolicy} has allowed it. */

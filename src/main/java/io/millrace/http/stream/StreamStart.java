@@ -13,6 +13,7 @@ import io.millrace.partition.service.PartitionRef;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 record StreamStart(Map<Integer, Long> resumed, List<Integer> partitions, boolean allPartitions, OffsetSelector from) {
     private static final int ALL = -1;
     private static final Pattern OFFSET = Pattern.compile("\\d+");
+    private static final Pattern POSITION = Pattern.compile("\\d{1,9}:\\d{1,18}");
 
     static StreamStart of(MultiMap query, Map<Integer, Long> resumed, TopicRegistration topic) {
         QueryParameters parameters = new QueryParameters(query::get);
@@ -62,6 +64,12 @@ record StreamStart(Map<Integer, Long> resumed, List<Integer> partitions, boolean
         positions.forEach((partition, offset) ->
                 id.append(id.isEmpty() ? "" : ",").append(partition).append(':').append(offset));
         return id.toString();
+    }
+
+    /** Ignores what is not an event ID, such as a client's initial 0, because a group has its committed offsets. */
+    static Map<Integer, Long> readForGroup(@Nullable String id, TopicRegistration topic) {
+        boolean isEventId = id != null && Arrays.stream(id.split(",", -1)).allMatch(POSITION.asMatchPredicate());
+        return isEventId ? read(id, topic) : Map.of();
     }
 
     /** Parses an event ID, without the partitions that the topic does not have. */

@@ -93,7 +93,9 @@ public final class TopicStreamResource {
         String format = context.queryParams().get("format");
         EmbeddedFormat embedded = format == null ? EmbeddedFormat.TEXT : EmbeddedFormat.named(format);
         Optional<String> group = group(context.queryParams()::get);
-        Map<Integer, Long> resumed = StreamStart.read(context.request().getHeader("Last-Event-ID"), topic);
+        String lastEventId = context.request().getHeader("Last-Event-ID");
+        Map<Integer, Long> resumed =
+                group.isEmpty() ? StreamStart.read(lastEventId, topic) : StreamStart.readForGroup(lastEventId, topic);
         RecordFormatConverter converter = new RecordFormatConverter(seen, embedded);
         if (group.isEmpty()) {
             StreamStart start = StreamStart.of(context.queryParams(), resumed, topic);

@@ -50,6 +50,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.Timeout.ThreadMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What every route gets without asking for it: health, bounds, strictness, safety. */
@@ -554,6 +555,34 @@ class HttpVerticleTest {
                 .isEqualTo(200);
         assertThat(webSocketStatus("http://evil.example")).isEqualTo(403);
         assertThat(webSocketStatus("http://127.0.0.1:" + http.uri().getPort())).isEqualTo(200);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "localhost:80, http://localhost:80, false",
+        "localhost:80, http://localhost, false",
+        "localhost, http://localhost:80, false",
+        "localhost:443, https://localhost:443, false",
+        "localhost:443, https://localhost, false",
+        "[::1]:80, http://[::1]:80, false",
+        "localhost:80, http://localhost:8080, true",
+        "localhost:8080, http://localhost:80, true",
+        "localhost, http://localhost:443, true",
+        "localhost, null, true"
+    })
+    void aDefaultPortDoesNotMakeAnotherOrigin(String host, String origin, boolean isRejected) {
+        open();
+
+        int status = client.request(
+                        HttpMethod.POST, http.uri().getPort(), http.uri().getHost(), "/things")
+                .compose(request -> request.putHeader("Host", host)
+                        .putHeader("Origin", origin)
+                        .putHeader("Content-Type", "application/json")
+                        .send("{\"name\":\"x\"}"))
+                .map(HttpClientResponse::statusCode)
+                .await();
+
+        assertThat(status).isIn(isRejected ? List.of(403) : List.of(200, 201));
     }
 
     private int webSocketStatus(String origin) {
