@@ -8,6 +8,7 @@ import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.client.OutageWarnings;
 import io.millrace.cli.client.ProfileSelection;
 import io.millrace.cli.client.ProfileStore;
+import io.millrace.cli.client.WaitPolicy;
 import io.millrace.cli.cluster.ClusterCommand;
 import io.millrace.cli.cluster.NodeCommand;
 import io.millrace.cli.cluster.PartitionCommand;
@@ -136,6 +137,7 @@ public final class CommandRunner {
                 line.addSubcommand(name, command.get());
             }
         });
+        WaitPolicy.addOption(line);
         line.registerConverter(Duration.class, DurationText::parse);
         line.registerConverter(Path.class, PathText::parse);
         line.setOut(console.helpWriter());
@@ -164,14 +166,15 @@ public final class CommandRunner {
         if (!node) { // The config loader reports those of a broker.
             DurationText.warnings(parsed).forEach(warning -> printError("Warning: " + warning));
         }
+        List<CommandLine> levels = parsed.asCommandLineList();
+        CommandSpec command = levels.get(levels.size() - 1).getCommandSpec();
         try {
+            WaitPolicy.apply(command);
             profileNote = ProfileSelection.apply(parsed, profiles, console);
         } catch (CommandFailure unusable) {
             printError(unusable.message());
             return unusable.exitCode();
         }
-        List<CommandLine> levels = parsed.asCommandLineList();
-        CommandSpec command = levels.get(levels.size() - 1).getCommandSpec();
         try (OutageWarnings warnings = new OutageWarnings(warningConsole)) {
             warnings.attachTo(command);
             int exitCode = new CommandLine.RunLast().execute(parsed);

@@ -2,7 +2,6 @@ package io.millrace.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.common.ChangeOutcomes;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.ChildProcess;
 import io.millrace.testkit.FatJarCluster;
@@ -17,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Commands name an outage instead of waiting it out, print what is available, and outlast a broker that is only slow. */
+/** Commands name an outage, print what is available, and outlast a broker that is only slow. */
 @Tag("slow")
 @Tag("long")
 class CommandsInOutagesIT {
@@ -37,7 +36,7 @@ class CommandsInOutagesIT {
                     "a partition is offline",
                     () -> http.get("/admin/cluster").body().contains("\"leaderless\":1"));
             expect(survivor, 1, "consume orders", "record-0", "record-1", "incomplete", "without a leader: orders-2.");
-            expect(survivor, 1, "produce orders late --partition 2", "Nothing was produced", "orders-2");
+            expect(survivor, 1, "produce orders late --partition 2 --timeout 2", "without a leader: orders-2");
             expect(survivor, 0, "consume orders --partition 0,1", "record-0", "record-1");
             followUntilTheBrokerIsBack(home, cluster);
 
@@ -48,8 +47,9 @@ class CommandsInOutagesIT {
                     () -> http.get("/admin/cluster").body().contains("No quorum"));
             expect(survivor, 0, "cluster status", "No quorum", "unreachable", "1 of 3 voters");
             expect(survivor, 0, "topic list", "orders");
-            expect(survivor, 1, "topic create never -r 1", "No quorum", "brokers 2, 3", ChangeOutcomes.NOT_APPLIED);
-            expect(survivor, 1, "produce orders late", "No quorum", "Nothing was produced");
+            expect(survivor, 1, "topic create never -r 1 --timeout 3", "No quorum", "brokers 2, 3");
+            expect(survivor, 1, "produce orders late --timeout 2", "No quorum");
+            expect(survivor, 1, "consume orders --group readers --timeout 2", "Cannot join group readers", "No quorum");
             expect(survivor, 1, "consume orders", "record-0", "No quorum", "orders-1, orders-2");
             expect(survivor, 1, "group list", "No quorum");
             assertThat(http.get("/admin/alerts").body()).contains("2 partitions are offline");

@@ -166,7 +166,6 @@ public final class BenchCommand implements Callable<Integer> {
         LoadMeter meter = new LoadMeter("produced");
         run.addMeter(meter);
         LoadLimit limit = limit();
-        producing.requireQuorum(client);
         Map<String, Object> properties = client.properties(producing.properties(client.timeoutMs()));
         for (int producer = 0; producer < producerCount; producer++) {
             SendPacer sendPacer = new SendPacer(clock, recordsPerSecond.orElse(0.0) / producerCount);

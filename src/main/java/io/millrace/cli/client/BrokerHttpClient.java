@@ -60,10 +60,10 @@ public final class BrokerHttpClient {
     private final Map<String, String> settings;
     private final Optional<HttpCredentials> credentials;
 
-    /** Replaces the default timeouts. */
+    /** Replaces the default timeouts, unless the user has given one. */
     private final Optional<Duration> timeout;
 
-    private final boolean needsQuorum;
+    private final WaitPolicy waitPolicy;
     private final OutageWarnings warnings;
 
     /**
@@ -72,45 +72,45 @@ public final class BrokerHttpClient {
      *
      * @param settings Kafka client settings
      */
-    BrokerHttpClient(String address, Map<String, String> settings, OutageWarnings warnings) {
-        this(address, settings, System.getenv(), warnings);
+    BrokerHttpClient(String address, Map<String, String> settings, OutageWarnings warnings, WaitPolicy waitPolicy) {
+        this(address, settings, System.getenv(), warnings, waitPolicy);
     }
 
     private BrokerHttpClient(
-            String address, Map<String, String> settings, Map<String, String> environment, OutageWarnings warnings) {
+            String address,
+            Map<String, String> settings,
+            Map<String, String> environment,
+            OutageWarnings warnings,
+            WaitPolicy waitPolicy) {
         this.address = address.contains("://") ? address : "http://" + address;
         this.displayAddress = address.replaceFirst("^(.*//)?.*@", "$1");
         this.settings = Map.copyOf(settings);
         this.credentials = HttpCredentials.find(
                 uri(), environment, settings, name -> Console.promptPassword("Password for " + name + ": "));
         this.timeout = Optional.empty();
-        this.needsQuorum = true;
+        this.waitPolicy = waitPolicy;
         this.warnings = warnings;
     }
 
-    private BrokerHttpClient(BrokerHttpClient original, Optional<Duration> timeout, boolean needsQuorum) {
+    private BrokerHttpClient(BrokerHttpClient original, Duration timeout) {
         this.address = original.address;
         this.displayAddress = original.displayAddress;
         this.settings = original.settings;
         this.credentials = original.credentials;
-        this.timeout = timeout;
-        this.needsQuorum = needsQuorum;
+        this.timeout = Optional.of(timeout);
+        this.waitPolicy = original.waitPolicy;
         this.warnings = original.warnings;
     }
 
     /** Returns a client that sends no credentials, not even those in the environment. */
     public static BrokerHttpClient anonymous(String address) {
-        return new BrokerHttpClient(address, Map.of(), Map.of(), new OutageWarnings(Optional.empty()));
+        return new BrokerHttpClient(
+                address, Map.of(), Map.of(), new OutageWarnings(Optional.empty()), WaitPolicy.READ_ONLY);
     }
 
-    /** Returns a client whose requests, including the response body, take at most this long. */
+    /** Returns a client whose requests, including the response body, take at most this long by default. */
     public BrokerHttpClient withTimeout(Duration limit) {
-        return new BrokerHttpClient(this, Optional.of(limit), needsQuorum);
-    }
-
-    /** Returns a client that waits for its responses even if the broker has no quorum. */
-    public BrokerHttpClient ignoringQuorum() {
-        return new BrokerHttpClient(this, timeout, false);
+        return new BrokerHttpClient(this, limit);
     }
 
     private URI uri() {
@@ -152,7 +152,7 @@ public final class BrokerHttpClient {
         URI node = uri();
         String host = node.getRawAuthority().replaceFirst(".*@", "");
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(node.getScheme() + "://" + host + path))
-                .timeout(timeout.orElse(method.equals("GET") ? TIMEOUT : WRITE_TIMEOUT))
+                .timeout(waitPolicy.timeout().or(() -> timeout).orElse(method.equals("GET") ? TIMEOUT : WRITE_TIMEOUT))
                 .method(
                         method,
                         body.isEmpty()
@@ -298,10 +298,10 @@ public final class BrokerHttpClient {
     private HttpResponse<String> exchange(String method, String path, String body) throws InterruptedException {
         WatchedExchange exchange =
                 new WatchedExchange(client(), request("GET", WatchedExchange.CHECK_PATH, ""), warnings);
+        boolean changes = !method.equals("GET") && !path.contains("dry_run=true");
         try {
-            return exchange.send(request(method, path, body), needsQuorum);
+            return exchange.send(request(method, path, body), changes, waitPolicy);
         } catch (IOException e) {
-            boolean changes = !method.equals("GET") && !path.contains("dry_run=true");
             throw CommandFailure.failed(describe(e, exchange.outage())
                     + (changes && mayHaveArrived(e) ? " " + ChangeOutcomes.UNKNOWN : ""));
         }

@@ -101,16 +101,20 @@ final class BrokerProbe implements AutoCloseable {
 
         Map<String, Node> brokersById = brokers.stream().collect(Collectors.toMap(Node::idString, broker -> broker));
         long startMs = time.hiResClockMs();
-        long limitMs = timeoutMs;
         long polls = 0;
-        for (long elapsedMs = 0; !waiting.isEmpty() && elapsedMs < limitMs; elapsedMs = time.hiResClockMs() - startMs) {
+        long maxPolls = Long.MAX_VALUE;
+        for (long elapsedMs = 0;
+                !waiting.isEmpty() && elapsedMs < timeoutMs && polls < maxPolls;
+                elapsedMs = time.hiResClockMs() - startMs) {
             if (Thread.interrupted()) {
                 throw new InterruptException("Interrupted while waiting for a broker");
             }
+            polls++; // Counting polls leaves out the time that this process spends loading classes or waiting for a
+                     // CPU.
             if (!received.isEmpty()) {
-                limitMs = Math.min(limitMs, elapsedMs + Math.max(graceMs, elapsedMs));
-            } else if (++polls * POLL_MS >= OutageWarnings.SILENCE_MS && elapsedMs >= OutageWarnings.SILENCE_MS) {
-                onSilence.run(); // Counting polls leaves out the time that this process spends loading classes.
+                maxPolls = Math.min(maxPolls, polls + Math.max(graceMs, elapsedMs) / POLL_MS);
+            } else if (polls * POLL_MS >= OutageWarnings.SILENCE_MS && elapsedMs >= OutageWarnings.SILENCE_MS) {
+                onSilence.run();
             }
             waiting.forEach(broker -> sendIfReady(broker, request));
             for (ClientResponse response : network.poll(POLL_MS, time.milliseconds())) {

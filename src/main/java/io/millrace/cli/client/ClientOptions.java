@@ -25,7 +25,6 @@ import picocli.CommandLine.Option;
 public final class ClientOptions implements ConnectionOptions {
     private static final String SERVERS = CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG;
     private static final String DEFAULT_BOOTSTRAP = "127.0.0.1:9092";
-    private static final int MAX_TIMEOUT_SECONDS = 86_400;
     private static final int DEFAULT_TIMEOUT_SECONDS = 15;
     private static final Set<String> TIMEOUT_SETTINGS =
             Set.of("default.api.timeout.ms", "delivery.timeout.ms", "max.block.ms");
@@ -38,12 +37,10 @@ public final class ClientOptions implements ConnectionOptions {
     private Optional<String> bootstrap = Optional.empty();
 
     @Option(
-            names = "--timeout",
+            names = WaitPolicy.OPTION,
             paramLabel = "seconds",
             converter = DurationText.Seconds.class,
-            description =
-                    "Request timeout in seconds. If given, the command also waits this long for a lost quorum or an"
-                            + " offline partition. Default: " + DEFAULT_TIMEOUT_SECONDS + ".")
+            description = WaitPolicy.HELP + " Default: " + DEFAULT_TIMEOUT_SECONDS + ".")
     private Optional<Integer> timeout = Optional.empty();
 
     @Option(names = "--command-config", paramLabel = "file", description = "Properties file with Kafka client configs.")
@@ -61,6 +58,7 @@ public final class ClientOptions implements ConnectionOptions {
 
     private Optional<Profile> profile = Optional.empty();
     private final SentChanges sentChanges = new SentChanges();
+    private WaitPolicy waitPolicy = WaitPolicy.READ_ONLY;
     private OutageWarnings warnings = new OutageWarnings(Optional.empty());
     private OutageWatch outages = new OutageWatch(this, warnings);
 
@@ -94,13 +92,24 @@ public final class ClientOptions implements ConnectionOptions {
         outages = new OutageWatch(this, target);
     }
 
+    @Override
+    public void waitAccordingTo(WaitPolicy policy) {
+        waitPolicy = policy;
+    }
+
+    /** Declares that a command which normally only reads is about to change something. */
+    public void expectChanges() {
+        waitPolicy = waitPolicy.forChanges();
+    }
+
     /** Returns what is known about outages, once the command has connected. */
     public OutageWatch outages() {
         return outages;
     }
 
-    boolean hasExplicitTimeout() {
-        return timeout.isPresent() || userSettings().keySet().stream().anyMatch(TIMEOUT_SETTINGS::contains);
+    boolean waitsThroughOutages() {
+        return waitPolicy.waitsThroughOutages()
+                || userSettings().keySet().stream().anyMatch(TIMEOUT_SETTINGS::contains);
     }
 
     public String bootstrap() {
@@ -111,11 +120,8 @@ public final class ClientOptions implements ConnectionOptions {
     }
 
     public int timeoutMs() {
-        int timeoutSeconds = timeout.orElse(DEFAULT_TIMEOUT_SECONDS);
-        if (timeoutSeconds < 1 || timeoutSeconds > MAX_TIMEOUT_SECONDS) {
-            throw CommandFailure.usage("--timeout must be between 1 and " + MAX_TIMEOUT_SECONDS + " seconds.");
-        }
-        return timeoutSeconds * 1000;
+        return (int)
+                WaitPolicy.validate(timeout.orElse(DEFAULT_TIMEOUT_SECONDS)).toMillis();
     }
 
     /** Returns the properties for any client type: the user's settings on top of {@code defaults}. */
@@ -135,7 +141,8 @@ public final class ClientOptions implements ConnectionOptions {
     public BrokerHttpClient http(Optional<String> given) {
         String address = given.or(() -> profile.map(Profile::requireHttp)).orElse(NodeOptions.DEFAULT_ADDRESS);
         boolean foreign = profile.filter(used -> !used.hasHttp(address)).isPresent();
-        return new BrokerHttpClient(address, foreign ? ClientSettings.normalize(properties) : userSettings(), warnings);
+        return new BrokerHttpClient(
+                address, foreign ? ClientSettings.normalize(properties) : userSettings(), warnings, waitPolicy);
     }
 
     /** Returns whether a profile with an HTTP address is in use. */

@@ -76,9 +76,6 @@ record ClusterCheck(Node source, List<Node> brokers, boolean quorumLost, Set<Int
         if (quorumLost) {
             return Optional.of(OutageMessages.noQuorum(missing()));
         }
-        return unresponsive.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        OutageMessages.unresponsive(missing(), 2 * missing().size() >= brokers.size()));
+        return unresponsive.isEmpty() ? Optional.empty() : Optional.of(OutageMessages.unresponsive(missing()));
     }
 }

@@ -20,4 +20,7 @@ interface ConnectionOptions {
 
     /** Sets where outages are reported while the command waits. Must be called before it connects. */
     void reportOutagesTo(OutageWarnings warnings);
+
+    /** Sets how long the command waits. Must be called before it connects. */
+    void waitAccordingTo(WaitPolicy policy);
 }

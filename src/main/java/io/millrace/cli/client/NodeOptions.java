@@ -33,6 +33,7 @@ public final class NodeOptions implements ConnectionOptions {
     private Optional<String> profileName = Optional.empty();
 
     private @Nullable BrokerHttpClient httpClient;
+    private WaitPolicy waitPolicy = WaitPolicy.READ_ONLY;
     private OutageWarnings warnings = new OutageWarnings(Optional.empty());
 
     @Override
@@ -56,6 +57,11 @@ public final class NodeOptions implements ConnectionOptions {
         warnings = target;
     }
 
+    @Override
+    public void waitAccordingTo(WaitPolicy policy) {
+        waitPolicy = policy;
+    }
+
     /** Returns the HTTP client. The first call creates it, and prompts for a password if only a user name was given. */
     public BrokerHttpClient httpClient() {
         BrokerHttpClient known = httpClient;
@@ -63,7 +69,8 @@ public final class NodeOptions implements ConnectionOptions {
             known = new BrokerHttpClient(
                     address.orElse(DEFAULT_ADDRESS),
                     configFile.map(ClientSettings::load).orElse(Map.of()),
-                    warnings);
+                    warnings,
+                    waitPolicy);
             httpClient = known;
         }
         return known;

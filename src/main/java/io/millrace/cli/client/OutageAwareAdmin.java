@@ -1,6 +1,5 @@
 package io.millrace.cli.client;
 
-import io.millrace.common.ChangeOutcomes;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -16,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps an admin client from waiting for a quorum that is known to be lost. Changes are then not sent at all, and reads
- * that may need a missing broker time out early. Confined to its command.
+ * Makes the reads of an admin client time out early if they may need a missing broker, and the command does not wait
+ * for a lost quorum. A change always waits, with a warning. Confined to its command.
  */
 final class OutageAwareAdmin implements InvocationHandler {
     private static final Logger log = LoggerFactory.getLogger(OutageAwareAdmin.class);
@@ -80,7 +79,7 @@ final class OutageAwareAdmin implements InvocationHandler {
 
     private void beforeChange() {
         if (!hasSentChange) {
-            outages.requireQuorum(ChangeOutcomes.NOT_APPLIED);
+            outages.awaitQuorum();
             outages.warnIfStillRunning(); // An outage may have begun while the user was asked to confirm.
             hasSentChange = true;
         }

@@ -18,9 +18,10 @@ public final class OutageMessages {
                         : "Start or reconnect " + brokers(missing) + ".");
     }
 
-    static String unresponsive(List<Integer> missing, boolean neededForQuorum) {
-        return "No response from " + brokers(missing) + ", which may be down, frozen or unreachable from this machine."
-                + (neededForQuorum ? " Too few brokers respond for a quorum." : "") + SEE_STATUS;
+    /** Silence does not show that the quorum is lost. Only a broker can report that. */
+    static String unresponsive(List<Integer> missing) {
+        return "No response from " + brokers(missing)
+                + ", which may be busy, down, frozen or unreachable from this machine." + SEE_STATUS;
     }
 
     static String silent(String address) {

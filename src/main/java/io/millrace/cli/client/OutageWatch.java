@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Finds outages for a command that uses Kafka's clients, which retry silently until they time out. A command gives up
- * early only on what the brokers themselves report: a lost quorum, or a partition without a leader. With an explicit
- * timeout, it waits even then. Confined to its command; the background check changes no field.
+ * early only on what the brokers themselves report: a lost quorum, or a partition without a leader. The {@link
+ * WaitPolicy} can make it wait even then. Confined to its command; the background check changes no field.
  */
 public final class OutageWatch {
     private static final Logger log = LoggerFactory.getLogger(OutageWatch.class);
@@ -32,11 +32,13 @@ public final class OutageWatch {
     /** How long a broker may lag behind the fastest one if it is only avoided, or is already known to be missing. */
     private static final long SHORT_GRACE_MS = 250;
 
-    private static final long WARNING_GRACE_MS = 750;
-    private static final long STATUS_GRACE_MS = 1_500;
     private static final long WARNING_DELAY_MS = 750;
     private static final long LEADER_ELECTION_MS = 750;
     private static final long QUORUM_RECHECK_MS = 5_000;
+    private static final long QUORUM_POLL_MS = 250;
+
+    /** A broker fails a change after this long without a quorum, whatever the request's timeout. */
+    private static final long BROKER_QUORUM_WAIT_MS = 30_000;
 
     private final Time time = Time.SYSTEM;
     private final ClientOptions client;
@@ -99,7 +101,7 @@ public final class OutageWatch {
     /** Returns the IDs of the brokers that are not fenced and respond. The caller reports the others, so warnings end. */
     public Set<Integer> responding(Collection<Node> brokers) {
         warnings.close();
-        cluster = cluster.map(check -> check.quorumLost() ? check : recheck(check, STATUS_GRACE_MS));
+        cluster = cluster.map(check -> check.quorumLost() ? check : recheck(check, OutageWarnings.SILENCE_MS));
         Set<Integer> unresponsive = cluster.map(ClusterCheck::unresponsive).orElse(Set.of());
         return brokers.stream()
                 .filter(broker -> !broker.isFenced() && !unresponsive.contains(broker.id()))
@@ -107,9 +109,9 @@ public final class OutageWatch {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns whether the quorum is lost, and the user has not asked to wait for it. */
+    /** Returns whether the quorum is lost, and the command does not wait for it. */
     boolean failsFast() {
-        return !client.hasExplicitTimeout() && quorumLoss().isPresent();
+        return !client.waitsThroughOutages() && quorumLoss().isPresent();
     }
 
     private Optional<String> quorumLoss() {
@@ -125,12 +127,22 @@ public final class OutageWatch {
         }
     }
 
-    /** Fails before a write that needs the quorum. {@code outcome} is a sentence that says what has not happened. */
-    public void requireQuorum(String outcome) {
-        if (!client.hasExplicitTimeout()) {
-            quorumLoss().ifPresent(loss -> {
-                throw CommandFailure.failed(loss + " " + outcome);
+    /** Delays a change without a quorum by the part of the timeout that the broker would not wait itself. */
+    void awaitQuorum() {
+        long deadlineMs = time.hiResClockMs() + client.timeoutMs() - BROKER_QUORUM_WAIT_MS;
+        while (time.hiResClockMs() < deadlineMs && quorumLoss().isPresent()) {
+            warnIfQuorumIsLost();
+            time.sleep(QUORUM_POLL_MS);
+        }
+    }
+
+    /** Ends a wait that has no timeout of its own, but only if an outage explains it. Call it repeatedly. */
+    public void failIfOutageOutlastsTimeout(String outcome) {
+        if (time.hiResClockMs() - checkedAtMs > client.timeoutMs()) {
+            cluster.flatMap(this::diagnose).ifPresent(cause -> {
+                throw CommandFailure.failed(outcome + " " + cause);
             });
+            checkedAtMs = time.hiResClockMs();
         }
     }
 
@@ -141,7 +153,7 @@ public final class OutageWatch {
 
     private PartitionLeaders leaders() {
         if (leaders == null) {
-            leaders = cluster.filter(check -> !check.missing().isEmpty() && !client.hasExplicitTimeout())
+            leaders = cluster.filter(check -> !check.missing().isEmpty() && !client.waitsThroughOutages())
                     .map(check -> readLeaders(check, MetadataRequest.Builder.allTopics()))
                     .orElse(PartitionLeaders.UNKNOWN);
         }
@@ -158,7 +170,7 @@ public final class OutageWatch {
 
     /** Returns how long a command waits for an offline partition that it needs. */
     public long leaderWaitMs() {
-        if (client.hasExplicitTimeout()) {
+        if (client.waitsThroughOutages()) {
             return client.timeoutMs();
         }
         return failsFast() ? 0 : LEADER_ELECTION_MS;
@@ -209,7 +221,7 @@ public final class OutageWatch {
     }
 
     private Optional<String> diagnose(ClusterCheck earlier) {
-        ClusterCheck current = recheck(earlier, earlier.quorumLost() ? SHORT_GRACE_MS : WARNING_GRACE_MS);
+        ClusterCheck current = recheck(earlier, earlier.quorumLost() ? SHORT_GRACE_MS : OutageWarnings.SILENCE_MS);
         if (current.problem().isPresent()) {
             return current.problem();
         }

@@ -10,7 +10,6 @@ import picocli.CommandLine.TypeConversionException;
 
 /** Options shared by all commands that produce records. Confined to its command. */
 public final class ProducerOptions {
-    public static final String NOTHING_PRODUCED = "Nothing was produced.";
 
     /** The producer's {@code acks} setting. */
     enum Acks {
@@ -71,15 +70,6 @@ public final class ProducerOptions {
         // The client requires the delivery timeout to cover one request timeout plus the linger time.
         properties.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, 2 * timeoutMs);
         return properties;
-    }
-
-    /** Fails if the cluster has no quorum, without which no broker accepts acks=all. */
-    public void requireQuorum(ClientOptions client) {
-        Object setting = client.properties(Map.of(ProducerConfig.ACKS_CONFIG, acks.setting))
-                .get(ProducerConfig.ACKS_CONFIG);
-        if (!Acks.NONE.setting.equals(setting) && !Acks.LEADER.setting.equals(setting)) {
-            client.outages().requireQuorum(NOTHING_PRODUCED);
-        }
     }
 
     /** Fails for a transactional ID. The producer would reject the first record, and then wait a whole timeout for it when it closes. */

@@ -28,6 +28,10 @@ public final class ProfileSelection {
             "describe",
             "show",
             "status",
+            "get",
+            "health",
+            "activity",
+            "clients",
             "members",
             "tasks",
             "history",
@@ -73,11 +77,15 @@ public final class ProfileSelection {
                         named.isPresent()
                                 ? profile -> require(profile, connections, console)
                                 : profile -> offer(profile, connections, console));
-        if (READ_ONLY_COMMANDS.contains(command.name())) {
+        if (isReadOnly(command)) {
             return note;
         }
         note.ifPresent(console::printErr);
         return Optional.empty();
+    }
+
+    static boolean isReadOnly(CommandSpec command) {
+        return READ_ONLY_COMMANDS.contains(command.name());
     }
 
     static Stream<ConnectionOptions> connections(CommandSpec command) {

@@ -1,6 +1,7 @@
 package io.millrace.cli.client;
 
 import io.millrace.cli.terminal.DisplayFormat;
+import io.millrace.common.ChangeOutcomes;
 import io.millrace.http.admin.ClusterOverview;
 import io.millrace.http.json.ApiJson;
 import io.vertx.core.json.DecodeException;
@@ -11,11 +12,13 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.apache.kafka.common.utils.Time;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,8 +32,10 @@ final class WatchedExchange {
     private static final Logger log = LoggerFactory.getLogger(WatchedExchange.class);
     private static final long FIRST_CHECK_MS = 500;
     private static final long CHECK_INTERVAL_MS = 2_000;
+    private static final long RETRY_BACKOFF_MS = 500;
     private static final int SERVER_ERROR = 500;
 
+    private final Time time = Time.SYSTEM;
     private final HttpClient client;
     private final HttpRequest check;
     private final OutageWarnings warnings;
@@ -50,14 +55,40 @@ final class WatchedExchange {
         return outage;
     }
 
-    /** The timeout of the request also covers the response body. */
-    HttpResponse<String> send(HttpRequest request, boolean needsQuorum) throws IOException, InterruptedException {
+    /**
+     * The timeout of the request also covers the response body. The broker may give up before a timeout that the user has
+     * set. The request is then repeated, if an outage explains the failure and nothing has changed.
+     */
+    HttpResponse<String> send(HttpRequest request, boolean changes, WaitPolicy policy)
+            throws IOException, InterruptedException {
+        long deadlineMs =
+                time.hiResClockMs() + policy.timeout().orElse(Duration.ZERO).toMillis();
+        HttpResponse<String> response = attempt(request, !changes && !policy.waitsThroughOutages());
+        while (response.statusCode() >= SERVER_ERROR
+                && outage.isPresent()
+                && (!changes || response.body().contains(ChangeOutcomes.NOT_APPLIED))) {
+            long remainingMs = deadlineMs - time.hiResClockMs() - RETRY_BACKOFF_MS;
+            if (remainingMs < RETRY_BACKOFF_MS) {
+                break;
+            }
+            Thread.sleep(RETRY_BACKOFF_MS);
+            response = attempt(
+                    HttpRequest.newBuilder(request, (name, value) -> true)
+                            .timeout(Duration.ofMillis(remainingMs))
+                            .build(),
+                    false);
+        }
+        return response;
+    }
+
+    private HttpResponse<String> attempt(HttpRequest request, boolean failsFast)
+            throws IOException, InterruptedException {
         CompletableFuture<HttpResponse<String>> response = start(request);
         try {
             for (long waitMs = FIRST_CHECK_MS; canCheck && !completes(response, waitMs); waitMs = CHECK_INTERVAL_MS) {
                 check(response);
                 // A request that works without a quorum gets the time to finish.
-                if (quorumLost && needsQuorum && !completes(response, FIRST_CHECK_MS)) {
+                if (quorumLost && failsFast && !completes(response, FIRST_CHECK_MS)) {
                     throw new HttpTimeoutException("no quorum");
                 }
                 if (!response.isDone()) {

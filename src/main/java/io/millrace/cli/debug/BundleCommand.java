@@ -85,7 +85,7 @@ final class BundleCommand implements Callable<Integer> {
         String name = "millrace-debug-" + now.toString().replaceAll("[-:]", "");
         Path file = output.orElse(Path.of(name + ".zip"));
         BundleSource source = new BundleSource(
-                node.httpClient().ignoringQuorum().withTimeout(Duration.ofSeconds(timeoutSeconds + GRACE_SECONDS)),
+                node.httpClient().withTimeout(Duration.ofSeconds(timeoutSeconds + GRACE_SECONDS)),
                 timeoutSeconds * 1_000L);
         try (BundleArchive archive = new BundleArchive(file, name)) {
             JsonObject cluster = source.cluster();

@@ -156,6 +156,9 @@ public final class ConsumeCommand implements Callable<Integer> {
         StartPosition position = position();
         from.flatMap(Durations::warning).ifPresent(warning -> console.printErr("millrace: " + warning));
         ConsumeFilter filter = filters.create(expression, group.isPresent());
+        if (group.isPresent()) {
+            client.expectChanges(); // It commits offsets.
+        }
         client.requireReachable();
         SkippedPartitions skipped = new SkippedPartitions(client.outages(), clock, topics);
         if (group.isPresent()) {

@@ -14,7 +14,6 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
@@ -53,11 +52,6 @@ final class GroupReader {
      * Reads until {@code maxMessages} are printed or, unless following, until all assigned partitions are exhausted.
      */
     void read(RecordOutput output, long maxMessages, boolean follow) throws IOException {
-        if (!follow) {
-            client.outages()
-                    .requireQuorum("A group cannot commit offsets. To read the available partitions, omit --group.");
-            client.outages().requireCoordinator(Topic.GROUP_METADATA_TOPIC_NAME, groupId);
-        }
         try (var consumer =
                 new KafkaConsumer<>(properties(), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             for (String topic : topics) {
@@ -71,6 +65,11 @@ final class GroupReader {
             consumer.subscribe(topics);
             long remaining = maxMessages;
             while (remaining > 0 && (follow || !isDone(consumer))) {
+                if (!follow && assigned.isEmpty()) {
+                    client.outages()
+                            .failIfOutageOutlastsTimeout("Cannot join group " + groupId
+                                    + ". To read the available partitions, omit --group.");
+                }
                 Map<TopicPartition, OffsetAndMetadata> printed = new HashMap<>();
                 for (ConsumerRecord<byte[], byte[]> record : RecordPolls.poll(consumer)) {
                     if (remaining > 0) {

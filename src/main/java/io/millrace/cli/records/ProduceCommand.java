@@ -23,13 +23,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.clients.producer.internals.BuiltInPartitioner;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.header.Header;
@@ -141,9 +138,6 @@ public final class ProduceCommand implements Callable<Integer> {
         List<Header> recordHeaders =
                 headers.stream().map(ProduceCommand::header).toList();
         client.requireReachable();
-        if (!csv.isDryRun()) {
-            producing.requireQuorum(client);
-        }
         try (ProducerErrorCapture refusals = ProducerErrorCapture.listen()) {
             if (csv.isEnabled()) {
                 sendCsv(recordHeaders, refusals);
@@ -295,9 +289,6 @@ public final class ProduceCommand implements Callable<Integer> {
             if (partition.isPresent() && (partition.get() < 0 || partition.get() >= count)) {
                 throw Topics.unknownPartitionError(topic, partition.get(), count);
             }
-            if (!csv.isDryRun()) {
-                client.outages().requireAnyLeader(possiblePartitions(count), ProducerOptions.NOTHING_PRODUCED);
-            }
             return count;
         } catch (TimeoutException e) {
             // The client waits for missing topics to appear, and reports the last error when it times out.
@@ -305,18 +296,6 @@ public final class ProduceCommand implements Callable<Integer> {
                     ? Topics.unknownTopicError(topic, client.bootstrap())
                     : e;
         }
-    }
-
-    /** Returns the partitions that the records may go to. The producer avoids offline ones if it has a choice. */
-    private List<TopicPartition> possiblePartitions(int count) {
-        boolean hashesKeys = properties().keySet().stream().noneMatch(setting -> setting.startsWith("partitioner."));
-        Optional<Integer> only = partition.or(() -> key.filter(
-                        given -> hashesKeys && !encode && !key.equals(nullMarker))
-                .map(given -> BuiltInPartitioner.partitionForKey(given.getBytes(StandardCharsets.UTF_8), count)));
-        return only.map(IntStream::of)
-                .orElseGet(() -> IntStream.range(0, count))
-                .mapToObj(number -> new TopicPartition(topic, number))
-                .toList();
     }
 
     private static Header header(String text) {

@@ -18,6 +18,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -29,11 +31,7 @@ class BrokerHttpClientTest {
     private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     private final CapturedConsole console = new CapturedConsole("");
     private final List<HttpExchange> held = new CopyOnWriteArrayList<>();
-    private final BrokerHttpClient client = new BrokerHttpClient(
-                    "127.0.0.1:" + server.getAddress().getPort(),
-                    Map.of(),
-                    new OutageWarnings(Optional.of(console.console())))
-            .withTimeout(Await.PATIENCE);
+    private final BrokerHttpClient client = client(WaitPolicy.READ_ONLY);
 
     BrokerHttpClientTest() throws IOException {
         server.createContext("/", held::add);
@@ -63,12 +61,49 @@ class BrokerHttpClientTest {
     }
 
     @Test
-    void givesUpWhenTheBrokerReportsALostQuorum() {
+    void aReadGivesUpWhenTheBrokerReportsALostQuorum() {
         server.createContext(WatchedExchange.CHECK_PATH, exchange -> respond(exchange, 200, JSON, cluster(false)));
 
-        assertThatThrownBy(() -> client.delete("/schema"))
-                .hasMessageContainingAll("No quorum", "brokers 2, 3", ChangeOutcomes.UNKNOWN)
+        assertThatThrownBy(() -> client.get("/schema"))
+                .hasMessageContainingAll("No quorum", "brokers 2, 3")
                 .hasMessageNotContaining("--http");
+    }
+
+    @Test
+    void aCommandThatChangesSomethingWaitsForTheQuorumAndSaysWhy() throws Exception {
+        AtomicInteger checks = new AtomicInteger();
+        server.createContext(WatchedExchange.CHECK_PATH, exchange -> {
+            respond(exchange, 200, JSON, cluster(false));
+            if (checks.incrementAndGet() >= 2 && !held.isEmpty()) {
+                respond(held.remove(0), 200, JSON, "{\"id\":7}");
+            }
+        });
+
+        assertThat(client(WaitPolicy.READ_ONLY.forChanges()).get("/plan").getInteger("id"))
+                .isEqualTo(7);
+        assertThat(console.err()).contains("No quorum", "brokers 2, 3");
+    }
+
+    @Test
+    void aTimeoutRepeatsAChangeOnlyWhileItIsKnownNotToBeApplied() throws Exception {
+        Queue<String> outcomes =
+                new ConcurrentLinkedQueue<>(List.of(ChangeOutcomes.NOT_APPLIED, ChangeOutcomes.UNKNOWN, "unused"));
+        server.createContext(WatchedExchange.CHECK_PATH, exchange -> respond(exchange, 200, JSON, cluster(false)));
+        server.createContext(
+                "/schema", exchange -> respond(exchange, 503, JSON, "{\"detail\":\"" + outcomes.remove() + "\"}"));
+
+        BrokerHttpClient.Response response =
+                client(new WaitPolicy(Optional.of(Await.PATIENCE), true)).send("DELETE", "/schema", "");
+
+        assertThat(response.errorMessage()).isEqualTo(ChangeOutcomes.UNKNOWN);
+    }
+
+    @Test
+    void theTimeoutOfTheUserReplacesThatOfTheCommand() {
+        BrokerHttpClient impatient = client(new WaitPolicy(Optional.of(Duration.ofMillis(200)), true))
+                .withTimeout(Duration.ofDays(1));
+
+        assertThatThrownBy(() -> impatient.get("/schema")).hasMessageContaining("timed out");
     }
 
     @Test
@@ -89,6 +124,15 @@ class BrokerHttpClientTest {
         assertThatThrownBy(() -> client.withTimeout(Duration.ofMillis(200)).get("/schema"))
                 .hasMessageContaining("timed out")
                 .hasMessageNotContaining("--http");
+    }
+
+    private BrokerHttpClient client(WaitPolicy policy) {
+        return new BrokerHttpClient(
+                        "127.0.0.1:" + server.getAddress().getPort(),
+                        Map.of(),
+                        new OutageWarnings(Optional.of(console.console())),
+                        policy)
+                .withTimeout(Await.PATIENCE);
     }
 
     private static String cluster(boolean hasQuorum) {
