@@ -27,7 +27,6 @@ import io.millrace.metadata.MetadataChange.TierChanged;
 import io.millrace.metadata.MetadataChange.TokenChanged;
 import io.millrace.metadata.MetadataChange.TopicCreated;
 import io.millrace.metadata.MetadataChange.TopicDeleted;
-import io.millrace.metadata.MetadataChange.TopicSoftDeleted;
 import io.millrace.metadata.MetadataChange.UserChanged;
 import io.millrace.metadata.MetadataChange.ViewChanged;
 import io.millrace.metadata.imported.ImportedAcls;
@@ -201,8 +200,7 @@ public record ClusterState(
         image.tiers()
                 .forEach(
                         (key, mark) -> changes.add(new TierChanged(key.topicId(), key.partition(), Optional.of(mark))));
-        changes.addAll(image.deletions().purged().values());
-        softDeleted().forEach((id, topic) -> changes.add(new TopicSoftDeleted(id, Optional.of(topic))));
+        changes.addAll(image.deletions().toChanges());
         highestSchemaIds.forEach((context, id) -> changes.add(new SchemaIdsAssigned(context, id)));
         image.moves().history().forEach(move -> changes.add(new MoveChanged(move)));
         image.moves().inFlight().values().forEach(move -> changes.add(new MoveChanged(move)));

@@ -123,7 +123,7 @@ final class ClusterStateBuilder {
             topic(config.topicId()).ifPresent(topic -> put(topic.withOverrides(config.overrides())));
         } else if (change instanceof TopicDeleted gone) {
             topic(gone.topicId()).ifPresent(this::remove);
-            deletions = deletions.withHolders(gone.topicId(), Optional.of(Set.copyOf(gone.holders())));
+            deletions = deletions.withDeleted(gone.topicId(), Set.copyOf(gone.holders()));
         } else if (change instanceof DeletedTopicCleared cleared) {
             deletions = deletions.withoutHolder(cleared.topicId(), cleared.nodeId());
         } else if (change instanceof DeletedTopicForgotten forgotten) {
@@ -184,7 +184,9 @@ final class ClusterStateBuilder {
                     .map(mark -> remoteLogRanges.with(key, mark))
                     .orElseGet(() -> remoteLogRanges.without(key));
         } else if (change instanceof TopicSoftDeleted soft) {
-            deletions = deletions.withRestorable(soft.topicId(), soft.softDeleted());
+            deletions = soft.softDeleted().isEmpty() && byId.containsKey(soft.topicId())
+                    ? deletions.withRestored(soft.topicId())
+                    : deletions.withRestorable(soft.topicId(), soft.softDeleted());
         } else if (change instanceof SchemaIdsAssigned assigned) {
             highestSchemaIds = highestSchemaIds.with(assigned.context(), assigned.highestId());
         } else if (change instanceof MoveChanged changed) {

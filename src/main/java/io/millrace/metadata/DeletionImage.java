@@ -2,6 +2,7 @@ package io.millrace.metadata;
 
 import io.millrace.common.TopicId;
 import io.millrace.common.collection.PersistentMap;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -17,12 +18,14 @@ import java.util.Set;
  *     it has erased its logs or is removed from the cluster.
  * @param restorable the deleted topics that can be restored
  * @param purged the topics that were most recently deleted permanently. Their backups in remote storage may be deleted.
+ * @param restored the existing topics that were restored with their logs, as they were at their last deletion
  */
 public record DeletionImage(
         Map<TopicId, Set<Integer>> holders,
         Map<TopicId, SoftDeletedTopic> restorable,
-        Map<TopicId, MetadataChange.TopicPurged> purged) {
-    public static final DeletionImage NONE = new DeletionImage(Map.of(), Map.of(), Map.of());
+        Map<TopicId, MetadataChange.TopicPurged> purged,
+        Map<TopicId, SoftDeletedTopic> restored) {
+    public static final DeletionImage NONE = new DeletionImage(Map.of(), Map.of(), Map.of(), Map.of());
 
     /** The number of purged topics that are remembered at least. The oldest are forgotten in batches. */
     static final int PURGED_KEPT = 10_000;
@@ -33,6 +36,26 @@ public record DeletionImage(
         holders = PersistentMap.copyOf(holders);
         restorable = PersistentMap.copyOf(restorable);
         purged = PersistentMap.copyOf(purged);
+        restored = PersistentMap.copyOf(restored);
+    }
+
+    /** Returns the leader epoch in which a restored partition was deleted; -1 if it was never restored. */
+    public int epochBeforeRestore(TopicId id, int partition) {
+        return Optional.ofNullable(restored.get(id))
+                .flatMap(deleted -> deleted.topic().partition(partition))
+                .map(PartitionRegistration::leaderEpoch)
+                .orElse(-1);
+    }
+
+    /** Returns the changes that rebuild all but the holders, once the topics exist. Restores are repeated, which every version can read. */
+    List<MetadataChange> toChanges() {
+        List<MetadataChange> changes = new ArrayList<>(purged.values());
+        restored.forEach((id, topic) -> {
+            changes.add(new MetadataChange.TopicSoftDeleted(id, Optional.of(topic)));
+            changes.add(new MetadataChange.TopicSoftDeleted(id, Optional.empty()));
+        });
+        restorable.forEach((id, topic) -> changes.add(new MetadataChange.TopicSoftDeleted(id, Optional.of(topic))));
+        return changes;
     }
 
     /** Returns whether the brokers keep their logs of a deleted topic, so that it can be restored. */
@@ -45,6 +68,13 @@ public record DeletionImage(
     public Set<TopicId> restorableChangedSince(DeletionImage before) {
         Set<TopicId> changed = new HashSet<>();
         PersistentMap.copyOf(restorable).forEachKeyChangedSince(PersistentMap.copyOf(before.restorable), changed::add);
+        return changed;
+    }
+
+    /** As {@link #restorableChangedSince}, and the topics that have been restored or, after that, deleted. */
+    public Set<TopicId> changedSince(DeletionImage before) {
+        Set<TopicId> changed = restorableChangedSince(before);
+        PersistentMap.copyOf(restored).forEachKeyChangedSince(PersistentMap.copyOf(before.restored), changed::add);
         return changed;
     }
 
@@ -62,7 +92,7 @@ public record DeletionImage(
 
     /** Forgets a topic if {@code brokers} is empty. */
     DeletionImage withHolders(TopicId id, Optional<Set<Integer>> brokers) {
-        return new DeletionImage(with(holders, id, brokers), restorable, purged);
+        return new DeletionImage(with(holders, id, brokers), restorable, purged, restored);
     }
 
     /** Removes a holder of a deleted topic, and forgets the topic after the last one. */
@@ -73,7 +103,19 @@ public record DeletionImage(
     }
 
     DeletionImage withRestorable(TopicId id, Optional<SoftDeletedTopic> topic) {
-        return new DeletionImage(holders, with(restorable, id, topic), purged);
+        return new DeletionImage(holders, with(restorable, id, topic), purged, restored);
+    }
+
+    /** Records that a restorable topic exists again. */
+    DeletionImage withRestored(TopicId id) {
+        Optional<SoftDeletedTopic> before =
+                Optional.ofNullable(restorable.get(id)).filter(SoftDeletedTopic::logsKept);
+        return new DeletionImage(holders, with(restorable, id, Optional.empty()), purged, with(restored, id, before));
+    }
+
+    DeletionImage withDeleted(TopicId id, Set<Integer> brokers) {
+        return new DeletionImage(
+                with(holders, id, Optional.of(brokers)), restorable, purged, with(restored, id, Optional.empty()));
     }
 
     DeletionImage withPurged(MetadataChange.TopicPurged purge) {
@@ -89,13 +131,13 @@ public record DeletionImage(
                 next = next.without(old.topicId());
             }
         }
-        return new DeletionImage(holders, restorable, next);
+        return new DeletionImage(holders, restorable, next, restored);
     }
 
     /** A mirror or an adopted log can bring a purged ID back. */
     DeletionImage withCreated(TopicId id) {
         return purged.containsKey(id)
-                ? new DeletionImage(holders, restorable, with(purged, id, Optional.empty()))
+                ? new DeletionImage(holders, restorable, with(purged, id, Optional.empty()), restored)
                 : this;
     }
 

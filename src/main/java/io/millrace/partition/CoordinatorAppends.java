@@ -1,16 +1,14 @@
 package io.millrace.partition;
 
-import io.millrace.common.ActiveProducer;
 import io.millrace.common.OperationError;
-import io.millrace.common.Outcome;
 import io.millrace.log.AppendOutcome;
 import io.millrace.log.producer.AppendOrigin;
 import io.millrace.partition.dispatch.QueueBudget;
 import io.millrace.partition.replica.LeaderState;
+import io.millrace.partition.transaction.RestoreGate;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.nio.ByteBuffer;
-import java.util.List;
 
 /** Appends the records of coordinators to a partition, with acks=all. Thread-safe because it only queues commands. */
 public final class CoordinatorAppends {
@@ -44,19 +42,15 @@ public final class CoordinatorAppends {
         return append(caller, marker, origin, QueuedAppend.ANY_EPOCH, deadlineNanos);
     }
 
-    /**
-     * Appends the marker of an open transaction that no coordinator will end. It is rejected if the producer has written since its state was read, because
-     * those records may belong to its next transaction.
-     */
-    public Future<AppendOutcome> appendMarkerIfUnchanged(
-            Context caller, ByteBuffer marker, ActiveProducer expected, long deadlineNanos) {
+    /** Appends the marker of a transaction that keeps a gate closed. It is rejected if the transaction has ended in the meantime. */
+    public Future<AppendOutcome> appendMarkerIfUnresolved(
+            Context caller, ByteBuffer marker, RestoreGate gate, long producerId, long deadlineNanos) {
         int sizeBytes = marker.remaining();
         AppendBatch batch = new AppendBatch(caller, 1, LeaderState.ACKS_ALL, deadlineNanos);
         return partition
                 .call(caller, writer -> {
-                    boolean unchanged = writer.activeProducers() instanceof Outcome.Done<List<ActiveProducer>> producers
-                            && producers.value().contains(expected);
-                    if (unchanged) {
+                    boolean unresolved = gate.isUnresolved(producerId);
+                    if (unresolved) {
                         budget.charge(sizeBytes);
                         new QueuedAppend(
                                         batch,
@@ -65,17 +59,17 @@ public final class CoordinatorAppends {
                                         sizeBytes,
                                         budget,
                                         AppendOrigin.COORDINATOR,
-                                        QueuedAppend.ANY_EPOCH)
+                                        gate.leaderEpoch())
                                 .run(writer);
                     }
-                    return unchanged;
+                    return unresolved;
                 })
                 .compose(appended -> {
                     if (!appended) {
                         batch.reject(
                                 0,
                                 new OperationError(
-                                        OperationError.Reason.INVALID_TXN_STATE, "The producer's state has changed."));
+                                        OperationError.Reason.INVALID_TXN_STATE, "The transaction has been aborted."));
                     }
                     return batch.outcomes().map(outcomes -> outcomes.get(0));
                 });

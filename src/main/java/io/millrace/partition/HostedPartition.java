@@ -21,6 +21,7 @@ import io.millrace.partition.role.LeaderFetchResult;
 import io.millrace.partition.role.PartitionLeadership;
 import io.millrace.partition.role.ReplicaRole;
 import io.millrace.partition.role.ReplicaState;
+import io.millrace.partition.transaction.RestoreGate;
 import io.millrace.partition.transaction.VerificationRequest;
 import io.millrace.partition.waiting.ChangeFeed;
 import io.millrace.partition.waiting.PartitionSnapshot;
@@ -75,6 +76,7 @@ public final class HostedPartition {
     private volatile Runnable changeListener = () -> {};
     private volatile PartitionSnapshot snapshot;
     private volatile FollowerPosition followerPosition = FollowerPosition.NONE;
+    private volatile RestoreGate restoreGate = RestoreGate.OPEN;
 
     HostedPartition(
             PartitionLog log,
@@ -93,6 +95,7 @@ public final class HostedPartition {
         PartitionWriter writer = new PartitionWriter(this, state, health);
         this.inbox = new PartitionInbox(writer, owner);
         this.snapshot = writer.initialSnapshot();
+        resetRestoreGate(partitionLeadership);
     }
 
     public TopicPartition topicPartition() {
@@ -175,6 +178,18 @@ public final class HostedPartition {
 
     void remoteRange(Optional<RemoteLogRange> now) {
         remoteRange = now;
+    }
+
+    /** Returns the gate of the current leader epoch. It is open on a follower. */
+    public RestoreGate restoreGate() {
+        return restoreGate;
+    }
+
+    /** Called at the start of a leader epoch. A mirror gets its markers from its source. */
+    void resetRestoreGate(PartitionLeadership leadership) {
+        restoreGate = leadership.isLeader() && !leadership.followsSource()
+                ? RestoreGate.of(log, leadership.leaderEpoch(), leadership.epochBeforeRestore())
+                : RestoreGate.OPEN;
     }
 
     /** Returns the holds that keep retention from deleting segments. */

@@ -13,6 +13,7 @@ import io.millrace.partition.flush.StorageHealth;
 import io.millrace.partition.replica.LeaderState;
 import io.millrace.partition.role.LeaderFetchResult;
 import io.millrace.partition.role.ReplicaState;
+import io.millrace.partition.transaction.RestoreGate;
 import io.millrace.partition.transaction.VerificationRequest;
 import java.io.IOException;
 import java.util.Optional;
@@ -30,6 +31,7 @@ final class LeaderAppends {
     /** The time after a failed write by which all batches that were then in flight have arrived. */
     private static final long GAP_MS = 30_000;
 
+    private final HostedPartition partition;
     private final PartitionLog log;
     private final Traffic traffic;
     private final ReplicaState state;
@@ -50,6 +52,7 @@ final class LeaderAppends {
             FlushState flush,
             StorageHealth health,
             Function<Throwable, OperationError> goOffline) {
+        this.partition = partition;
         this.log = partition.log();
         this.traffic = partition.traffic();
         this.verificationQueue = new TransactionVerificationQueue(partition);
@@ -63,8 +66,7 @@ final class LeaderAppends {
 
     void append(QueuedAppend append) {
         short acks = acks(append);
-        boolean marker = !append.origin().isFromProducer() && append.leaderEpoch() == QueuedAppend.ANY_EPOCH;
-        if (marker && state.followsSource()) {
+        if (append.isCoordinatorMarker() && state.followsSource()) {
             complete(append, skippedMarkerOutcome());
             return;
         }
@@ -150,6 +152,18 @@ final class LeaderAppends {
         if (readOnly.isPresent()) {
             return readOnly;
         }
+        RestoreGate gate = partition.restoreGate();
+        if (!gate.isOpen()
+                && (append.origin().isFromProducer()
+                        || (append.isCoordinatorMarker() && gate.blocksMarker(append.records(), append.start())))) {
+            // All clients retry after this error.
+            return Optional.of(
+                    new OperationError(
+                            OperationError.Reason.NOT_ENOUGH_REPLICAS,
+                            log.topicPartition()
+                                    + " was restored, and accepts writes once the transactions from before its deletion"
+                                    + " have ended. Retry. If this persists, check that all transaction coordinators are available."));
+        }
         Optional<OperationError> separated = acks == LeaderState.ACKS_ALL ? isolationError() : Optional.empty();
         return separated.isPresent() ? separated : state.leader().checkAppend(acks);
     }
@@ -171,6 +185,7 @@ final class LeaderAppends {
                 flush.onAppended(append.sizeBytes());
                 health.onWriteSuccess();
                 verificationQueue.onAppended(append);
+                resolveRestoredTransaction(append);
                 traffic.appended(appended.end().offset() - appended.baseOffset(), append.sizeBytes());
             } else if (outcome instanceof AppendOutcome.Rejected refused) {
                 traffic.appendRejected(refused.error().reason());
@@ -196,6 +211,16 @@ final class LeaderAppends {
         } catch (RuntimeException | Error broken) {
             return rejected(
                     goOffline.apply(broken)); // Also on OutOfMemoryError, or the queued appends would never complete.
+        }
+    }
+
+    private void resolveRestoredTransaction(QueuedAppend appended) {
+        RestoreGate gate = partition.restoreGate();
+        if (!gate.isOpen()) {
+            RecordBatch batch = new RecordBatch().wrap(appended.records(), appended.start());
+            if (batch.isControl()) {
+                gate.resolve(batch.producerId());
+            }
         }
     }
 

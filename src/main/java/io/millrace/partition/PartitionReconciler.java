@@ -184,8 +184,12 @@ public final class PartitionReconciler implements ImageListener {
                 unopened.ifPresent(changes.abandoned()::add);
                 continue;
             }
-            PartitionLeadership leadership =
-                    new PartitionLeadership(nodeId, registration, readOnlyError, image.recordsElectionState());
+            PartitionLeadership leadership = new PartitionLeadership(
+                    nodeId,
+                    registration,
+                    readOnlyError,
+                    image.recordsElectionState(),
+                    image.deletions().epochBeforeRestore(topic.id(), registration.partition()));
             if (hosted.isPresent() && !configChanged) {
                 changes.commands()
                         .add(hosted.get().call(control, writer -> writer.roles().apply(leadership)));

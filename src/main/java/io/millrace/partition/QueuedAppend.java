@@ -34,6 +34,11 @@ record QueuedAppend(
         return !origin.isFromProducer() || RecordBatch.hasProducerId(records, start());
     }
 
+    /** Returns whether this is a marker from a transaction coordinator or an operator. */
+    boolean isCoordinatorMarker() {
+        return !origin.isFromProducer() && leaderEpoch == ANY_EPOCH;
+    }
+
     /** Returns a copy whose transaction is marked as verified. */
     QueuedAppend asVerified() {
         return new QueuedAppend(batch, slot, records, sizeBytes, budget, AppendOrigin.VERIFIED_CLIENT, leaderEpoch);

@@ -87,6 +87,7 @@ final class RoleChanges {
                 partition.log().logEnd().offset(),
                 state.highWatermark());
         state.beginEpoch(leadership, assignment.owner().nowMs());
+        partition.resetRestoreGate(leadership);
         if (leadership.isLeader()) {
             repair.onBecomeLeader();
         }

@@ -62,7 +62,7 @@ final class CoordinatorWiring {
                 "the group coordinator", groups.listeners(), groups::start, groups::stop, false));
         inOrder.add(new CoordinatorLifecycle(
                 "the transaction coordinator",
-                List.of(transactions.listener()),
+                transactions.listeners(),
                 () -> transactions.start(markers),
                 transactions::stop,
                 false));

@@ -15,7 +15,9 @@ import io.millrace.coordinator.transaction.TransactionEvent;
 import io.millrace.coordinator.transaction.TransactionEventCodec;
 import io.millrace.coordinator.transaction.TransactionSettings;
 import io.millrace.coordinator.transaction.TransactionSpill;
+import io.millrace.coordinator.transaction.restore.DeletionTimes;
 import io.millrace.coordinator.transaction.restore.RestoredTransactions;
+import io.millrace.coordinator.transaction.restore.TransactionResolver;
 import io.millrace.coordinator.transaction.service.HostedTransactionService;
 import io.millrace.coordinator.transaction.service.ProducerIdService;
 import io.millrace.coordinator.transaction.service.RoutedTransactionMarkers;
@@ -33,6 +35,7 @@ import io.millrace.partition.transaction.TransactionVerification;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,6 +56,8 @@ final class TransactionWiring {
     private final PeerCalls peers;
     private final HostedTransactionMarkers logMarkers;
     private final RestoredTransactions restored;
+    private final DeletionTimes deletions;
+    private final TransactionResolver resolver;
     private final TransactionVerification verification;
     private final CoordinatorHosting<TransactionEvent> hosting;
     private final TransactionService service;
@@ -91,11 +96,13 @@ final class TransactionWiring {
         this.hosting = hosts.of(kind);
         hosting.reserveForFailover(heap);
         this.service = new HostedTransactionService(hosting.directory(), cluster, producerIds, account.limitBytes());
+        this.deletions = new DeletionTimes(clock);
+        this.resolver = new TransactionResolver(broker.nodeId(), cluster, service, hosting.directory(), deletions);
     }
 
-    /** Returns the image listener, to be registered after partition hosting. */
-    ImageListener listener() {
-        return hosting;
+    /** Returns the image listeners, to be registered after partition hosting. */
+    List<ImageListener> listeners() {
+        return List.of(deletions, hosting);
     }
 
     /**
@@ -106,11 +113,12 @@ final class TransactionWiring {
     Future<Void> start(TransactionMarkers markers) {
         return RoutedTransactionMarkers.serve(peers, markers)
                 .compose(served -> RoutedTransactionVerification.serve(peers, service))
-                .compose(served -> restored.serve(service))
+                .compose(served -> restored.start(resolver))
                 .compose(served -> hosting.start(config.coordinatorInstances()));
     }
 
     Future<Void> stop() {
+        restored.stop();
         return hosting.stop().eventually(this::closeSpill);
     }
 

@@ -30,6 +30,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -187,6 +188,65 @@ class UndeleteIT {
                 }
             }
         }
+    }
+
+    @Test
+    void theNextTransactionOfAnOldProducerDoesNotCommitItsAbortedRecords() throws Exception {
+        try (FatJarNode node = new FatJarNode(home, Map.of("transaction.state.log.num.partitions", "2"))) {
+            node.start();
+            try (Admin admin = Clients.admin(node.bootstrap())) {
+                create(admin, "orders", Map.of());
+                OldProtocolProducer retrying = new OldProtocolProducer(node, "retrying", "orders").send("aborted");
+                OldProtocolProducer committed = new OldProtocolProducer(node, "committed", "orders").send("committed");
+                OldProtocolProducer ongoing = new OldProtocolProducer(node, "ongoing", "orders").send("ongoing");
+                String id = admin.describeTopics(List.of("orders"))
+                        .allTopicNames()
+                        .get()
+                        .get("orders")
+                        .topicId()
+                        .toString();
+                admin.deleteTopics(List.of("orders")).all().get();
+                assertThat(List.of(retrying.end(false), committed.end(true))).containsOnly(Errors.NONE);
+                create(admin, "orders", Map.of());
+                retrying.addPartition();
+                admin.deleteTopics(List.of("orders")).all().get();
+
+                command(node, "restore", "orders", "--id=" + id);
+
+                assertThat(List.of(retrying.send("next").end(true), ongoing.end(true)))
+                        .containsOnly(Errors.NONE);
+                awaitValues(node, "committed", "ongoing", "next");
+            }
+        }
+    }
+
+    @Test
+    void abortsAnOldProducersTransactionThatARestartedCoordinatorCannotIdentify() throws Exception {
+        try (FatJarNode node = new FatJarNode(home, Map.of("transaction.state.log.num.partitions", "2"))) {
+            node.start();
+            OldProtocolProducer ongoing;
+            try (Admin admin = Clients.admin(node.bootstrap())) {
+                create(admin, "orders", Map.of());
+                ongoing = new OldProtocolProducer(node, "ongoing", "orders").send("ongoing");
+                admin.deleteTopics(List.of("orders")).all().get();
+            }
+            node.kill();
+            node.start();
+
+            command(node, "restore", "orders");
+
+            produce(node.bootstrap(), "plain", 0, 1);
+            assertThat(ongoing.end(true)).isEqualTo(Errors.PRODUCER_FENCED);
+            awaitValues(node, "plain0");
+        }
+    }
+
+    private static void awaitValues(FatJarNode node, String... values) {
+        Await.untilAsserted(
+                "no transaction is open",
+                () -> assertThat(read(node.bootstrap(), ORDERS))
+                        .map(record -> record.substring(record.indexOf('=') + 1))
+                        .containsExactly(values));
     }
 
     private static KafkaProducer<String, String> begin(String bootstrap, String id) throws Exception {

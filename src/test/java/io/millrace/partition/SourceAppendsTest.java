@@ -99,7 +99,8 @@ class SourceAppendsTest {
                         1,
                         new PartitionRegistration(0, 1, LEADER_EPOCH, 0, List.of(1), List.of(1)),
                         MIRRORS.readOnlyError(ORDERS),
-                        true),
+                        true,
+                        -1),
                 List.of());
     }
 
@@ -219,7 +220,7 @@ class SourceAppendsTest {
         PartitionRegistration next = new PartitionRegistration(0, 1, LEADER_EPOCH + 1, 1, List.of(1), List.of(1));
 
         long highWatermark = await(hosted.call(context, writer -> {
-            writer.roles().apply(new PartitionLeadership(1, next, Optional.empty(), true));
+            writer.roles().apply(new PartitionLeadership(1, next, Optional.empty(), true, -1));
             return hosted.snapshot().highWatermark().offset();
         }));
 

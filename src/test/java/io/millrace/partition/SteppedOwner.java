@@ -54,7 +54,7 @@ final class SteppedOwner implements AutoCloseable {
     };
 
     private final Vertx vertx = Vertx.vertx();
-    private final Context context = vertx.getOrCreateContext();
+    final Context context = vertx.getOrCreateContext();
 
     /** Has one thread, so that a task runs only after the earlier flushes have ended. */
     private final BlockingPool pool = new BlockingPool(vertx, "test-flush", 1);

@@ -53,6 +53,9 @@ final class TopicRestoreCommand implements Callable<Integer> {
     @Option(names = "--allow-missing", description = "Restore the topic even if some of its records are missing.")
     private boolean allowMissing;
 
+    @Option(names = "--dry-run", description = "Show the plan and change nothing.")
+    private boolean dryRun;
+
     @Mixin
     private JsonOption json = new JsonOption();
 
@@ -71,6 +74,7 @@ final class TopicRestoreCommand implements Callable<Integer> {
         }
         List<String> query = Stream.of(
                         allowMissing ? Stream.of("allow_missing=true") : Stream.<String>empty(),
+                        dryRun ? Stream.of("dry_run=true") : Stream.<String>empty(),
                         id.stream().map(text -> "id=" + BrokerHttpClient.urlEncode(text)),
                         newName.stream().map(text -> "as=" + BrokerHttpClient.urlEncode(text)))
                 .flatMap(parameter -> parameter)
@@ -82,7 +86,7 @@ final class TopicRestoreCommand implements Callable<Integer> {
     }
 
     private void print(RestoredTopic restored) {
-        String summary = "Restored topic " + restored.topic() + " with "
+        String summary = (restored.dryRun() ? "Would restore topic " : "Restored topic ") + restored.topic() + " with "
                 + DisplayFormat.count(restored.partitions(), "partition") + " and "
                 + DisplayFormat.count(restored.records(), "record");
         console.printlnAndFlush(summary + (restored.missing().isEmpty() ? "." : ", but these records may be lost:"));

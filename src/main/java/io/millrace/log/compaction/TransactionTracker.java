@@ -4,7 +4,6 @@ import io.millrace.common.AbortedTransaction;
 import io.millrace.log.record.ControlRecord;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.RecordBatch;
-import io.millrace.log.record.RecordReader;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Comparator;
@@ -74,10 +73,7 @@ final class TransactionTracker {
         if (batch.recordCount() == 0) {
             return true; // Emptied by an earlier compaction.
         }
-        Optional<ControlRecord> marker;
-        try (RecordReader reader = RecordReader.open(batch)) {
-            marker = reader.next() ? ControlRecord.parse(reader.key(), reader.value()) : Optional.empty();
-        }
+        Optional<ControlRecord> marker = ControlRecord.in(batch);
         if (marker.isEmpty()) {
             return false; // Not a transaction marker, so it is retained.
         }

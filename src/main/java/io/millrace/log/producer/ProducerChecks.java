@@ -6,7 +6,6 @@ import io.millrace.common.TopicPartition;
 import io.millrace.log.record.ControlRecord;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.RecordBatch;
-import io.millrace.log.record.RecordReader;
 import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -95,7 +94,7 @@ final class ProducerChecks {
         if (batch.producerEpoch() < state.producerEpoch()) {
             return fenced(state, batch);
         }
-        Optional<ControlRecord> marker = markerIn(batch);
+        Optional<ControlRecord> marker = ControlRecord.in(batch);
         if (marker.isPresent() && marker.get().coordinatorEpoch() < state.coordinatorEpoch()) {
             return rejected(
                     OperationError.Reason.TRANSACTION_COORDINATOR_FENCED,
@@ -139,15 +138,5 @@ final class ProducerChecks {
     private static ProducerVerdict rejected(OperationError.Reason reason, String template, Object... arguments) {
         return new ProducerVerdict.Rejected(
                 new OperationError(reason, String.format(Locale.ROOT, template, arguments)));
-    }
-
-    /**
-     * Returns the transaction marker in a control batch, or empty for other control records or if compaction removed
-     * it.
-     */
-    static Optional<ControlRecord> markerIn(RecordBatch batch) throws CorruptRecordException {
-        try (RecordReader reader = RecordReader.open(batch)) {
-            return reader.next() ? ControlRecord.parse(reader.key(), reader.value()) : Optional.empty();
-        }
     }
 }

@@ -89,7 +89,7 @@ public final class ProducerStateManager {
     public Optional<CompletedTransaction> append(RecordBatch batch) throws CorruptRecordException, IOException {
         Optional<CompletedTransaction> completed = Optional.empty();
         if (batch.hasProducerId()) {
-            Optional<ControlRecord> marker = batch.isControl() ? ProducerChecks.markerIn(batch) : Optional.empty();
+            Optional<ControlRecord> marker = batch.isControl() ? ControlRecord.in(batch) : Optional.empty();
             if (marker.isPresent()) {
                 completed = endTransaction(batch, marker.get());
             } else if (!batch.isControl()) {

@@ -40,6 +40,13 @@ public record ControlRecord(Type type, int coordinatorEpoch) {
                 type == Type.COMMIT.id ? Type.COMMIT : Type.ABORT, value.getInt(value.position() + 2)));
     }
 
+    /** Returns the transaction marker in a control batch, or empty for other control records or if compaction removed it. */
+    public static Optional<ControlRecord> in(RecordBatch batch) throws CorruptRecordException {
+        try (RecordReader reader = RecordReader.open(batch)) {
+            return reader.next() ? parse(reader.key(), reader.value()) : Optional.empty();
+        }
+    }
+
     public ByteBuffer key() {
         return ByteBuffer.allocate(KEY_BYTES)
                 .putShort((short) 0)

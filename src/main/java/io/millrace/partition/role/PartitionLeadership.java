@@ -11,15 +11,17 @@ import java.util.Optional;
  *
  * @param readOnlyError the error for client writes if the records come from an {@link AppendSource}, or empty if producers write to the partition; changes only with the leader epoch
  * @param recordsUncleanElections false while a rolling upgrade keeps the metadata from recording them
+ * @param epochBeforeRestore the leader epoch in which the partition was deleted if it has been restored, or -1
  */
 public record PartitionLeadership(
         int nodeId,
         PartitionRegistration registration,
         Optional<OperationError> readOnlyError,
-        boolean recordsUncleanElections) {
+        boolean recordsUncleanElections,
+        int epochBeforeRestore) {
     /** Creates the metadata of a partition that producers write to. */
     public PartitionLeadership(int nodeId, PartitionRegistration registration) {
-        this(nodeId, registration, Optional.empty(), true);
+        this(nodeId, registration, Optional.empty(), true, -1);
     }
 
     public int leader() {

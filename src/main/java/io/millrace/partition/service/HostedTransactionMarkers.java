@@ -12,6 +12,7 @@ import io.millrace.log.record.RecordBatchBuilder;
 import io.millrace.metadata.ClusterView;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
+import io.millrace.partition.transaction.RestoreGate;
 import io.millrace.partition.transaction.TransactionMarker;
 import io.millrace.partition.transaction.TransactionMarkers;
 import io.vertx.core.Context;
@@ -67,9 +68,9 @@ public final class HostedTransactionMarkers implements TransactionMarkers {
                 .map(HostedTransactionMarkers::errorOf);
     }
 
-    /** Ends an open transaction in place of its coordinator, unless the producer has written since its state was read. */
-    public Future<Optional<OperationError>> endIfUnchanged(
-            HostedPartition hosted, ActiveProducer producer, boolean commit) {
+    /** Ends a transaction that keeps a gate closed, in place of its coordinator. */
+    public Future<Optional<OperationError>> endIfUnresolved(
+            HostedPartition hosted, RestoreGate gate, ActiveProducer producer, boolean commit) {
         TransactionMarker marker = new TransactionMarker(
                 producer.producerId(),
                 producer.producerEpoch(),
@@ -78,8 +79,12 @@ public final class HostedTransactionMarkers implements TransactionMarkers {
                 (short) 0,
                 List.of(hosted.topicPartition()));
         return hosted.coordinatorAppends()
-                .appendMarkerIfUnchanged(
-                        vertx.getOrCreateContext(), batch(marker), producer, clock.nowNanos() + timeoutMs * 1_000_000L)
+                .appendMarkerIfUnresolved(
+                        vertx.getOrCreateContext(),
+                        batch(marker),
+                        gate,
+                        producer.producerId(),
+                        clock.nowNanos() + timeoutMs * 1_000_000L)
                 .map(HostedTransactionMarkers::errorOf);
     }
 

@@ -48,6 +48,31 @@ public record AclSet(Map<ResourcePattern, List<AclEntry>> byPattern, Roles roles
         }
     }
 
+    /** Returns the DENY ACLs on a topic or its masked view that have no equivalent under another name. */
+    public List<AclEntry> denialsLostByRenaming(String topic, String newName) {
+        List<AclEntry> lost = new ArrayList<>(denialsLost(topic, newName));
+        lost.addAll(denialsLost(ResourcePattern.masked(topic), ResourcePattern.masked(newName)));
+        return lost.stream().distinct().toList();
+    }
+
+    private List<AclEntry> denialsLost(String name, String newName) {
+        List<AclEntry> kept = denials(newName);
+        return denials(name).stream()
+                .filter(denial -> kept.stream()
+                        .noneMatch(other -> (other.principal().equals(denial.principal())
+                                        || other.principal().equals(AclEntry.WILDCARD_PRINCIPAL))
+                                && (other.host().equals(denial.host())
+                                        || other.host().equals(AclEntry.ANY_HOST))
+                                && (denial.operationMask() & ~other.operationMask()) == 0))
+                .toList();
+    }
+
+    private List<AclEntry> denials(String topic) {
+        List<AclEntry> matching = new ArrayList<>();
+        forEachMatching(ResourceKind.TOPIC, topic, matching::add);
+        return matching.stream().filter(rule -> !rule.allows()).toList();
+    }
+
     /** Returns a set with the given ACLs and the same role memberships. */
     public AclSet with(Collection<AclEntry> rules) {
         return new AclSet(rules.stream().collect(Collectors.groupingBy(AclEntry::pattern)), roles);

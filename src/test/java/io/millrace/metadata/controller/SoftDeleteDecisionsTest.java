@@ -17,12 +17,17 @@ import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.RemoteLogRange;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.placement.TopicRestorePlan;
+import io.millrace.security.access.AclEntry;
+import io.millrace.security.access.Operation;
+import io.millrace.security.access.ResourceKind;
+import io.millrace.security.access.ResourcePattern;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SoftDeleteDecisionsTest {
@@ -182,6 +187,44 @@ class SoftDeleteDecisionsTest {
             assertThat(state.toChanges()).allMatch(change -> change.kind().number() <= 110);
         }
         assertThat(after.softDeleted()).containsOnlyKeys(ID);
+    }
+
+    @Test
+    void aSnapshotKeepsTheEpochOfTheDeletionUntilTheTopicIsDeletedAgain() {
+        ClusterState kept = delete(STATE, "t");
+        ClusterState restored = kept.apply(restore(kept, "t").changes());
+
+        ClusterState reloaded = ClusterState.empty(1).apply(restored.toChanges());
+
+        assertThat(reloaded.image().deletions().epochBeforeRestore(ID, 0)).isEqualTo(5);
+        assertThat(reloaded.softDeleted()).isEmpty();
+        assertThat(delete(reloaded, "t").image().deletions().restored()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"t, false", "t-before, false", "copy, false", "other, true"})
+    void thePlanWarnsIfTheNewNameEscapesADenyAcl(String newName, boolean warns) {
+        ClusterState kept =
+                delete(STATE, "t").apply(List.of(deny("t", true, Operation.READ), deny("copy", false, Operation.ALL)));
+
+        List<String> warnings = restore(kept, newName).reply().orElseThrow().warnings();
+
+        assertThat(warnings)
+                .hasSize(warns ? 1 : 0)
+                .allSatisfy(warning -> assertThat(warning).contains("DENY", "User:eve", newName));
+    }
+
+    private static MetadataChange deny(String name, boolean prefixed, Operation operation) {
+        ResourcePattern pattern = new ResourcePattern(ResourceKind.TOPIC, name, prefixed);
+        return new MetadataChange.AclsChanged(
+                pattern, List.of(new AclEntry(pattern, "User:eve", "*", operation, false)));
+    }
+
+    private static Decision<Outcome<TopicRestorePlan>> restore(ClusterState state, String newName) {
+        return SoftDeleteDecisions.restore(
+                state,
+                new TopicNameIndex(),
+                new RestoreTopic("t", Optional.empty(), Optional.of(newName), Map.of(), true));
     }
 
     private static ClusterState delete(ClusterState state, String name) {

@@ -3,10 +3,11 @@ package io.millrace.coordinator.transaction.restore;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.transaction.Transaction;
 import io.millrace.coordinator.transaction.TransactionState;
+import java.util.Optional;
 
 /** What a coordinator's state shows about a transaction that is open in a restored log. A later constant takes precedence. */
 enum Resolution {
-    /** No coordinator that has responded knows the producer, which proves nothing. */
+    /** This coordinator does not know the producer. */
     UNKNOWN,
     /** The transaction has ended or cannot reach the partition, and is not known to have committed. */
     ABORT,
@@ -14,25 +15,38 @@ enum Resolution {
     /** The coordinator is going to write the marker. */
     ONGOING;
 
+    /** When the coordinator's latest transaction of a producer began, relative to the deletion of the topic. */
+    enum Began {
+        BEFORE_DELETION,
+        AFTER_DELETION,
+        UNCERTAIN
+    }
+
     /**
-     * Compares the state of the transaction's producer ID at its coordinator with the log.
+     * Compares the state of the transaction's producer ID at its coordinator with the log. Before Kafka 4, a producer's transactions share
+     * an epoch, so only {@code began} distinguishes the one in the log from its successors.
      *
      * @param epoch the producer epoch of the transaction's records
+     * @return empty if the coordinator must abort its transaction first, because a commit would either expose aborted records or lose its own
      */
-    static Resolution of(Transaction known, TopicPartition partition, short epoch) {
+    static Optional<Resolution> of(Transaction known, TopicPartition partition, short epoch, Began began) {
         int bumps = known.producer().epoch() - epoch;
         if (bumps < 0) {
-            return UNKNOWN;
+            return Optional.of(UNKNOWN);
         }
+        boolean ownEpoch = known.clientVersion() >= Transaction.EPOCH_FOR_EACH;
+        boolean ongoing = known.state() == TransactionState.ONGOING;
         // With an epoch per transaction, the outcome is stored with the next epoch.
-        boolean storedWithNextEpoch =
-                known.clientVersion() >= Transaction.EPOCH_FOR_EACH && known.state() != TransactionState.ONGOING;
-        boolean same = bumps == (storedWithNextEpoch ? 1 : 0);
-        if (same && known.partitions().contains(partition)) {
-            return ONGOING;
+        if (bumps != (ownEpoch && !ongoing ? 1 : 0) || (!ownEpoch && began == Began.AFTER_DELETION)) {
+            return Optional.of(ABORT);
         }
+        boolean same = ownEpoch || began == Began.BEFORE_DELETION;
+        if (ongoing && known.partitions().contains(partition)) {
+            return same ? Optional.of(ONGOING) : Optional.empty();
+        }
+        // A prepared transaction still lists the partition if its marker has been skipped.
         boolean committed =
                 known.state() == TransactionState.PREPARE_COMMIT || known.state() == TransactionState.COMPLETE_COMMIT;
-        return same && storedWithNextEpoch && committed ? COMMIT : ABORT;
+        return Optional.of(same && committed ? COMMIT : ABORT);
     }
 }

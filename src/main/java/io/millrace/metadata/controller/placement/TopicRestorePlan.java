@@ -1,12 +1,14 @@
 package io.millrace.metadata.controller.placement;
 
 import io.millrace.common.KeptLog;
+import io.millrace.common.text.Amounts;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ElectionState;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.RemoteLogRange;
 import io.millrace.metadata.SoftDeletedTopic;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.security.access.AclEntry;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -87,12 +89,23 @@ public record TopicRestorePlan(
             warnings.add(
                     "Only the records in remote storage are restored, because the brokers have not kept their local logs.");
         }
+        describeLostDenials(image, topic.name(), name).ifPresent(warnings::add);
         return new TopicRestorePlan(
                 new TopicRegistration(topic.id(), name, topic.overrides(), partitions),
                 offsets,
                 missing,
                 warnings,
                 withOpenTransactions);
+    }
+
+    /** ACLs are bound to names, so they do not follow the records. */
+    private static Optional<String> describeLostDenials(ClusterImage image, String name, String newName) {
+        List<AclEntry> lost = image.security().acls().denialsLostByRenaming(name, newName);
+        return lost.stream()
+                .findFirst()
+                .map(first -> "The records of " + name + " are protected by " + Amounts.count(lost.size(), "DENY ACL")
+                        + " that the name " + newName + " lacks" + (lost.size() > 1 ? ", such as: " : ": ") + first
+                        + ". To keep the protection, deny the same on " + newName + ".");
     }
 
     private static List<Replica> complete(PartitionRegistration before, List<Replica> replicas) {

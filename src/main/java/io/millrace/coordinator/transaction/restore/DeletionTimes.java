@@ -1,0 +1,88 @@
+package io.millrace.coordinator.transaction.restore;
+
+import io.millrace.common.Clock;
+import io.millrace.common.TopicId;
+import io.millrace.coordinator.runtime.ShardHash;
+import io.millrace.coordinator.transaction.restore.Resolution.Began;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.DeletionImage;
+import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.MetadataDelta;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.SoftDeletedTopic;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.runtime.ImageListener;
+import io.vertx.core.Future;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Remembers when this broker learned that a topic was deleted. Its coordinators skip the topic's markers only from then on, so a transaction
+ * that began earlier, by the same clock, has no predecessor whose marker was skipped.
+ *
+ * <p>Thread-safe because the map is concurrent. Bounded by the restorable and the restored topics.
+ */
+public final class DeletionTimes implements ImageListener {
+    private final Clock clock;
+    private final long startedMs;
+    private final Map<TopicId, Deletion> deletions = new ConcurrentHashMap<>();
+
+    /** @param coordinators the transaction state topic before the deletion; empty if the time proves nothing about earlier transactions */
+    private record Deletion(long version, long seenMs, Optional<TopicRegistration> coordinators) {}
+
+    public DeletionTimes(Clock clock) {
+        this.clock = clock;
+        this.startedMs = clock.nowMs();
+    }
+
+    @Override
+    public Future<Void> onImage(MetadataDelta delta) {
+        ClusterImage previous = delta.previous();
+        DeletionImage now = delta.current().deletions();
+        for (TopicId id : now.changedSince(previous.deletions())) {
+            SoftDeletedTopic deleted =
+                    now.restorable().getOrDefault(id, now.restored().get(id));
+            Deletion known = deletions.get(id);
+            if (deleted == null) {
+                deletions.remove(id);
+            } else if (known == null || known.version() != deleted.deletedVersion()) {
+                // An earlier deletion of the topic may have skipped markers too.
+                boolean first = previous.topic(id).isPresent()
+                        && !previous.deletions().restored().containsKey(id);
+                deletions.put(
+                        id,
+                        new Deletion(
+                                deleted.deletedVersion(),
+                                clock.nowMs(),
+                                previous.topic(InternalTopics.TRANSACTION_STATE).filter(topic -> first)));
+            }
+        }
+        return Future.succeededFuture();
+    }
+
+    /** Places the start of a transaction that this broker coordinates. */
+    Began began(ClusterImage image, TopicId topicId, int partition, String transactionalId, long transactionStartedMs) {
+        Deletion deletion = deletions.getOrDefault(topicId, new Deletion(0, startedMs, Optional.empty()));
+        if (transactionStartedMs > deletion.seenMs()) {
+            return Began.AFTER_DELETION;
+        }
+        Optional<Integer> epochThen = coordinatorEpoch(deletion.coordinators(), transactionalId);
+        boolean sameCoordinator = epochThen.isPresent()
+                && epochThen.equals(coordinatorEpoch(image.topic(InternalTopics.TRANSACTION_STATE), transactionalId));
+        // A log that has lost records may lack the marker of an earlier transaction.
+        boolean complete = image.topic(topicId)
+                .flatMap(topic -> topic.partition(partition))
+                .filter(restored -> restored.uncleanEpoch() <= image.deletions().epochBeforeRestore(topicId, partition))
+                .isPresent();
+        return sameCoordinator && complete && transactionStartedMs < deletion.seenMs()
+                ? Began.BEFORE_DELETION
+                : Began.UNCERTAIN;
+    }
+
+    private static Optional<Integer> coordinatorEpoch(Optional<TopicRegistration> states, String transactionalId) {
+        return states.flatMap(topic -> topic.partition(ShardHash.partitionOf(
+                        transactionalId, topic.partitions().size())))
+                .map(PartitionRegistration::leaderEpoch);
+    }
+}
