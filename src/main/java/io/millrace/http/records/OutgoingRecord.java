@@ -1,5 +1,6 @@
 package io.millrace.http.records;
 
+import io.millrace.coordinator.HeapSizes;
 import io.millrace.filter.CandidateRecord;
 import io.millrace.log.record.RecordHeader;
 import java.nio.ByteBuffer;
@@ -18,4 +19,17 @@ public record OutgoingRecord(
         @Nullable ByteBuffer key,
         @Nullable ByteBuffer value,
         List<RecordHeader> headers)
-        implements CandidateRecord {}
+        implements CandidateRecord {
+    /** Returns the heap that the key, the value and the headers take. */
+    public long sizeBytes() {
+        long bytes = sizeOf(key) + sizeOf(value);
+        for (RecordHeader header : headers) {
+            bytes += HeapSizes.of(header.key()) + sizeOf(header.value());
+        }
+        return bytes;
+    }
+
+    private static long sizeOf(@Nullable ByteBuffer bytes) {
+        return bytes == null ? 0 : bytes.remaining();
+    }
+}

@@ -16,6 +16,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -170,6 +173,78 @@ class HttpQueueTest {
                 .isEqualTo(400);
         assertThat(http().post(path("absent") + "receive", "").status()).isEqualTo(404);
         assertThat(send("strict", "extend", held).status()).isEqualTo(200);
+    }
+
+    @Test
+    void aReceiveAcceptsEarlierRecordsAndNamesExpiredReceipts() {
+        create("chained", 1, 3);
+        List<JsonObject> first = receive("chained", 2);
+        http().post(
+                        path("chained") + "release",
+                        receipts(first.subList(1, 2)).put("delay_ms", 3_600_000).encode());
+        String body =
+                JsonObject.of("accept", receipts(first).getValue("receipts")).encode();
+
+        JsonObject next = http().post(path("chained") + "receive", body).json();
+
+        assertThat(next.getJsonArray("records").getJsonObject(0).getLong("offset"))
+                .isEqualTo(2);
+        assertThat(next.getJsonArray("expired_receipts"))
+                .containsExactly(first.get(1).getString("receipt"));
+        assertThat(http().get("/admin/groups/chained/lag").json().getLong("lag"))
+                .isEqualTo(2);
+        assertThat(http().post(path("chained") + "receive", "{\"accept\":[\"x\"]}")
+                        .body())
+                .contains("42200", "accept[0]");
+    }
+
+    @Test
+    void extendSetsTheDurationOfTheLock() {
+        create("timed", 1, 1);
+        JsonObject body = receipts(receive("timed", 1));
+
+        Answer longer = http().post(
+                        path("timed") + "extend", body.put("lock_ms", 3_600_000).encode());
+
+        assertThat(longer.json().getInteger("lock_ms")).isEqualTo(3_600_000);
+        assertThat(http().get("/admin/groups/timed/shares")
+                        .json()
+                        .getJsonArray("partitions")
+                        .getJsonObject(0)
+                        .getLong("oldest_lock_left_ms"))
+                .isGreaterThan(3_000_000);
+        assertThat(http().post(path("timed") + "extend", body.put("lock_ms", 0).encode())
+                        .status())
+                .isEqualTo(422);
+        http().post(path("timed") + "extend", body.put("lock_ms", 1).encode());
+        assertThat(receiveOnce("timed", 1, 20_000))
+                .extracting(record -> record.getInteger("delivery_count"))
+                .containsExactly(2);
+    }
+
+    @Test
+    void eachNewRecordReachesOneWaitingWorker() throws Exception {
+        create("crowd", 6, 1);
+        send("crowd", "accept", receive("crowd", 1));
+        ExecutorService threads = Executors.newCachedThreadPool();
+        List<Future<Answer>> workers = new ArrayList<>();
+        for (int worker = 0; worker < 12; worker++) {
+            HttpProbe broker = http();
+            workers.add(threads.submit(() -> broker.post(path("crowd") + "receive?wait_ms=60000", "")));
+        }
+        threads.shutdown();
+        assertThat(receiveOnce("crowd", 1, 300)).isEmpty();
+
+        http().produceNumbers("crowd", 1, 13);
+
+        List<JsonObject> records = new ArrayList<>();
+        for (Future<Answer> worker : workers) {
+            records.add(worker.get().json().getJsonArray("records").getJsonObject(0));
+        }
+        assertThat(records).extracting(record -> record.getString("value")).doesNotHaveDuplicates();
+        assertThat(records)
+                .extracting(record -> record.getInteger("delivery_count"))
+                .containsOnly(1);
     }
 
     @Test

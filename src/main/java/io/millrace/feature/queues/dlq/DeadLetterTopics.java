@@ -18,7 +18,7 @@ import java.util.Optional;
 
 /** Resolves and validates the DLQ topics of groups. Thread-safe because it has no state of its own. */
 public final class DeadLetterTopics {
-    private static final String ENABLE = "errors.deadletterqueue.group.enable";
+    static final String ENABLE = "errors.deadletterqueue.group.enable";
 
     private final ClusterView cluster;
     private final TopicService topics;
@@ -44,12 +44,19 @@ public final class DeadLetterTopics {
         if (known.isPresent()) {
             return Future.succeededFuture(admit(known.get()));
         }
-        if (!config.createsTopics()) {
+        boolean automatic = AutomaticDlq.isUsedBy(groupId, config);
+        if (!automatic && !config.createsTopics()) {
             return refused("DLQ topic " + name + " of group " + groupId
                     + " does not exist. Create it with: millrace topic create " + name + " -c " + ENABLE + "=true");
         }
-        CreateTopic creation = new CreateTopic(
-                name, CreateTopic.DEFAULT, CreateTopic.DEFAULT, Map.of(), List.of(ConfigOperation.set(ENABLE, "true")));
+        CreateTopic creation = automatic
+                ? new CreateTopic(name, 1, CreateTopic.DEFAULT, Map.of(), AutomaticDlq.TOPIC_CONFIGS)
+                : new CreateTopic(
+                        name,
+                        CreateTopic.DEFAULT,
+                        CreateTopic.DEFAULT,
+                        Map.of(),
+                        List.of(ConfigOperation.set(ENABLE, "true")));
         return topics.create(List.of(creation), false).map(outcomes -> onCreated(name, outcomes.get(0)));
     }
 

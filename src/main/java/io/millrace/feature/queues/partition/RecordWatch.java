@@ -75,11 +75,14 @@ final class RecordWatch {
         ended.tryComplete();
     }
 
+    /** Ends the watch if this broker no longer leads a partition, because its records are then elsewhere. */
     private List<HostedSharePartition> loaded() {
         List<HostedSharePartition> loaded = new ArrayList<>();
         for (PartitionId partition : partitions) {
             if (host.find(partition) instanceof Outcome.Done<Optional<HostedSharePartition>> done) {
                 done.value().ifPresent(loaded::add);
+            } else {
+                end();
             }
         }
         return loaded;

@@ -7,6 +7,7 @@ import io.millrace.common.Outcome;
 import io.millrace.common.config.group.ShareConfig;
 import io.millrace.feature.queues.coordinator.ArchivingRun;
 import io.millrace.feature.queues.coordinator.SharePartition;
+import io.millrace.feature.queues.dlq.AutomaticDlq;
 import io.millrace.feature.queues.dlq.DeadLetterMetadata;
 import io.millrace.feature.queues.dlq.DeadLetterReason;
 import io.millrace.feature.queues.dlq.DeadLetterWriter;
@@ -79,7 +80,8 @@ final class ShareDeadLetterWriter {
             if (!config.deadLetters().isEnabled()) {
                 partition.archive(run.first(), run.last()); // The DLQ has been disabled.
                 writes.begin();
-            } else if (!host.deadLetterState().mayDeadLetter(run.last() - run.first() + 1, config)) {
+            } else if (isRateLimited(run, config)
+                    && !host.deadLetterState().mayDeadLetter(run.last() - run.first() + 1, config)) {
                 partition.deferDeadLetter(
                         run.first(),
                         run.last(),
@@ -90,6 +92,11 @@ final class ShareDeadLetterWriter {
                 write(run, config);
             }
         }
+    }
+
+    /** The limit redelivers records, which a client that did not ask for a DLQ does not expect of those that it rejects. */
+    private boolean isRateLimited(ArchivingRun run, ShareConfig config) {
+        return !run.failure().rejected() || !AutomaticDlq.isUsedBy(host.groupId(), config.deadLetters());
     }
 
     /**

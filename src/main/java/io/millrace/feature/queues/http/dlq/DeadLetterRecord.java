@@ -42,6 +42,18 @@ record DeadLetterRecord(OutgoingRecord record, DeadLetterHeaders.Parsed parsedHe
         return record.headers();
     }
 
+    /** Returns the record as it was in its source topic. */
+    OutgoingRecord original() {
+        return new OutgoingRecord(
+                parsedHeaders.source().topic(),
+                parsedHeaders.source().partition(),
+                parsedHeaders.offset(),
+                parsedHeaders.timestampMs(),
+                key(),
+                value(),
+                parsedHeaders.originalHeaders());
+    }
+
     /** Returns whether this holds only the location of the original record. */
     boolean isPointer() {
         return key() == null

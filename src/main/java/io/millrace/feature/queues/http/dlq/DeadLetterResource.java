@@ -8,6 +8,7 @@ import static io.millrace.security.access.Operation.DESCRIBE;
 import io.millrace.coordinator.runtime.CoordinatorLookup;
 import io.millrace.feature.queues.http.dlq.DeadLetterScanRequests.ScanCaller;
 import io.millrace.feature.queues.http.model.DiscardResult;
+import io.millrace.feature.queues.http.model.DlqOffset;
 import io.millrace.feature.queues.http.model.DlqSelection;
 import io.millrace.feature.queues.http.model.RedrivePlan;
 import io.millrace.feature.queues.http.model.RedriveRequest;
@@ -17,6 +18,7 @@ import io.millrace.filter.RecordFilter;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
+import io.millrace.http.AsyncLoop;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
@@ -26,6 +28,8 @@ import io.millrace.http.json.ApiJson;
 import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +38,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 
 /**
  * Redrives or discards DLQ records: {@code POST /admin/dead-letters/{topic}/redrive} and {@code …/discard}. With {@code
@@ -59,6 +64,7 @@ final class DeadLetterResource {
     private final DeadLetterScanRequests scans;
     private final ForwardedRequests forwarded;
     private final CoordinatorLookup coordinators;
+    private final ApiHandler redrive;
 
     DeadLetterResource(
             Vertx vertx,
@@ -79,6 +85,7 @@ final class DeadLetterResource {
         this.scans = scans;
         this.forwarded = forwarded;
         this.coordinators = coordinators;
+        this.redrive = forwardRedrive(request -> scans.run(request, caller -> redrive(request, caller)));
     }
 
     void addTo(RouteTable.Builder routes) {
@@ -92,13 +99,12 @@ final class DeadLetterResource {
                         "Redrives DLQ records to their group, their source topic or another topic")
                 .destructive()
                 .onUndelivered(onDisconnect)
-                .via(this::forwardRedrive)
                 .accepts(RedriveRequest.class)
                 .returns(RedrivePlan.class)
                 .returns(RedriveResult.class)
                 .status(ACCEPTED)
                 .returns(RedriveStatus.class)
-                .handleRaw(request -> scans.run(request, caller -> redrive(request, caller)));
+                .handleRaw(redrive);
         routes.get(topic + "/redrive", onTopic(DESCRIBE), "Returns the progress of the latest redrive of a DLQ topic")
                 .returns(RedriveStatus.class)
                 .handleRaw(status);
@@ -116,6 +122,35 @@ final class DeadLetterResource {
                         DlqSelection.class,
                         DiscardResult.class,
                         (request, body) -> scans.run(request, caller -> discard(request, body, caller)));
+    }
+
+    /** Redrives records for a caller that has checked the permissions. Those that cannot be redriven are reported as failures. */
+    Future<RedriveResult> redriveOnOwner(TopicRegistration topic, List<DlqOffset> records) {
+        List<RedriveResult> results = new ArrayList<>();
+        List<List<DlqOffset>> parts = IntStream.iterate(
+                        0, from -> from < records.size(), from -> from + DeadLetterSelection.MAX_CHOSEN)
+                .mapToObj(
+                        from -> records.subList(from, Math.min(records.size(), from + DeadLetterSelection.MAX_CHOSEN)))
+                .toList();
+        return AsyncLoop.forEach(parts, part -> redrivePart(topic, part).map(results::add))
+                .map(done -> new RedriveResult(
+                        false,
+                        results.stream().mapToLong(RedriveResult::redriven).sum(),
+                        results.stream()
+                                .flatMap(result -> result.failures().stream())
+                                .toList()));
+    }
+
+    private Future<RedriveResult> redrivePart(TopicRegistration topic, List<DlqOffset> records) {
+        Buffer body = ApiJson.write(new DlqSelection(records, null, null, false, null, null));
+        return redrive.handle(
+                        new ApiRequest(HttpMethod.POST, "/", Map.of("topic", topic.name()), Map.of(), Map.of(), body))
+                .map(reply -> reply.requireSuccess().bodyAs(RedriveResult.class))
+                .recover(failure -> failure instanceof RequestRejectedException rejected
+                                && rejected.problem().code() == ProblemCode.ILLEGAL_STATE
+                        ? Future.succeededFuture(new RedriveResult(
+                                false, 0, List.of(rejected.problem().detail())))
+                        : Future.failedFuture(failure));
     }
 
     private ApiHandler forwardRedrive(ApiHandler handler) {

@@ -24,6 +24,7 @@ public final class DeadLetterRoutes {
     private final DeadLetterViews views;
     private final DeadLetterResource resource;
     private final GroupDeadLetterResource ofGroups;
+    private final FailedJobResource ofQueues;
 
     /**
      * The dependencies of the routes. Immutable.
@@ -91,11 +92,13 @@ public final class DeadLetterRoutes {
                 deadLetterScanRequests,
                 ports.forwarded(),
                 ports.coordinators());
+        this.ofQueues = new FailedJobResource(ports, reads, ledger, deadLetterScanRequests, resource);
     }
 
     public void addTo(RouteTable.Builder routes) {
         views.addTo(routes);
         resource.addTo(routes);
         ofGroups.addTo(routes);
+        ofQueues.addTo(routes);
     }
 }

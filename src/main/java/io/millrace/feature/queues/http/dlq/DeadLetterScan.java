@@ -1,5 +1,6 @@
 package io.millrace.feature.queues.http.dlq;
 
+import io.millrace.feature.queues.dlq.DeadLetterHeaders;
 import io.millrace.feature.queues.http.dlq.DeadLetterScanRequests.ScanCaller;
 import io.millrace.filter.RecordFilter;
 import io.millrace.http.AsyncLoop;
@@ -10,6 +11,7 @@ import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +28,7 @@ final class DeadLetterScan {
     private final RecordFilter filter;
     private final ScanCaller caller;
     private final PayloadDecoder payloads;
+    private Predicate<DeadLetterHeaders.Parsed> origin = headers -> true;
     private boolean includeResolved;
     private long left;
     private int partition;
@@ -66,6 +69,12 @@ final class DeadLetterScan {
     DeadLetterScan from(int firstPartition, long firstOffset) {
         partition = firstPartition;
         offset = firstOffset;
+        return this;
+    }
+
+    /** Leaves out the records whose headers do not match. */
+    DeadLetterScan only(Predicate<DeadLetterHeaders.Parsed> headers) {
+        origin = headers;
         return this;
     }
 
@@ -176,6 +185,7 @@ final class DeadLetterScan {
                 return new Matches(letters, chunk.gaps(), deadLetterRecord.offset());
             }
             if (deadLetterRecord.timestampMs() <= untilMs
+                    && origin.test(deadLetterRecord.parsedHeaders())
                     && (includeResolved || settled.isOpen(deadLetterRecord.offset()))
                     && selection.matches(deadLetterRecord, new DecodedRecord(deadLetterRecord, payloads), filter)) {
                 letters.add(deadLetterRecord);

@@ -26,7 +26,7 @@ record DeadLetterSelection(Map<Integer, TreeSet<Long>> chosen, String filter, bo
     /** A record that has returned to the DLQ this many times is likely to return again. */
     static final int MAX_REDRIVES = 3;
 
-    private static final int MAX_CHOSEN = 1_000;
+    static final int MAX_CHOSEN = 1_000;
     /** A redrive task is stored as offset commit metadata, which is limited to 4,096 characters. */
     private static final int MAX_FILTER_CHARS = 1_500;
 

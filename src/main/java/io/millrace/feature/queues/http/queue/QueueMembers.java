@@ -6,6 +6,7 @@ import io.millrace.common.Outcome;
 import io.millrace.common.config.group.ShareConfig;
 import io.millrace.coordinator.group.command.ShareGroupHeartbeat;
 import io.millrace.coordinator.group.event.ClientIdentity;
+import io.millrace.feature.BrokerServices;
 import io.millrace.feature.HttpContext;
 import io.millrace.feature.queues.http.share.RoutedShares;
 import io.millrace.http.ApiHandler;
@@ -158,17 +159,21 @@ final class QueueMembers {
                 CLIENT,
                 Optional.of(List.of(topic)),
                 !overrides.containsKey("share.auto.offset.reset"));
-        return http.mutatingServices().groups().submit(groupId, heartbeat).map(outcome -> {
-            if (outcome instanceof Outcome.Refused<?> refused
-                    && refused.error().reason() == OperationError.Reason.GROUP_ID_NOT_FOUND) {
-                throw new RequestRejectedException(
-                        ProblemCode.ILLEGAL_STATE, refused.error().message() + " Use another name for the queue.");
-            }
-            return ApiReply.ok(new Assignment(Problems.valueOf(outcome).assignment().orElse(List.of()).stream()
-                    .collect(Collectors.toMap(
-                            assigned -> assigned.topicId().toString(),
-                            assigned -> assigned.partitions().size()))));
-        });
+        BrokerServices services = http.mutatingServices();
+        return new QueueCreation(services, configs)
+                .around(groupId, () -> services.groups().submit(groupId, heartbeat))
+                .map(outcome -> {
+                    if (outcome instanceof Outcome.Refused<?> refused
+                            && refused.error().reason() == OperationError.Reason.GROUP_ID_NOT_FOUND) {
+                        throw new RequestRejectedException(
+                                ProblemCode.ILLEGAL_STATE,
+                                refused.error().message() + " Use another name for the queue.");
+                    }
+                    return ApiReply.ok(new Assignment(Problems.valueOf(outcome).assignment().orElse(List.of()).stream()
+                            .collect(Collectors.toMap(
+                                    assigned -> assigned.topicId().toString(),
+                                    assigned -> assigned.partitions().size()))));
+                });
     }
 
     /** Lets the leaders load the partitions, so that a receive without a wait finds their records. An offline one blocks no other. */

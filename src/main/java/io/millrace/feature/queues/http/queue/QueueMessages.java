@@ -1,5 +1,6 @@
 package io.millrace.feature.queues.http.queue;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** The requests and responses of queues. */
 final class QueueMessages {
     private static final String RECEIPTS = "The receipts of 1 to " + QueueResource.MAX_RECORDS + " records";
+    private static final long MAX_LOCK_MS = 12 * 3_600_000L;
     private static final String LOCK = "How long the records stay locked, in milliseconds";
 
     record QueueRecord(
@@ -31,7 +33,24 @@ final class QueueMessages {
             @Doc("Empty if no record became available during the wait")
             List<QueueRecord> records,
 
-            @Doc(LOCK) int lockMs) {}
+            @Doc(LOCK) int lockMs,
+
+            @Doc("The receipts in `accept` that were no longer valid, if any. The others were accepted")
+            @JsonInclude(NON_EMPTY)
+            @Nullable
+            List<String> expiredReceipts) {}
+
+    record Receive(
+            @Doc("The receipts of up to " + QueueResource.MAX_RECORDS + " records to accept first") @Nullable
+            List<String> accept) {}
+
+    record ExtendReceipts(
+            @Doc(RECEIPTS) @Required List<String> receipts,
+
+            @Doc(LOCK + ", from now. The default is the group's `share.record.lock.duration.ms`")
+            @Range(min = 1, max = MAX_LOCK_MS)
+            @Nullable
+            Long lockMs) {}
 
     record Receipts(@Doc(RECEIPTS) @Required List<String> receipts) {}
 

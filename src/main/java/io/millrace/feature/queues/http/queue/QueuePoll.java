@@ -2,10 +2,10 @@ package io.millrace.feature.queues.http.queue;
 
 import io.millrace.common.OperationError;
 import io.millrace.common.PartitionId;
-import io.millrace.coordinator.HeapSizes;
 import io.millrace.feature.queues.coordinator.Acknowledgement;
 import io.millrace.feature.queues.coordinator.Acknowledgement.AcknowledgeType;
 import io.millrace.feature.queues.http.queue.QueueMessages.QueueRecord;
+import io.millrace.feature.queues.http.queue.WaitingReceives.Wakeup;
 import io.millrace.feature.queues.http.share.RoutedShares;
 import io.millrace.feature.queues.request.SessionlessShareRequest;
 import io.millrace.feature.queues.request.ShareFetchParams;
@@ -17,15 +17,18 @@ import io.millrace.http.Problems;
 import io.millrace.http.app.AppRecordWriter;
 import io.millrace.http.records.OutgoingRecord;
 import io.vertx.core.Future;
-import java.nio.ByteBuffer;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.ContextInternal;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -41,9 +44,8 @@ final class QueuePoll {
     /** Only compressed batches can reach this. */
     private static final int MAX_RECORD_BYTES = 4 << 20;
 
-    /** The wait of one round, which several leaders divide among them. */
-    private static final int ROUND_MS = 200;
-
+    private final Vertx vertx;
+    private final WaitingReceives waiting;
     private final RoutedShares shares;
     private final HttpMemory memory;
     private final Receipt.Owner owner;
@@ -59,11 +61,27 @@ final class QueuePoll {
     /** Whether the latest round found offsets without a record, which may be followed by records. */
     private boolean skippedGaps;
 
+    /** Whether the latest round visited all leaders. */
+    private boolean visitedAll;
+
+    /** The queue of the latest round. */
+    private @Nullable QueueId latest;
+
     private boolean canceled;
+    private Promise<Optional<Wakeup>> wakeup = Promise.promise();
 
     private record Acquired(OutgoingRecord record, int deliveries, String receipt) {}
 
-    QueuePoll(RoutedShares shares, HttpMemory memory, ApiRequest request, int maxRecords, PollDeadline deadline) {
+    QueuePoll(
+            Vertx vertx,
+            WaitingReceives waiting,
+            RoutedShares shares,
+            HttpMemory memory,
+            ApiRequest request,
+            int maxRecords,
+            PollDeadline deadline) {
+        this.vertx = vertx;
+        this.waiting = waiting;
         this.shares = shares;
         this.memory = memory;
         this.owner = Receipt.Owner.of(request);
@@ -75,18 +93,15 @@ final class QueuePoll {
     /** Stops acquiring records, because the client has disconnected. */
     void cancel() {
         canceled = true;
+        wakeup.tryComplete(Optional.empty());
     }
 
     /** @param queue returns the joined queue before each round */
     Future<List<QueueRecord>> run(Supplier<Future<QueueId>> queue, AppRecordWriter writer) {
-        return queue.get()
-                .compose(first -> round(first, false))
-                .compose(done -> AsyncLoop.whileTrue(() -> isFinished()
+        return round(queue, OptionalInt.empty())
+                .compose(first -> AsyncLoop.whileTrue(() -> isFinished()
                         ? Future.succeededFuture(false)
-                        : (error.isPresent() ? deadline.pause() : Future.<Void>succeededFuture())
-                                .compose(paused -> queue.get())
-                                .compose(next -> round(next, true))
-                                .map(true)))
+                        : next(queue).map(true)))
                 .compose(done -> {
                     if (acquired.isEmpty()) {
                         Problems.throwIfPresent(error); // The queue is not known to be empty.
@@ -101,33 +116,55 @@ final class QueuePoll {
     }
 
     private boolean isFinished() {
-        return canceled || !acquired.isEmpty() || (deadline.remainingMs() <= 0 && !skippedGaps);
+        return canceled || !acquired.isEmpty() || (deadline.remainingMs() <= 0 && visitedAll && !skippedGaps);
     }
 
-    private Future<Void> round(QueueId queue, boolean waits) {
-        // Acquired records cannot be rejected for lack of memory, so it is checked before.
-        memory.reserveOrReject(HttpMemory.SMALL_BYTES);
-        memory.release(HttpMemory.SMALL_BYTES);
-        error = Optional.empty();
-        skippedGaps = false;
-        List<PartitionId> partitions = new ArrayList<>(queue.partitions());
-        Collections.shuffle(partitions, new Random(owner.requestId())); // No backlog may starve another partition.
-        Collection<List<PartitionId>> leaders = shares.byLeader(partitions).values();
-        long turnMs = leaders.size() == 1 ? Long.MAX_VALUE : ROUND_MS / leaders.size();
-        Iterator<List<PartitionId>> next = leaders.iterator();
-        return AsyncLoop.whileTrue(() -> {
-            if (canceled || !next.hasNext() || acquired.size() >= maxRecords || recordBytes >= FETCH_BYTES) {
-                return Future.succeededFuture(false);
-            }
-            long waitMs = waits && acquired.isEmpty() ? Math.min(turnMs, deadline.fetchWaitMs()) : 0;
-            return fetch(queue, next.next(), (int) waitMs).map(true);
+    /** Waits for the next round. The one at the deadline visits all leaders, so that an empty response is proven. */
+    private Future<?> next(Supplier<Future<QueueId>> queue) {
+        if (skippedGaps) {
+            return round(queue, OptionalInt.empty());
+        }
+        Promise<Optional<Wakeup>> promise = ((ContextInternal) vertx.getOrCreateContext()).promise();
+        wakeup = promise;
+        long timer = vertx.setTimer(Math.max(1, deadline.remainingMs()), due -> promise.tryComplete(Optional.empty()));
+        waiting.add(Objects.requireNonNull(latest), promise);
+        return promise.future().compose(woken -> {
+            vertx.cancelTimer(timer);
+            return woken.isEmpty()
+                    ? round(queue, OptionalInt.empty())
+                    : round(queue, OptionalInt.of(woken.get().leader()))
+                            .andThen(done ->
+                                    woken.get().handled().complete(done.failed() || skippedGaps || isFinished()));
         });
     }
 
-    private Future<?> fetch(QueueId queue, List<PartitionId> partitions, int waitMs) {
+    private Future<Void> round(Supplier<Future<QueueId>> queue, OptionalInt onlyLeader) {
+        return queue.get().compose(current -> round(current, onlyLeader));
+    }
+
+    private Future<Void> round(QueueId queue, OptionalInt onlyLeader) {
+        // Acquired records cannot be rejected for lack of memory, so it is checked before.
+        memory.reserveOrReject(HttpMemory.SMALL_BYTES);
+        memory.release(HttpMemory.SMALL_BYTES);
+        latest = queue;
+        error = Optional.empty();
+        skippedGaps = false;
+        visitedAll = onlyLeader.isEmpty();
+        List<PartitionId> partitions = new ArrayList<>(queue.partitions());
+        Collections.shuffle(partitions, new Random(owner.requestId())); // No backlog may starve another partition.
+        Map<Integer, List<PartitionId>> leaders = shares.byLeader(partitions);
+        onlyLeader.ifPresent(leader -> leaders.keySet().retainAll(Set.of(leader)));
+        Iterator<List<PartitionId>> next = leaders.values().iterator();
+        return AsyncLoop.whileTrue(
+                () -> canceled || !next.hasNext() || acquired.size() >= maxRecords || recordBytes >= FETCH_BYTES
+                        ? Future.succeededFuture(false)
+                        : fetch(queue, next.next()).map(true));
+    }
+
+    private Future<?> fetch(QueueId queue, List<PartitionId> partitions) {
         return shares.shareFetch(
                         new SessionlessShareRequest(queue.groupId(), owner.id(), client, partitions, Map.of()),
-                        RoutedShares.fetchParams(waitMs, FETCH_BYTES, maxRecords - acquired.size()))
+                        RoutedShares.fetchParams(0, FETCH_BYTES, maxRecords - acquired.size()))
                 .compose(fetched -> {
                     error = error.or(() -> fetched.acknowledged().values().stream()
                             .flatMap(Optional::stream)
@@ -151,7 +188,7 @@ final class QueuePoll {
                 unsent.add(new Acknowledgement(record.offset(), record.offset(), AcknowledgeType.RELEASE, 0, ""));
                 return;
             }
-            long bytes = sizeOf(record);
+            long bytes = record.sizeBytes();
             recordBytes += bytes;
             memory.forceReserve(bytes);
             acquired.add(new Acquired(
@@ -160,17 +197,5 @@ final class QueuePoll {
         gaps.forEach(offset -> unsent.add(new Acknowledgement(offset, offset, AcknowledgeType.GAP)));
         skippedGaps |= !gaps.isEmpty();
         return unsent;
-    }
-
-    private static long sizeOf(OutgoingRecord record) {
-        return sizeOf(record.key())
-                + sizeOf(record.value())
-                + record.headers().stream()
-                        .mapToLong(header -> HeapSizes.of(header.key()) + sizeOf(header.value()))
-                        .sum();
-    }
-
-    private static long sizeOf(@Nullable ByteBuffer bytes) {
-        return bytes == null ? 0 : bytes.remaining();
     }
 }

@@ -7,8 +7,10 @@ import io.millrace.feature.queues.coordinator.Acknowledgement;
 import io.millrace.feature.queues.coordinator.Acknowledgement.AcknowledgeType;
 import io.millrace.feature.queues.coordinator.DeliveryFailure;
 import io.millrace.feature.queues.http.queue.QueueMessages.AcknowledgedReceipts;
+import io.millrace.feature.queues.http.queue.QueueMessages.ExtendReceipts;
 import io.millrace.feature.queues.http.queue.QueueMessages.ReceiptProblem;
 import io.millrace.feature.queues.http.queue.QueueMessages.Receipts;
+import io.millrace.feature.queues.http.queue.QueueMessages.Receive;
 import io.millrace.feature.queues.http.queue.QueueMessages.ReceivedRecords;
 import io.millrace.feature.queues.http.queue.QueueMessages.RejectReceipts;
 import io.millrace.feature.queues.http.queue.QueueMessages.ReleaseReceipts;
@@ -18,7 +20,6 @@ import io.millrace.http.ApiRequest;
 import io.millrace.http.PollDeadline;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestBodies;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RequiredPermissions;
 import io.millrace.http.RouteDeclaration;
@@ -45,8 +46,8 @@ public final class QueueResource {
     static final int MAX_RECORDS = 500;
     private static final int DEFAULT_WAIT_MS = 20_000;
     private static final int MAX_WAIT_MS = 60_000;
-    private static final String PATH = "/api/v1/topics/{topic}/queues/{group}/";
-    private static final RequiredPermissions PERMISSIONS =
+    public static final String PATH = "/api/v1/topics/{topic}/queues/{group}/";
+    public static final RequiredPermissions PERMISSIONS =
             RequiredPermissions.onTopic(Operation.READ).and(RequiredPermissions.onGroup(Operation.READ));
     private static final String EXAMPLE_RECEIPT = "Xk3vQZ1hT0yPq8m2c5Jd7wRbN4uLs9aEoG6iHgAAAAIAAAAAAAAAKfz1Ctk";
 
@@ -57,6 +58,7 @@ public final class QueueResource {
     private final PayloadCodec codec;
     private final Function<String, ShareConfig> configs;
     private final QueueMembers members;
+    private final WaitingReceives waiting;
 
     /** The receive requests in progress, at most {@code http.consumers.max}. */
     private final Map<Receipt.Owner, QueuePoll> polls = new ConcurrentHashMap<>();
@@ -75,6 +77,7 @@ public final class QueueResource {
         this.codec = codec;
         this.configs = configs;
         this.members = new QueueMembers(vertx, clock, http, shares, configs);
+        this.waiting = new WaitingReceives(vertx, clock, shares, configs);
     }
 
     public void addTo(RouteTable.Builder routes) {
@@ -83,7 +86,8 @@ public final class QueueResource {
                 .description(
                         "Waits for records, and locks them for `lock_ms`. A record that is not acknowledged in that time is"
                                 + " delivered again. The queue is a share group, which the first request creates. It starts at the"
-                                + " earliest record unless the group has `share.auto.offset.reset`.")
+                                + " earliest record unless the group has `share.auto.offset.reset`. The optional body accepts earlier"
+                                + " records first, which saves a request.")
                 .query(
                         Param.number(
                                 "max_records", "The most records to return, from 1 (the default) to " + MAX_RECORDS),
@@ -95,6 +99,8 @@ public final class QueueResource {
                 .responseExample("""
                         {"records":[{"topic":"orders","partition":2,"offset":41,"timestamp":1767225600000,"key":"c1",
                         "value":{"total":19.90},"headers":{},"delivery_count":1,"receipt":"%s"}],"lock_ms":30000}""".formatted(EXAMPLE_RECEIPT))
+                .requestExample("{\"accept\":[\"" + EXAMPLE_RECEIPT + "\"]}")
+                .accepts(Receive.class)
                 .onUndelivered(this::releaseUndelivered)
                 .handle(ReceivedRecords.class, this::receive);
         acknowledgement(routes, "accept", "Completes received records", "", "")
@@ -113,18 +119,24 @@ public final class QueueResource {
                 });
         acknowledgement(routes, "reject", "Rejects received records", ",\"reason\":\"no such customer\"", "")
                 .description(
-                        "The records are not delivered again, and go to the group's DLQ if it has one. A retry is safe.")
+                        "The records are not delivered again, and are listed under `failed` if the group has a DLQ. A retry is safe.")
                 .accepts(RejectReceipts.class)
                 .handleRaw(request -> {
                     RejectReceipts body = request.bodyAs(RejectReceipts.class);
                     return acknowledge(request, body.receipts(), AcknowledgeType.REJECT, null, body.reason());
                 });
-        acknowledgement(routes, "extend", "Extends the locks of received records", "", ",\"lock_ms\":30000")
-                .description(
-                        "Restarts the locks, which last for the group's `share.record.lock.duration.ms`. The receipts stay valid.")
-                .accepts(Receipts.class)
-                .handleRaw(request -> acknowledge(
-                        request, request.bodyAs(Receipts.class).receipts(), AcknowledgeType.RENEW, null, null));
+        acknowledgement(
+                        routes,
+                        "extend",
+                        "Extends the locks of received records",
+                        ",\"lock_ms\":300000",
+                        ",\"lock_ms\":300000")
+                .description("Restarts the locks, which then last for `lock_ms`. The receipts stay valid.")
+                .accepts(ExtendReceipts.class)
+                .handleRaw(request -> {
+                    ExtendReceipts body = request.bodyAs(ExtendReceipts.class);
+                    return acknowledge(request, body.receipts(), AcknowledgeType.RENEW, body.lockMs(), null);
+                });
     }
 
     private static RouteDeclaration acknowledgement(
@@ -143,15 +155,13 @@ public final class QueueResource {
     }
 
     private Future<ReceivedRecords> receive(ApiRequest request) {
-        if (!RequestBodies.parse(request.body()).isEmpty()) {
-            throw new RequestRejectedException(
-                    ProblemCode.UNKNOWN_FIELD,
-                    "This route takes no body. Send max_records and wait_ms as query parameters.");
-        }
+        List<String> accepted = receiptsToAccept(request);
         AppRecordWriter writer = new AppRecordWriter(
                 codec.visibleTo(request.permissions()),
                 AppRecordWriter.Encoding.of(request.queryParameter("encoding")));
         QueuePoll poll = new QueuePoll(
+                vertx,
+                waiting,
                 shares,
                 http.memory(),
                 request,
@@ -166,10 +176,44 @@ public final class QueueResource {
         }
         Receipt.Owner owner = Receipt.Owner.of(request);
         polls.put(owner, poll);
-        return poll.run(() -> Future.succeededFuture(request).compose(this::join), writer)
-                .andThen(done -> polls.remove(owner))
-                .map(records -> new ReceivedRecords(
-                        records, configs.apply(request.pathParameter("group")).lockMs()));
+        return Future.succeededFuture()
+                .compose(registered -> accept(request, accepted))
+                .compose(expired -> poll.run(
+                                () -> Future.succeededFuture(request).compose(this::join), writer)
+                        .map(records -> new ReceivedRecords(
+                                records,
+                                configs.apply(request.pathParameter("group")).lockMs(),
+                                expired)))
+                .andThen(done -> polls.remove(owner));
+    }
+
+    private static List<String> receiptsToAccept(ApiRequest request) {
+        if (request.body().length() == 0) {
+            return List.of();
+        }
+        try {
+            return Objects.requireNonNullElse(request.bodyAs(Receive.class).accept(), List.of());
+        } catch (RequestRejectedException rejected) {
+            throw rejected.problem().code() == ProblemCode.UNKNOWN_FIELD
+                    ? new RequestRejectedException(
+                            ProblemCode.UNKNOWN_FIELD,
+                            rejected.problem().detail() + " Send max_records and wait_ms as query parameters.")
+                    : rejected;
+        }
+    }
+
+    /** Returns the expired receipts. It precedes the fetch, so that a failure leaves no new record locked. */
+    private Future<List<String>> accept(ApiRequest request, List<String> texts) {
+        if (texts.isEmpty()) {
+            return Future.succeededFuture(List.of());
+        }
+        QueueId queue = QueueId.of(request, http.services().cluster());
+        Set<Receipt> receipts = decode("accept", texts, queue);
+        ReceiptAcknowledger acknowledger = new ReceiptAcknowledger(
+                shares, queue, offset -> new Acknowledgement(offset, offset, AcknowledgeType.ACCEPT));
+        return members.join(queue)
+                .compose(joined -> acknowledger.acknowledge(receipts))
+                .map(expired -> encode(expired, queue));
     }
 
     /** The permissions and the topic can change during a long poll. */
@@ -191,10 +235,10 @@ public final class QueueResource {
             ApiRequest request,
             List<String> texts,
             AcknowledgeType type,
-            @Nullable Long delayMs,
+            @Nullable Long durationMs,
             @Nullable String reason) {
         QueueId queue = QueueId.of(request, http.services().cluster());
-        Set<Receipt> receipts = decode(texts, queue);
+        Set<Receipt> receipts = decode("receipts", texts, queue);
         ShareConfig config = configs.apply(queue.groupId());
         if (type == AcknowledgeType.RENEW && !config.renews()) {
             throw new RequestRejectedException(
@@ -210,17 +254,17 @@ public final class QueueResource {
                         offset,
                         offset,
                         type,
-                        Objects.requireNonNullElse(delayMs, Acknowledgement.AS_CONFIGURED),
+                        Objects.requireNonNullElse(durationMs, Acknowledgement.AS_CONFIGURED),
                         error));
         return members.join(queue)
                 .compose(joined -> acknowledger.acknowledge(receipts))
                 .map(expired -> expired.isEmpty()
                         ? ApiReply.ok(new AcknowledgedReceipts(
-                                receipts.size(), type == AcknowledgeType.RENEW ? config.lockMs() : null))
+                                receipts.size(), type == AcknowledgeType.RENEW ? acknowledger.lockMs() : null))
                         : expiredReply(expired, receipts.size(), queue));
     }
 
-    private static Set<Receipt> decode(List<String> texts, QueueId queue) {
+    private static Set<Receipt> decode(String field, List<String> texts, QueueId queue) {
         if (texts.isEmpty() || texts.size() > MAX_RECORDS) {
             throw new RequestRejectedException(ProblemCode.UNPROCESSABLE, "Specify 1 to " + MAX_RECORDS + " receipts.");
         }
@@ -228,9 +272,13 @@ public final class QueueResource {
                 .map(text -> Receipt.decode(text, queue)
                         .orElseThrow(() -> new RequestRejectedException(
                                 ProblemCode.UNPROCESSABLE,
-                                "receipts[" + texts.indexOf(text) + "] is not a receipt of queue '" + queue.groupId()
+                                field + "[" + texts.indexOf(text) + "] is not a receipt of queue '" + queue.groupId()
                                         + "' on topic '" + queue.topic() + "'. Nothing was acknowledged.")))
                 .collect(Collectors.toSet());
+    }
+
+    private static List<String> encode(List<Receipt> receipts, QueueId queue) {
+        return receipts.stream().map(receipt -> receipt.encode(queue)).toList();
     }
 
     private static ApiReply expiredReply(List<Receipt> expired, int total, QueueId queue) {
@@ -239,8 +287,7 @@ public final class QueueResource {
                 expired.size() + " of " + total
                         + " receipts expired. A receipt is valid until it is acknowledged, its lock expires,"
                         + " or the partition leader changes. Records that are not completed are delivered again.");
-        JsonArray receipts = new JsonArray(
-                expired.stream().map(receipt -> receipt.encode(queue)).toList());
+        JsonArray receipts = new JsonArray(encode(expired, queue));
         return ApiReply.of(
                 problem.code().status(),
                 Problem.MEDIA_TYPE,

@@ -18,11 +18,27 @@ import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 
-/** Passes the acknowledgements of one request to the partition leaders. Immutable. */
-record ReceiptAcknowledger(RoutedShares shares, QueueId queue, LongFunction<Acknowledgement> ofOffset) {
+/** Passes the acknowledgements of one request to the partition leaders. Confined to the request's event loop. */
+final class ReceiptAcknowledger {
     /** A leader reports an invalid request for an offset that only its predecessor has delivered. */
     private static final Set<Reason> LOCK_LOST =
             Set.of(Reason.INVALID_RECORD_STATE, Reason.INVALID_REQUEST, Reason.FENCED_STATE_EPOCH);
+
+    private final RoutedShares shares;
+    private final QueueId queue;
+    private final LongFunction<Acknowledgement> ofOffset;
+    private int lockMs = Integer.MAX_VALUE;
+
+    ReceiptAcknowledger(RoutedShares shares, QueueId queue, LongFunction<Acknowledgement> ofOffset) {
+        this.shares = shares;
+        this.queue = queue;
+        this.ofOffset = ofOffset;
+    }
+
+    /** Returns the shortest lock that a leader has confirmed. One of version 0.4 ignores the requested duration. */
+    int lockMs() {
+        return lockMs;
+    }
 
     /** Returns the receipts that have expired. Fails if the outcome of any receipt is unknown. */
     Future<List<Receipt>> acknowledge(Collection<Receipt> receipts) {
@@ -54,6 +70,7 @@ record ReceiptAcknowledger(RoutedShares shares, QueueId queue, LongFunction<Ackn
                     Objects.requireNonNull(reply.acknowledged().get(partition));
             Problems.throwIfPresent(error.filter(cause -> !LOCK_LOST.contains(cause.reason())));
             if (error.isEmpty()) {
+                lockMs = Math.min(lockMs, reply.lockMs());
                 return Future.succeededFuture(List.of());
             }
             return batch.size() == 1

@@ -136,6 +136,12 @@ public final class RoutedShares {
                 .map(done -> merge(asked.stream().map(Future::result).toList()));
     }
 
+    /** Completes when a fetch may find records in the partitions, which one broker leads, or after {@code maxWaitMs}. */
+    public Future<?> awaitRecords(String groupId, List<PartitionId> partitions, int maxWaitMs) {
+        return shareFetch(
+                new SessionlessShareRequest(groupId, "", "", partitions, Map.of()), fetchParams(maxWaitMs, 0, 0));
+    }
+
     private static int parts(int whole, int count) {
         return whole == 0 ? 0 : Math.max(1, whole / Math.max(1, count));
     }

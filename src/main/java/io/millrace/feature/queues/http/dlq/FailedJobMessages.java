@@ -1,0 +1,50 @@
+package io.millrace.feature.queues.http.dlq;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.millrace.http.app.AppRecord;
+import io.millrace.http.json.Doc;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The requests and responses of {@link FailedJobResource}. */
+final class FailedJobMessages {
+    record FailedJob(
+            @JsonUnwrapped AppRecord record,
+            @Doc("Identifies this failure in a redrive") String id,
+
+            @Doc("`delivery-limit`, `rejected`, or `nack` if an operator moved the record")
+            String reason,
+
+            @Doc("The reason that the worker gave, or empty")
+            String error,
+
+            @Doc("The number of deliveries") int deliveryCount,
+
+            @Doc("When the record failed, in milliseconds since the epoch")
+            long failedAt) {}
+
+    record FailedJobs(
+            @Doc("The records with their original partition, offset and timestamp")
+            List<FailedJob> records,
+
+            @Doc("The `from` of the next page, or null at the end") @Nullable
+            String next) {}
+
+    record RedriveJobs(
+            @Doc("The IDs of 1 to " + FailedJobResource.MAX_JOBS + " failed records") @Nullable
+            List<String> ids,
+
+            @Doc("Selects all failed records instead") boolean all) {}
+
+    record RedrivenJobs(
+            @Doc("The number of records that are delivered again")
+            long redriven,
+
+            @Doc("Why other records could not be redriven. They stay failed")
+            List<String> failures,
+
+            @Doc("False if the time ran out before `all` reached the last record. Repeat the request")
+            boolean complete) {}
+
+    private FailedJobMessages() {}
+}

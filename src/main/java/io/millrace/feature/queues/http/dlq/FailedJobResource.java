@@ -1,0 +1,205 @@
+package io.millrace.feature.queues.http.dlq;
+
+import io.millrace.common.config.group.DeadLetterConfig;
+import io.millrace.feature.queues.dlq.AutomaticDlq;
+import io.millrace.feature.queues.dlq.DeadLetterHeaders;
+import io.millrace.feature.queues.http.dlq.DeadLetterScanRequests.ScanCaller;
+import io.millrace.feature.queues.http.dlq.FailedJobMessages.FailedJob;
+import io.millrace.feature.queues.http.dlq.FailedJobMessages.FailedJobs;
+import io.millrace.feature.queues.http.dlq.FailedJobMessages.RedriveJobs;
+import io.millrace.feature.queues.http.dlq.FailedJobMessages.RedrivenJobs;
+import io.millrace.feature.queues.http.model.DlqOffset;
+import io.millrace.feature.queues.http.model.DlqSelection;
+import io.millrace.feature.queues.http.model.RedriveResult;
+import io.millrace.feature.queues.http.queue.QueueResource;
+import io.millrace.http.ApiRequest;
+import io.millrace.http.ProblemCode;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.RouteTable;
+import io.millrace.http.app.AppRecordWriter;
+import io.millrace.http.cluster.VisibleTopics;
+import io.millrace.http.spec.Param;
+import io.millrace.metadata.TopicRegistration;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Lists and redrives the failed records of a queue: the unresolved records in the group's DLQ that this group received from this
+ * topic. A worker could read them in the topic, so it needs no permission on the DLQ. Thread-safe because it has no state of its
+ * own.
+ */
+final class FailedJobResource {
+    static final int MAX_JOBS = 500;
+    private static final int DEFAULT_LIMIT = 50;
+    private static final int MAX_PAGE_BYTES = 1 << 20;
+    private static final int MAX_FAILURES = 100;
+    private static final Pattern ID = Pattern.compile("(\\d{1,9}):(\\d{1,18})");
+
+    private final DeadLetterRoutes.Dependencies broker;
+    private final DeadLetterReader reads;
+    private final DeadLetterLedger ledger;
+    private final DeadLetterScanRequests scans;
+    private final DeadLetterResource redrives;
+
+    FailedJobResource(
+            DeadLetterRoutes.Dependencies broker,
+            DeadLetterReader reads,
+            DeadLetterLedger ledger,
+            DeadLetterScanRequests scans,
+            DeadLetterResource redrives) {
+        this.broker = broker;
+        this.reads = reads;
+        this.ledger = ledger;
+        this.scans = scans;
+        this.redrives = redrives;
+    }
+
+    void addTo(RouteTable.Builder routes) {
+        routes.get(QueueResource.PATH + "failed", QueueResource.PERMISSIONS, "Lists the failed records of a queue")
+                .application()
+                .description(
+                        "Returns the records that were rejected or reached the delivery limit, until they are redriven or discarded."
+                                + " They are kept in the group's DLQ. A page can be short or empty although `next` is set.")
+                .query(
+                        Param.number(
+                                "limit",
+                                "The most records to return, up to " + MAX_JOBS + ". The default is " + DEFAULT_LIMIT),
+                        Param.text("from", "The `next` of the previous page"),
+                        AppRecordWriter.ENCODING)
+                .responseExample("""
+                        {"records":[{"topic":"orders","partition":2,"offset":41,"timestamp":1767225600000,"key":"c1",
+                        "value":{"total":19.90},"headers":{},"id":"0:7","reason":"rejected","error":"no such customer",
+                        "delivery_count":1,"failed_at":1767225601000}],"next":null}""")
+                .onUndelivered(scans::onDisconnect)
+                .handle(FailedJobs.class, request -> scans.run(request, caller -> list(request, caller)));
+        routes.post(QueueResource.PATH + "redrive", QueueResource.PERMISSIONS, "Returns failed records to their queue")
+                .application()
+                .description(
+                        "The records are delivered to this queue again, with a new delivery count. Other groups are not affected,"
+                                + " unless retention has deleted a record: its copy is then appended to the topic. A retry is safe.")
+                .requestExample("{\"ids\":[\"0:7\"]}")
+                .responseExample("{\"redriven\":1,\"failures\":[],\"complete\":true}")
+                .onUndelivered(scans::onDisconnect)
+                .handle(
+                        RedriveJobs.class,
+                        RedrivenJobs.class,
+                        (request, body) -> scans.run(request, caller -> redrive(request, body, caller)));
+    }
+
+    private Future<FailedJobs> list(ApiRequest request, ScanCaller caller) {
+        long limit = request.queryNumber("limit", DEFAULT_LIMIT, 1, MAX_JOBS);
+        DlqOffset from = parse(request.queryParameter("from").orElse("0:0"), ProblemCode.BAD_PARAMETER);
+        AppRecordWriter writer = new AppRecordWriter(
+                broker.codec().visibleTo(request.permissions()),
+                AppRecordWriter.Encoding.of(request.queryParameter("encoding")));
+        Optional<TopicRegistration> dlq = dlqOf(request);
+        if (dlq.isEmpty()) {
+            return Future.succeededFuture(new FailedJobs(List.of(), null));
+        }
+        DeadLetterScan scan = scan(request, dlq.get(), new DeadLetterSelection(Map.of(), "", true, limit), caller)
+                .from(from.partition(), from.offset());
+        List<DeadLetterRecord> found = new ArrayList<>();
+        return scan.run(page -> {
+                    found.addAll(page.deadLetters());
+                    return Future.succeededFuture(found.stream()
+                                    .mapToLong(job -> job.record().sizeBytes())
+                                    .sum()
+                            < MAX_PAGE_BYTES);
+                })
+                .compose(complete -> writer.fetchSchemas(
+                                found.stream().map(DeadLetterRecord::original).toList())
+                        .compose(fetched -> reads.runThrottled(() -> new FailedJobs(
+                                found.stream().map(job -> convert(job, writer)).toList(),
+                                complete ? null : scan.partition() + ":" + scan.offset()))));
+    }
+
+    private static FailedJob convert(DeadLetterRecord job, AppRecordWriter writer) {
+        DeadLetterHeaders.Parsed headers = job.parsedHeaders();
+        return new FailedJob(
+                writer.convert(job.original()),
+                job.partition() + ":" + job.offset(),
+                headers.reason(),
+                headers.error(),
+                headers.deliveries(),
+                job.timestampMs());
+    }
+
+    private Future<RedrivenJobs> redrive(ApiRequest request, RedriveJobs body, ScanCaller caller) {
+        List<String> ids = Objects.requireNonNullElse(body.ids(), List.of());
+        if (ids.isEmpty() != body.all() || ids.size() > MAX_JOBS) {
+            throw new RequestRejectedException(
+                    ProblemCode.UNPROCESSABLE,
+                    "Specify either 1 to " + MAX_JOBS + " \"ids\" of failed records, or \"all\":true.");
+        }
+        List<DlqOffset> chosen =
+                ids.stream().map(id -> parse(id, ProblemCode.UNPROCESSABLE)).toList();
+        DeadLetterSelection selection =
+                DeadLetterSelection.of(new DlqSelection(chosen, null, null, body.all(), true, null));
+        Optional<TopicRegistration> dlq = dlqOf(request);
+        Set<DlqOffset> unknown = new LinkedHashSet<>(chosen);
+        List<RedriveResult> results = new ArrayList<>();
+        Future<Boolean> scanned = dlq.isEmpty()
+                ? Future.succeededFuture(true)
+                : scan(request, dlq.get(), selection, caller).run(page -> {
+                    List<DlqOffset> offsets = page.deadLetters().stream()
+                            .map(job -> new DlqOffset(job.partition(), job.offset()))
+                            .toList();
+                    offsets.forEach(unknown::remove);
+                    return redrives.redriveOnOwner(dlq.get(), offsets).map(results::add);
+                });
+        return scanned.map(complete -> new RedrivenJobs(
+                results.stream().mapToLong(RedriveResult::redriven).sum(),
+                Stream.concat(
+                                results.stream().flatMap(result -> result.failures().stream()),
+                                unknown.stream()
+                                        .filter(id -> complete)
+                                        .map(
+                                                id -> id.partition() + ":" + id.offset()
+                                                        + " is not a failed record of this queue. It may have been redriven or discarded."))
+                        .limit(MAX_FAILURES)
+                        .toList(),
+                complete));
+    }
+
+    /** Returns empty if no record has failed yet. A group without a DLQ must not look like one without failures. */
+    private Optional<TopicRegistration> dlqOf(ApiRequest request) {
+        VisibleTopics.require(broker.cluster(), request.pathParameter("topic"), request.permissions());
+        String groupId = request.pathParameter("group");
+        DeadLetterConfig config = broker.topics().configOf(groupId);
+        if (!config.isEnabled()) {
+            throw new RequestRejectedException(
+                    ProblemCode.ILLEGAL_STATE,
+                    "Queue '" + groupId
+                            + "' does not exist, or keeps no failed records because it has no DLQ. To give it one:"
+                            + " millrace config set --group " + groupId + " errors.deadletterqueue.topic.name="
+                            + AutomaticDlq.topicOf(groupId, config));
+        }
+        return broker.cluster().image().topic(config.topic()).filter(broker.topics()::isDlqEnabled);
+    }
+
+    private DeadLetterScan scan(
+            ApiRequest request, TopicRegistration dlq, DeadLetterSelection selection, ScanCaller caller) {
+        String groupId = request.pathParameter("group");
+        String topic = request.pathParameter("topic");
+        return new DeadLetterScan(reads, ledger, dlq, selection, selection.compiled(), Long.MAX_VALUE, caller)
+                .only(headers -> headers.groupId().equals(groupId)
+                        && headers.source().topic().equals(topic));
+    }
+
+    private static DlqOffset parse(String id, ProblemCode code) {
+        Matcher matcher = ID.matcher(id);
+        if (!matcher.matches()) {
+            throw new RequestRejectedException(code, "'" + id + "' is not the ID of a failed record, such as 0:7.");
+        }
+        return new DlqOffset(Integer.parseInt(matcher.group(1)), Long.parseLong(matcher.group(2)));
+    }
+}

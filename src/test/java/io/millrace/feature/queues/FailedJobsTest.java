@@ -1,0 +1,175 @@
+package io.millrace.feature.queues;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.millrace.testkit.Await;
+import io.millrace.testkit.Clients;
+import io.millrace.testkit.HttpNode;
+import io.millrace.testkit.HttpProbe;
+import io.millrace.testkit.HttpProbe.Answer;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A queue of the application API keeps its failed records, on a broker with the default DLQ configs. */
+@Tag("slow")
+class FailedJobsTest {
+    private static HttpNode node;
+    private static HttpProbe http;
+
+    @BeforeAll
+    static void start(@TempDir Path dir) throws Exception {
+        node = HttpNode.start(dir, "share.coordinator.state.topic.num.partitions", "1");
+        http = node.http();
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    private static String create(String topic, String group, int records) {
+        http.createTopic(topic, 1);
+        http.produceNumbers(topic, 0, records);
+        return "/api/v1/topics/" + topic + "/queues/" + group + "/";
+    }
+
+    private static List<JsonObject> records(Answer answer) {
+        assertThat(answer.status()).as(answer.body()).isEqualTo(200);
+        return answer.json().getJsonArray("records").stream()
+                .map(JsonObject.class::cast)
+                .toList();
+    }
+
+    /** Acknowledges that many deliveries. */
+    private static void fail(String queue, String action, int deliveries, JsonObject body) {
+        for (int left = deliveries; left > 0; ) {
+            List<JsonObject> held = records(http.post(queue + "receive?max_records=" + Math.min(500, left), ""));
+            body.put(
+                    "receipts",
+                    held.stream().map(record -> record.getString("receipt")).toList());
+            assertThat(http.post(queue + action, body.encode()).status()).isEqualTo(200);
+            left -= held.size();
+        }
+    }
+
+    private static List<JsonObject> awaitFailed(String queue, int count) {
+        return Await.until(
+                count + " records have failed",
+                Await.PATIENCE,
+                () -> {
+                    List<JsonObject> failed = new ArrayList<>();
+                    for (String from = "0:0"; from != null; ) {
+                        Answer page = http.get(queue + "failed?limit=500&from=" + from);
+                        failed.addAll(records(page));
+                        from = page.json().getString("next");
+                    }
+                    return failed;
+                },
+                failed -> failed.size() == count);
+    }
+
+    @Test
+    void keepsRecordsAtTheDeliveryLimitUntilTheyAreRedriven() {
+        String queue = create("outage", "mailers", 3);
+        fail(queue, "release", 15, new JsonObject());
+        List<JsonObject> failed = awaitFailed(queue, 3);
+
+        Answer redriven = http.post(queue + "redrive", "{\"all\":true}");
+
+        assertThat(failed)
+                .allSatisfy(job -> assertThat(job.getMap())
+                        .containsEntry("topic", "outage")
+                        .containsEntry("reason", "delivery-limit")
+                        .containsEntry("delivery_count", 5));
+        assertThat(redriven.json().getMap()).containsEntry("redriven", 3).containsEntry("complete", true);
+        assertThat(records(http.get(queue + "failed"))).isEmpty();
+        assertThat(records(http.post(queue + "receive?max_records=3", "")))
+                .extracting(job -> job.getValue("value"))
+                .containsExactlyInAnyOrderElementsOf(
+                        failed.stream().map(job -> job.getValue("value")).toList());
+        assertThat(http.get("/metrics").body())
+                .contains("millrace_share_delivery_limit_records_total{group=\"mailers\"} 3");
+        Await.untilAsserted(
+                "the alert is listed",
+                () -> assertThat(http.get("/admin/alerts").body())
+                        .contains("3 records of group mailers", "dlq.queue.mailers"));
+        assertThat(http.get("/topics/dlq.queue.mailers").body()).contains("dlq.redrive");
+    }
+
+    @Test
+    void showsAndRedrivesOnlyTheRecordsOfItsTopic() {
+        String group = "a%20group:%C3%A4";
+        String mine = create("mine", group, 1);
+        String other = create("other", group, 1);
+        fail(mine, "reject", 1, JsonObject.of("reason", "no customer"));
+        fail(other, "reject", 1, new JsonObject());
+        JsonObject job = awaitFailed(mine, 1).get(0);
+        String foreign = awaitFailed(other, 1).get(0).getString("id");
+
+        JsonObject result = http.post(
+                        mine + "redrive",
+                        JsonObject.of("ids", List.of(job.getString("id"), foreign))
+                                .encode())
+                .json();
+
+        assertThat(job.getString("error")).isEqualTo("no customer");
+        assertThat(result.getInteger("redriven")).isOne();
+        assertThat(result.getJsonArray("failures")).singleElement().asString().startsWith(foreign);
+        assertThat(records(http.get(other + "failed"))).hasSize(1);
+        assertThat(http.post(mine + "redrive", "{}").status()).isEqualTo(422);
+        assertThat(http.post(mine + "redrive", "{\"ids\":[\"7\"]}").status()).isEqualTo(422);
+    }
+
+    @Test
+    void doesNotRedeliverRejectedRecordsBeyondTheFloodLimit() {
+        String queue = create("flood", "flood", 1_600);
+
+        fail(queue, "reject", 1_600, new JsonObject());
+
+        awaitFailed(queue, 1_600);
+        assertThat(http.post(queue + "redrive", "{\"all\":true}").json().getInteger("redriven"))
+                .isEqualTo(1_600);
+    }
+
+    @Test
+    void aQueueThatOptedOutDropsRecordsWithAnAlert() {
+        String queue = create("lossy", "lossy", 1);
+        http.send(
+                "PATCH",
+                "/admin/groups/lossy/configs",
+                "application/json",
+                "{\"configs\":{\"errors.deadletterqueue.topic.name\":\"\"}}");
+
+        fail(queue, "release", 5, new JsonObject());
+
+        assertThat(http.get(queue + "failed").status()).isEqualTo(409);
+        Await.untilAsserted(
+                "the alert is listed",
+                () -> assertThat(http.get("/admin/alerts").body()).contains("1 record of group lossy", "are dropped"));
+    }
+
+    @Test
+    void leavesAnExistingGroupWithoutADlq() {
+        String queue = create("earlier", "earlier", 1);
+        try (var consumer = Clients.shareConsumer(node.bootstrap(), Map.of("group.id", "earlier"))) {
+            consumer.subscribe(List.of("earlier"));
+            Await.until(
+                    "the group exists",
+                    () -> consumer.poll(Duration.ofMillis(100)).isEmpty()
+                            && http.get("/admin/groups/earlier/watch").status() == 200);
+        }
+
+        records(http.post(queue + "receive?wait_ms=0", ""));
+
+        assertThat(http.get(queue + "failed").body()).contains("no DLQ");
+    }
+}
