@@ -63,7 +63,12 @@ public final class PortableFiles {
 
     /** Returns whether an open file can be the cause of a failure. The JDK has no subclass for a sharing violation. */
     public static boolean mayBeInUse(Path path, FileSystemException failure) {
-        return isWindows(path)
-                && (failure instanceof AccessDeniedException || failure.getClass() == FileSystemException.class);
+        if (isWindows(path)) {
+            return failure instanceof AccessDeniedException || failure.getClass() == FileSystemException.class;
+        }
+        // WSL on a Windows drive. Elsewhere, the permissions of the parent explain a denied rename.
+        return failure instanceof AccessDeniedException
+                && Files.isDirectory(path)
+                && Files.isWritable(FileReplacement.directoryOf(path));
     }
 }
