@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.AbortedTransaction;
 import io.millrace.common.Outcome;
+import io.millrace.common.SystemClock;
 import io.millrace.common.concurrent.BackgroundBudget;
 import io.millrace.common.concurrent.Pacer;
 import io.millrace.common.config.TopicConfig;
@@ -163,7 +164,8 @@ final class RacingLog {
                 return bound - 1;
             }
         });
-        WalRecovery.recover(root, OpenFiles.unlimited(FileOpener.SYSTEM));
+        OpenFiles files = OpenFiles.unlimited(FileOpener.SYSTEM);
+        new WalRecovery(List.of(root), files, new SetAsideLogs(SystemClock.INSTANCE, files)).recover(root, true);
         load(new LogLoader.Checkpoints(0, log.logStartOffset(), false, false, false));
     }
 

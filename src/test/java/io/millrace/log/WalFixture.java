@@ -151,6 +151,11 @@ public final class WalFixture implements AutoCloseable {
 
     void restartOn(Path next) throws IOException {
         manager.close();
+        startOn(next);
+    }
+
+    /** Call after the manager was closed. */
+    void startOn(Path next) throws IOException {
         root = next;
         manager = open(root, "1048576");
         startWals();

@@ -2,6 +2,7 @@ package io.millrace.log.directory;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,6 +46,31 @@ public record DirectoryContents(List<DirectoryScan> directories) {
             if (directory.identity().isPresent()) {
                 clusterId = Optional.of(NodeIdentity.check(
                         directory.path(), directory.identity().get(), clusterId, nodeId));
+            }
+        }
+    }
+
+    /**
+     * Checks that no directory is a copy of another, unless their histories show which one was used last. Directories that share only
+     * their {@code meta.properties} are accepted.
+     */
+    public void requireNoCopies() throws StorageException {
+        for (DirectoryScan one : directories) {
+            for (DirectoryScan other : directories.subList(directories.indexOf(one) + 1, directories.size())) {
+                if (one.directoryId().isPresent()
+                        && one.directoryId().equals(other.directoryId())
+                        && !one.history().isNewerThan(other.history())
+                        && !other.history().isNewerThan(one.history())
+                        && ((one.hasMetadataLog() && other.hasMetadataLog())
+                                || !Collections.disjoint(one.logNames(), other.logNames()))) {
+                    throw new StorageException(
+                            ("The log directories %s and %s have the same directory.id, %s, so one is a copy of the other."
+                                            + " Keep only the one that the broker last used in log.dirs.")
+                                    .formatted(
+                                            one.path(),
+                                            other.path(),
+                                            one.directoryId().get()));
+                }
             }
         }
     }

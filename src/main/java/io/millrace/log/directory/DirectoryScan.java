@@ -8,6 +8,7 @@ import io.millrace.log.wal.WalRecovery;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -31,7 +32,7 @@ public record DirectoryScan(
         Optional<MetaProperties> identity,
         Optional<String> identityError,
         boolean hasMetadataLog,
-        boolean hasLogs,
+        Set<String> logNames,
         boolean usedByMillrace,
         boolean metadataLossAccepted,
         boolean stoppedCleanly,
@@ -55,7 +56,7 @@ public record DirectoryScan(
                     Optional.empty(),
                     Optional.empty(),
                     false,
-                    false,
+                    Set.of(),
                     false,
                     false,
                     false,
@@ -76,27 +77,30 @@ public record DirectoryScan(
         } catch (CheckpointFile.MalformedException corrupt) {
             identityError = Optional.of(String.valueOf(corrupt.getMessage()));
         }
+        boolean marked = MetaPropertiesWalMarker.isMarked(path);
         return new DirectoryScan(
                 path,
                 identity,
                 identityError,
                 names.contains(PrimaryLogDirectory.METADATA_LOG),
                 names.stream()
-                        .anyMatch(name ->
-                                LogDirectory.parse(name).isPresent() && !name.equals(LogDirectory.KAFKA_METADATA_LOG)),
+                        .filter(name ->
+                                LogDirectory.parse(name).isPresent() && !name.equals(LogDirectory.KAFKA_METADATA_LOG))
+                        .collect(Collectors.toSet()),
                 names.stream().anyMatch(OWN_FILES.asMatchPredicate()),
                 names.contains(METADATA_LOST_FILE),
-                names.contains(LogDirectory.CLEAN_SHUTDOWN_FILE),
-                WalLossMarker.exists(path)
-                        || (identity.isPresent()
-                                && new MetaPropertiesWalMarker(path).isMarked()
-                                && !WalRecovery.hasFiles(path)),
+                names.contains(LogDirectory.CLEAN_SHUTDOWN_FILE) && !marked,
+                WalLossMarker.exists(path) || (marked && !WalRecovery.hasFiles(path)),
                 DirectoryHistory.read(path));
     }
 
     /** Returns empty if the directory is not formatted. */
     public Optional<String> directoryId() {
         return identity.map(MetaProperties::directoryId);
+    }
+
+    public boolean hasLogs() {
+        return !logNames.isEmpty();
     }
 
     public boolean hasWal() throws IOException {
@@ -108,9 +112,9 @@ public record DirectoryScan(
      *
      * @throws StorageException if it is corrupt, which fails a startup
      */
-    public void requireReadableWal() throws IOException {
+    public WalRecovery.Unapplied surveyWal(List<Path> online) throws IOException {
         try {
-            WalRecovery.verify(path);
+            return WalRecovery.survey(path, online, MetaPropertiesWalMarker.isMarked(path));
         } catch (CorruptWalException corrupt) {
             throw new StorageException(String.valueOf(corrupt.getMessage()), corrupt);
         }

@@ -42,9 +42,11 @@ record LoadedDirectories(
         String settled = NodeIdentity.verifyOrFormat(online, config.nodeId(), clusterId);
         Map<TopicPartition, Path> interrupted = LogMoves.recoverMoves(online, environment);
         for (LogDirectory directory : online) {
-            WalStartup.open(directory, config, environment);
-            directory.removeIncomplete();
             environment.setAside().load(directory.path());
+        }
+        WalStartup.open(online, config, environment);
+        for (LogDirectory directory : online) {
+            directory.removeIncomplete();
             for (Path leftover : directory.leftovers()) {
                 environment.deletions().add(leftover, 0);
             }

@@ -58,6 +58,9 @@ public final class LogDirectory implements AutoCloseable {
     private volatile DirectoryCheckpoints written;
     /** Whether a write has failed, so that the files may differ from {@link #written}. */
     private volatile boolean checkpointFailed;
+
+    private volatile Predicate<Path> needsRecovery = log -> false;
+
     /** The deleted logs that a power failure could bring back. */
     private final Set<TopicPartition> unsyncedDeletions = ConcurrentHashMap.newKeySet();
 
@@ -95,7 +98,8 @@ public final class LogDirectory implements AutoCloseable {
                 throw inUseError(path);
             }
             Path marker = path.resolve(CLEAN_SHUTDOWN_FILE);
-            boolean clean = Files.deleteIfExists(marker);
+            // A copy that was made in several passes can have the marker of an earlier shutdown.
+            boolean clean = Files.deleteIfExists(marker) && !MetaPropertiesWalMarker.isMarked(path);
             FileReplacement.fsync(path);
             return new LogDirectory(path, channel, lock, clean, DirectoryCheckpoints.read(path));
         } catch (IOException | RuntimeException failed) {
@@ -188,8 +192,14 @@ public final class LogDirectory implements AutoCloseable {
         return stoppedCleanly;
     }
 
+    /** Selects the logs, by their paths, that need crash recovery even after a clean shutdown. */
+    void requireRecoveryOf(Predicate<Path> logs) {
+        needsRecovery = logs;
+    }
+
     LogLoader.Checkpoints checkpointsOf(TopicPartition topicPartition) {
-        return initialCheckpoints.of(topicPartition, stoppedCleanly, path);
+        boolean clean = stoppedCleanly && !needsRecovery.test(path.resolve(topicPartition.toString()));
+        return initialCheckpoints.of(topicPartition, clean, path);
     }
 
     /** Returns the checkpoints as they were when the directory was opened. */

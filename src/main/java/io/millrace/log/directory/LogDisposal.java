@@ -82,6 +82,7 @@ public final class LogDisposal {
         if (log != null) {
             log.components().state().directory(renamed);
             log.closeWithoutFlush();
+            environment.writeAheadLogs().discard(local.name());
         }
     }
 

@@ -36,8 +36,10 @@ final class MetaPropertiesWalMarker implements WalMarker {
         this.file = directory.resolve(MetaProperties.FILE_NAME);
     }
 
-    boolean isMarked() throws IOException {
-        return Files.readString(file).contains(OVERRIDE);
+    static boolean isMarked(Path directory) throws IOException {
+        Path file = directory.resolve(MetaProperties.FILE_NAME);
+        return Files.isRegularFile(file)
+                && Files.readString(file, StandardCharsets.ISO_8859_1).contains(OVERRIDE);
     }
 
     @Override

@@ -10,28 +10,34 @@ import io.millrace.log.wal.WalRecovery;
 import io.millrace.log.wal.WriteAheadLog;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Replays the write-ahead log of a directory, even if it has since been disabled, and registers a new one. Stateless. */
+/** Replays the write-ahead logs, even if they have since been disabled, and registers new ones. Stateless. */
 final class WalStartup {
     private static final Logger LOG = LoggerFactory.getLogger(WalStartup.class);
 
     private WalStartup() {}
 
-    static void open(LogDirectory directory, BrokerConfig config, LogEnvironment environment) throws IOException {
-        Path path = directory.path();
-        MetaPropertiesWalMarker marker = new MetaPropertiesWalMarker(path);
-        if (WalRecovery.hasFiles(path)) {
-            replay(directory, environment);
-        } else if (marker.isMarked()) {
-            LOG.warn(
-                    "The write-ahead log in {} is missing. If it was removed after a crash, this broker may have lost"
-                            + " acknowledged records. Its replicas will fetch them again if other replicas are in sync",
-                    path);
-            WalLossMarker.create(path);
+    /** Call after the logs that are set aside are loaded. */
+    static void open(List<LogDirectory> online, BrokerConfig config, LogEnvironment environment) throws IOException {
+        WalRecovery recovery = new WalRecovery(
+                online.stream().map(LogDirectory::path).toList(), environment.files(), environment.setAside());
+        for (LogDirectory directory : online) {
+            replay(directory, recovery);
+            // At once, or a startup that fails later would take the deleted WAL for a lost one.
+            new MetaPropertiesWalMarker(directory.path()).setWalInUse(false);
         }
-        marker.setWalInUse(false);
+        recovery.reattach();
+        for (LogDirectory directory : online) {
+            directory.requireRecoveryOf(recovery::hasReplayedTo);
+            register(directory.path(), config, environment);
+        }
+    }
+
+    private static void register(Path path, BrokerConfig config, LogEnvironment environment) throws IOException {
+        MetaPropertiesWalMarker marker = new MetaPropertiesWalMarker(path);
         if (config.logWalBytes() > 0) {
             WriteAheadLog wal = new WriteAheadLog(
                     path,
@@ -47,14 +53,25 @@ final class WalStartup {
         }
     }
 
-    private static void replay(LogDirectory directory, LogEnvironment environment) throws IOException {
+    private static void replay(LogDirectory directory, WalRecovery recovery) throws IOException {
+        boolean marked = MetaPropertiesWalMarker.isMarked(directory.path());
+        if (!WalRecovery.hasFiles(directory.path())) {
+            if (marked) {
+                LOG.warn(
+                        "The write-ahead log in {} is missing. If it was removed after a crash, this broker may have lost"
+                                + " acknowledged records. Its replicas will fetch them again if other replicas are in sync",
+                        directory.path());
+                WalLossMarker.create(directory.path());
+            }
+            return;
+        }
         if (DiskSpaceReserve.isLowOnSpace(directory.path())) {
             for (Path leftover : directory.leftovers()) {
                 RecordDestruction.delete(leftover, DestructionReason.MARKED); // Replay may have to extend the segments.
             }
         }
         try {
-            WalRecovery.recover(directory.path(), environment.files());
+            recovery.recover(directory.path(), marked);
         } catch (CorruptWalException corrupt) {
             WalLossMarker.create(directory.path());
             throw new StorageException(String.valueOf(corrupt.getMessage()), corrupt);

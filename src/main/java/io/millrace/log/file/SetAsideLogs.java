@@ -20,6 +20,8 @@ import org.slf4j.LoggerFactory;
 public final class SetAsideLogs {
     private static final Logger LOG = LoggerFactory.getLogger(SetAsideLogs.class);
 
+    private static final int MAX_NAME_LENGTH = 255;
+
     private final Clock clock;
     private final OpenFiles files;
     private final ConcurrentNavigableMap<Path, SetAsideLog> known = new ConcurrentSkipListMap<>();
@@ -80,13 +82,37 @@ public final class SetAsideLogs {
         return record(new SetAsideLog(target, name, topicId, 0, clock.nowMs(), reason));
     }
 
-    private static Path unusedName(Path sibling, TopicPartition name) {
-        Path path = sibling;
-        for (int copy = 1; Files.exists(path); copy++) {
-            path = sibling.resolveSibling(
-                    LogFiles.directoryName(name, Integer.toString(copy), LogFiles.STRAY_DIRECTORY));
+    /** Creates an empty directory for records that belong to no log, and returns it. The caller must make its files durable. */
+    public Path create(Path logDirectory, TopicPartition name, TopicId topicId, String reason) throws IOException {
+        Path target = Files.createDirectory(unusedName(logDirectory.resolve(name.toString()), name));
+        FileReplacement.fsync(logDirectory);
+        PartitionMetadataFile.write(target, topicId);
+        return record(new SetAsideLog(target, name, topicId, 0, clock.nowMs(), reason))
+                .directory();
+    }
+
+    /** Durably deletes a log that was set aside. The rename comes first, so that a crash leaves no records without their topic ID. */
+    public void erase(Path directory, DestructionReason reason) throws IOException {
+        String name = directory.getFileName().toString();
+        Path marked =
+                directory.resolveSibling(name.substring(name.length() < MAX_NAME_LENGTH ? 0 : 1, name.lastIndexOf('-'))
+                        + LogFiles.DELETED_DIRECTORY);
+        if (Files.exists(directory)) {
+            RecordDestruction.delete(marked, DestructionReason.MARKED);
+            RecordDestruction.mark(directory, reason, () -> FileReplacement.move(directory, marked));
+            RecordDestruction.delete(marked, DestructionReason.MARKED);
         }
-        return path;
+        known.remove(directory);
+    }
+
+    private static Path unusedName(Path sibling, TopicPartition name) {
+        for (int copy = 1; ; copy++) {
+            Path path = sibling.resolveSibling(
+                    LogFiles.directoryName(name, Integer.toString(copy), LogFiles.STRAY_DIRECTORY));
+            if (!Files.exists(path)) {
+                return path;
+            }
+        }
     }
 
     /** The records are safe without the note, so a full disk does not fail the operation. */

@@ -18,9 +18,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,7 +45,7 @@ final class WalFile {
     private final FileChannel channel;
     private final int sizeBytes;
     private final ByteBuffer headerPage = WalFormat.allocate(PAGE_BYTES);
-    private final Map<TopicPartition, List<WalTarget>> targets = new HashMap<>();
+    private final Map<TopicPartition, List<WalTarget>> targets = new ConcurrentHashMap<>();
     private WalFormat.Header header = new WalFormat.Header(0, 0);
     private int position;
     private long recycledMs;

@@ -6,6 +6,7 @@ import static io.millrace.log.wal.WalFormat.PAGE_BYTES;
 
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
+import io.millrace.log.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -24,7 +25,19 @@ final class WalReader {
      *
      * @param batches valid only during the callback
      */
-    record Append(TopicPartition partition, TopicId topicId, long baseOffset, int position, ByteBuffer batches) {}
+    record Append(TopicPartition partition, TopicId topicId, long baseOffset, int position, ByteBuffer batches) {
+        int endPosition() {
+            return (int) Math.min(Integer.MAX_VALUE, (long) position + batches.limit());
+        }
+
+        long firstOffset() {
+            return new RecordBatch().wrap(batches, 0).baseOffset();
+        }
+
+        int leaderEpoch() {
+            return new RecordBatch().wrap(batches, 0).leaderEpoch();
+        }
+    }
 
     interface AppendConsumer {
         void accept(Append append) throws IOException;
@@ -60,7 +73,8 @@ final class WalReader {
     /** Passes the appends to the consumer in the order in which they were written. */
     void forEach(AppendConsumer consumer) throws IOException {
         scan(append -> {
-            if (sequence > revokedAt.getOrDefault(append.partition(), -1L)) {
+            if (append.batches().limit() >= RecordBatch.HEADER_BYTES
+                    && sequence > revokedAt.getOrDefault(append.partition(), -1L)) {
                 consumer.accept(append);
             }
         });

@@ -1,60 +1,107 @@
 package io.millrace.log.wal;
 
-import io.millrace.common.TopicId;
+import io.millrace.common.PartitionId;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.file.FileReplacement;
 import io.millrace.common.text.Amounts;
-import io.millrace.log.file.CheckpointFile;
+import io.millrace.log.checkpoint.MissingRecordsMarker;
+import io.millrace.log.file.DestructionReason;
 import io.millrace.log.file.LogFiles;
 import io.millrace.log.file.OpenFiles;
-import io.millrace.log.file.PartitionMetadataFile;
 import io.millrace.log.file.RecordDestruction;
+import io.millrace.log.file.SetAsideLog;
+import io.millrace.log.file.SetAsideLogs;
 import io.millrace.log.segment.SegmentFile;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replays a WAL onto the segments at startup, before the logs are loaded, and then deletes it. Replay writes the same bytes to the same
- * positions, so it can be interrupted and repeated. Confined to the starting thread.
+ * Carries out the verdicts of {@link WalReplay} at startup, before the logs are loaded, and then deletes the WAL. Replay writes the same
+ * bytes to the same positions, so it can be interrupted and repeated. Confined to the starting thread.
  */
 public final class WalRecovery {
     private static final Logger LOG = LoggerFactory.getLogger(WalRecovery.class);
     private static final int PROGRESS_STEPS = 20;
     private static final int MIN_PROGRESS_SEGMENTS = 500;
 
-    private record SegmentName(TopicPartition partition, TopicId topicId, long baseOffset) {}
-
-    private final Path directory;
+    private final List<Path> directories;
     private final OpenFiles openFiles;
-    /** Empty for a segment that was deleted or moved. */
-    private final Map<SegmentName, Optional<SegmentFile>> segments = new HashMap<>();
+    private final SetAsideLogs setAside;
+    private final Set<Path> replayedLogs = new HashSet<>();
 
-    private long replayedBytes;
+    /**
+     * The entries of a WAL that belong to no file. Immutable.
+     *
+     * @param firstMissing the value for the {@link MissingRecordsMarker} of each log directory that lacks such entries
+     */
+    public record Unapplied(Set<TopicPartition> partitions, Map<Path, Long> firstMissing) {}
 
-    private WalRecovery(Path directory, OpenFiles openFiles) {
-        this.directory = directory;
+    private interface Action {
+        void run(WalReader.Append entry, WalReplay.Verdict verdict) throws IOException;
+    }
+
+    /** @param directories all online log directories, because an operator may have moved a log between them */
+    public WalRecovery(List<Path> directories, OpenFiles openFiles, SetAsideLogs setAside) {
+        this.directories = List.copyOf(directories);
         this.openFiles = openFiles;
+        this.setAside = setAside;
     }
 
     public static boolean hasFiles(Path directory) throws IOException {
         return !WalFile.list(directory).isEmpty();
     }
 
-    /** Reads a WAL without changing anything. Throws {@link CorruptWalException} if {@link #recover} would. */
-    public static void verify(Path directory) throws IOException {
-        new WalReader(WalFile.list(directory)).forEach(append -> {});
+    /** Returns what {@link #recover} would set aside, or throws its {@link CorruptWalException}. Changes nothing. */
+    public static Unapplied survey(Path directory, List<Path> directories, boolean current) throws IOException {
+        OpenFiles readOnly = OpenFiles.withinProcessLimit((path, options) -> FileChannel.open(path));
+        try (WalReplay replay = new WalReplay(directory, directories, current, readOnly)) {
+            return run(new WalReader(WalFile.list(directory)), replay, current, (entry, verdict) -> {});
+        }
     }
 
-    /** Leaves the log directory without a WAL. If this fails, the WAL is kept. */
-    public static void recover(Path directory, OpenFiles openFiles) throws IOException {
+    private static Unapplied run(WalReader reader, WalReplay replay, boolean current, Action action)
+            throws IOException {
+        Set<TopicPartition> partitions = new HashSet<>();
+        Map<Path, Long> firstMissing = new HashMap<>();
+        reader.forEach(entry -> {
+            WalReplay.Verdict verdict = replay.decide(entry);
+            if (verdict instanceof WalReplay.Detach detach) {
+                partitions.add(entry.partition());
+                detach.log()
+                        .filter(log -> current && isShorter(log, entry))
+                        .ifPresent(log -> firstMissing.putIfAbsent(log, entry.firstOffset()));
+            }
+            action.run(entry, verdict);
+        });
+        return new Unapplied(partitions, firstMissing);
+    }
+
+    private static boolean isShorter(Path log, WalReader.Append entry) {
+        return LogFiles.of(log, entry.baseOffset(), LogFiles.RECORDS).toFile().length() < entry.position();
+    }
+
+    /** Returns whether entries were written to the log in this directory, which then needs crash recovery. */
+    public boolean hasReplayedTo(Path log) {
+        return replayedLogs.contains(log);
+    }
+
+    /**
+     * Leaves the log directory without a WAL. If this fails, the WAL is kept.
+     *
+     * @param current whether {@code meta.properties} records that the directory has a WAL
+     */
+    public void recover(Path directory, boolean current) throws IOException {
         List<Path> files = WalFile.list(directory);
         WalReader reader = new WalReader(files);
         List<Path> used = reader.files();
@@ -62,8 +109,8 @@ public final class WalRecovery {
         delete(files.stream().filter(file -> !used.contains(file)).toList());
         if (!used.isEmpty()) {
             LOG.info("Replaying the write-ahead log in {}", directory);
+            replay(directory, reader, current);
         }
-        new WalRecovery(directory, openFiles).replay(reader);
         delete(used); // Oldest first, because an append must not outlive the entry that revokes it.
     }
 
@@ -74,80 +121,83 @@ public final class WalRecovery {
         }
     }
 
-    private void replay(WalReader reader) throws IOException {
-        try {
-            reader.forEach(this::apply);
-            List<SegmentFile> written = openSegments();
-            fsync(written);
-            if (!written.isEmpty()) {
-                LOG.info(
-                        "Replayed {} from the write-ahead log in {} to {}",
-                        Amounts.bytes(replayedBytes),
-                        directory,
-                        Amounts.count(written.size(), "segment"));
+    private void replay(Path directory, WalReader reader, boolean current) throws IOException {
+        Map<SegmentFile, Long> written = new HashMap<>();
+        Map<PartitionId, DetachedEntries> detached = new HashMap<>();
+        try (WalReplay replay = new WalReplay(directory, directories, current, openFiles)) {
+            Unapplied unapplied = run(reader, replay, current, (entry, verdict) -> {
+                if (verdict instanceof WalReplay.Apply apply) {
+                    write(apply.segment(), entry, written);
+                } else if (verdict instanceof WalReplay.Detach) {
+                    PartitionId id =
+                            new PartitionId(entry.topicId(), entry.partition().partition());
+                    if (!detached.containsKey(id)) {
+                        detached.put(id, DetachedEntries.create(setAside, directory, entry));
+                    }
+                    Objects.requireNonNull(detached.get(id)).add(entry);
+                }
+            });
+            ParallelFsync.forEach(detached.values(), DetachedEntries::fsync);
+            for (Map.Entry<Path, Long> log : unapplied.firstMissing().entrySet()) {
+                MissingRecordsMarker.write(log.getKey(), log.getValue());
             }
-        } finally {
-            for (SegmentFile file : openSegments()) {
-                file.release();
+            fsync(written, directory);
+        }
+    }
+
+    /** Replays the entries that earlier startups have set aside, if their segments are back. */
+    public void reattach() throws IOException {
+        for (SetAsideLog log : setAside.all()) {
+            Map<SegmentFile, Long> written = new HashMap<>();
+            AtomicBoolean applied = new AtomicBoolean(true);
+            try (WalReplay replay =
+                    new WalReplay(FileReplacement.directoryOf(log.directory()), directories, false, openFiles)) {
+                boolean read = DetachedEntries.read(log, entry -> {
+                    // An empty first segment may be a stand-in, which the operator will replace with the missing log.
+                    boolean first = entry.baseOffset() == 0 && entry.position() == 0;
+                    if (applied.get()
+                            && replay.decide(entry) instanceof WalReplay.Apply apply
+                            && !(first && apply.segment().file().sizeBytes() == 0)) {
+                        write(apply.segment(), entry, written);
+                    } else {
+                        applied.set(false);
+                    }
+                });
+                fsync(written, log.directory());
+                if (read && applied.get()) {
+                    setAside.erase(
+                            log.directory(),
+                            new DestructionReason.Duplicate(
+                                    written.keySet().iterator().next().path()));
+                }
             }
         }
     }
 
-    private static void fsync(List<SegmentFile> files) throws IOException {
-        int step = Math.max(MIN_PROGRESS_SEGMENTS, files.size() / PROGRESS_STEPS);
+    private static void write(ReplayedSegment segment, WalReader.Append entry, Map<SegmentFile, Long> written)
+            throws IOException {
+        segment.write(entry);
+        written.merge(segment.file(), (long) entry.batches().limit(), Long::sum);
+    }
+
+    private void fsync(Map<SegmentFile, Long> written, Path source) throws IOException {
+        int step = Math.max(MIN_PROGRESS_SEGMENTS, written.size() / PROGRESS_STEPS);
         AtomicInteger done = new AtomicInteger();
-        ParallelFsync.forEach(files, file -> {
+        ParallelFsync.forEach(written.keySet(), file -> {
             file.fsync(false);
             int count = done.incrementAndGet();
             if (count % step == 0) {
-                LOG.info("Fsynced {} of {} replayed segments", count, files.size());
+                LOG.info("Fsynced {} of {} replayed segments", count, written.size());
             }
         });
-    }
-
-    private List<SegmentFile> openSegments() {
-        return segments.values().stream().flatMap(Optional::stream).toList();
-    }
-
-    private void apply(WalReader.Append append) throws IOException {
-        SegmentName name = new SegmentName(append.partition(), append.topicId(), append.baseOffset());
-        Optional<SegmentFile> found = segments.get(name);
-        if (found == null) {
-            found = open(name);
-            segments.put(name, found);
-        }
-        // A file that ends before the entry was shortened outside of the broker. Loading the log reports that loss.
-        if (found.isPresent() && append.position() <= found.get().sizeBytes()) {
-            SegmentFile file = found.get();
-            int sizeBytes = append.batches().remaining();
-            file.rewrite(append.batches(), append.position());
-            file.commitWrite(Math.max(0, append.position() + sizeBytes - file.sizeBytes()));
-            replayedBytes += sizeBytes;
-        }
-    }
-
-    /** The log of a deleted topic still has entries if its disk failed at the deletion. */
-    private Optional<SegmentFile> open(SegmentName name) throws IOException {
-        Path log = directory.resolve(name.partition().toString());
-        if (Files.notExists(log) || belongsToAnotherTopic(log, name.topicId())) {
-            log = directory.resolve(
-                    LogFiles.directoryName(name.partition(), name.topicId().toString(), LogFiles.KEPT_DIRECTORY));
-        }
-        Path file = LogFiles.of(log, name.baseOffset(), LogFiles.RECORDS);
-        if (Files.notExists(file)) {
-            return Optional.empty();
-        }
-        return Optional.of(new SegmentFile(openFiles, file, (int) Math.min(Files.size(file), Integer.MAX_VALUE)));
-    }
-
-    /** The broker revokes entries before it reuses a name, so this is true only if the directory was replaced by hand. */
-    private static boolean belongsToAnotherTopic(Path log, TopicId topicId) throws IOException {
-        try {
-            return !topicId.equals(TopicId.ZERO)
-                    && !PartitionMetadataFile.read(log).orElse(topicId).equals(topicId);
-        } catch (CheckpointFile.MalformedException corrupt) {
-            LOG.warn("Replaying the write-ahead log without checking the topic ID: {}", corrupt.getMessage());
-            return false;
+        written.keySet().forEach(file -> replayedLogs.add(FileReplacement.directoryOf(file.path())));
+        if (!written.isEmpty()) {
+            LOG.info(
+                    "Replayed {} from the write-ahead log in {} to {}",
+                    Amounts.bytes(
+                            written.values().stream().mapToLong(Long::longValue).sum()),
+                    source,
+                    Amounts.count(written.size(), "segment"));
         }
     }
 }

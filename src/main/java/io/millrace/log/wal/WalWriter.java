@@ -9,11 +9,13 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +35,7 @@ final class WalWriter {
     /** The pieces that are due for a writeback, oldest first. Bounded by the size of the WAL. */
     private final Queue<Piece> pieces = new ConcurrentLinkedQueue<>();
     /** The files that have frames, oldest first. Frames are added to the last one. */
-    private final ArrayDeque<WalFile> used = new ArrayDeque<>();
+    private final Deque<WalFile> used = new ConcurrentLinkedDeque<>();
     /** The recycled files, in the order of their generations. */
     private final ArrayDeque<WalFile> spare = new ArrayDeque<>();
     /** The entries in {@link #frame}. */
@@ -180,6 +182,11 @@ final class WalWriter {
         } finally {
             unlock();
         }
+    }
+
+    /** Returns whether a partition has entries, without waiting for a write in progress. */
+    boolean hasEntries(TopicPartition partition) {
+        return used.stream().anyMatch(file -> file.targets().containsKey(partition));
     }
 
     /** Returns the segments of a partition that have entries. Waits for a write in progress. */

@@ -56,6 +56,7 @@ public final class WriteAheadLog {
     private final ReentrantLock maintenanceLock = new ReentrantLock();
     private final AtomicBoolean maintenanceScheduled = new AtomicBoolean();
     private final AtomicBoolean checkpointRequested = new AtomicBoolean();
+    private final AtomicBoolean deletionRequested = new AtomicBoolean();
     private final AtomicInteger missedFlushes = new AtomicInteger();
     private final AtomicBoolean writeScheduled = new AtomicBoolean();
     private volatile long pausedUntilMs;
@@ -134,6 +135,20 @@ public final class WriteAheadLog {
                 maintenanceLock.unlock();
             }
         }
+    }
+
+    boolean hasEntries(TopicPartition partition) {
+        return writer.hasEntries(partition);
+    }
+
+    /** Voids the entries of a deleted log, if the WAL can be written. Otherwise a replay sets them aside, and the metadata decides. */
+    void discard(TopicPartition partition) {
+        writer.revoke(partition);
+    }
+
+    /** Has the next maintenance delete the files. Voided and recycled entries stay readable until then. */
+    public void requestDeletion() {
+        deletionRequested.set(true);
     }
 
     /** Returns once a partition's entries are durable in its segments. Blocks on disk I/O. */
@@ -219,8 +234,9 @@ public final class WriteAheadLog {
         if (writer.isStopped() || (active && DiskSpaceReserve.isLowOnSpace(directory))) {
             checkpointer.deleteAll();
             pause();
-        } else if (checkpointer.hasFileOlderThan(MAX_FILE_AGE_MS)) {
-            checkpointer.deleteAll();
+        } else if (deletionRequested.getAndSet(false) || checkpointer.hasFileOlderThan(MAX_FILE_AGE_MS)) {
+            checkpointer.deleteAll(); // After a failure, the writer is stopped, so the next maintenance tries again.
+
             missedFlushes.set(0);
         }
         if (checkpointRequested.getAndSet(false)) {

@@ -25,11 +25,17 @@ public final class WriteAheadLogs {
         return Collections.unmodifiableCollection(byDirectory.values());
     }
 
-    /** See {@link WriteAheadLog#revoke}. */
+    /** See {@link WriteAheadLog#revoke}. Includes the directories that the log has left, because a replay follows a moved log. */
     public void revoke(Path logDirectory, TopicPartition partition) throws IOException {
-        WriteAheadLog wal = byDirectory.get(logDirectory);
-        if (wal != null) {
-            wal.revoke(partition);
+        for (Map.Entry<Path, WriteAheadLog> wal : byDirectory.entrySet()) {
+            if (wal.getKey().equals(logDirectory) || wal.getValue().hasEntries(partition)) {
+                wal.getValue().revoke(partition);
+            }
         }
+    }
+
+    /** See {@link WriteAheadLog#discard}. */
+    public void discard(TopicPartition partition) {
+        byDirectory.values().stream().filter(wal -> wal.hasEntries(partition)).forEach(wal -> wal.discard(partition));
     }
 }

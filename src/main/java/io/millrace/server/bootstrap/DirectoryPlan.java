@@ -9,6 +9,7 @@ import io.millrace.log.directory.MetaProperties;
 import io.millrace.log.directory.RestoreDirectories;
 import io.millrace.metadata.RegisteredDirectories;
 import io.millrace.metadata.log.FileMetadataLog;
+import io.millrace.metadata.log.MetadataLogOrigin;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,6 +64,7 @@ public record DirectoryPlan(DirectoryContents own, Map<Path, String> foreign, Li
         }
         DirectoryContents own = except(all, foreign.keySet());
         own.requireOwner(nodeId);
+        own.requireNoCopies();
         List<Path> superseded = own.directories().stream()
                 .filter(directory -> directory.hasMetadataLog() && !primary.equals(Optional.of(directory)))
                 .map(DirectoryScan::path)
@@ -74,7 +76,22 @@ public record DirectoryPlan(DirectoryContents own, Map<Path, String> foreign, Li
     public static Optional<DirectoryScan> primaryOf(DirectoryContents contents) {
         return contents.directories().stream()
                 .filter(DirectoryScan::hasMetadataLog)
-                .reduce((first, other) -> other.history().isNewerThan(first.history()) ? other : first);
+                .reduce((first, other) -> isNewer(other, first) ? other : first);
+    }
+
+    /** A copy that was made while the broker ran has the history of its original. */
+    private static boolean isNewer(DirectoryScan one, DirectoryScan other) {
+        return one.history().isNewerThan(other.history())
+                || (!other.history().isNewerThan(one.history()) && isCopy(other) && !isCopy(one));
+    }
+
+    private static boolean isCopy(DirectoryScan directory) {
+        try {
+            return new MetadataLogOrigin(directory.path()).isCopy();
+        } catch (IOException unreadable) {
+            log.warn("Cannot determine whether {} is a copy: {}", directory.path(), unreadable.toString());
+            return true;
+        }
     }
 
     private static Optional<String> mismatch(DirectoryScan directory, MetaProperties own) {
@@ -110,6 +127,9 @@ public record DirectoryPlan(DirectoryContents own, Map<Path, String> foreign, Li
                         config.nodeId()));
         DirectoryContents.requireUnused(plan.superseded);
         for (Path directory : plan.superseded) {
+            // Fails if this version cannot read the metadata, which must leave all files unchanged.
+            FileMetadataLog.read(
+                    primaryOf(plan.own).orElseThrow().path(), config.cluster().isStandalone());
             Path file = directory.resolve(PrimaryLogDirectory.METADATA_LOG);
             Path renamed = file;
             for (int copy = 1; Files.exists(renamed); copy++) {

@@ -125,7 +125,7 @@ final class StartupForecast {
             online.add(directory);
             if (Files.isWritable(path)) {
                 DirectoryContents.requireUnused(List.of(path));
-                directory.requireReadableWal();
+                directory.surveyWal(List.of(path));
             }
             if (directory.identity().isEmpty()) {
                 steps.add("It formats " + path + ".");

@@ -174,6 +174,40 @@ class StandaloneDisksTest {
     }
 
     @Test
+    void doesNotStartWithACopyThatWasMadeDuringItsLastRun() throws IOException {
+        Path copy = copyDuringARun();
+
+        assertThatThrownBy(() -> broker.start(copy, broker.a, broker.b))
+                .hasMessageContainingAll(copy.toString(), broker.a.toString(), "same directory.id");
+
+        assertThat(broker.a.resolve(PrimaryLogDirectory.METADATA_LOG)).exists();
+    }
+
+    @Test
+    void prefersTheOriginalMetadataLogToACopyWithoutDirectoryId() throws IOException {
+        Path copy = copyDuringARun();
+        Files.delete(copy.resolve("meta.properties"));
+
+        broker.start(copy, broker.a, broker.b);
+
+        assertThat(copy.resolve(PrimaryLogDirectory.METADATA_LOG + ".1-stray")).exists();
+        assertThat(broker.a.resolve(PrimaryLogDirectory.METADATA_LOG)).exists();
+    }
+
+    /** Returns a copy of the primary directory with the same history. */
+    private Path copyDuringARun() throws IOException {
+        Path copy = home.resolve("copy");
+        LogFixture.copyTree(broker.a, copy);
+        broker.start();
+        broker.http().createTopic("later", 1);
+        broker.close();
+        Files.write(
+                copy.resolve(PrimaryLogDirectory.HISTORY),
+                Files.readAllBytes(broker.a.resolve(PrimaryLogDirectory.HISTORY)));
+        return copy;
+    }
+
+    @Test
     void raisesAnAlertIfADiskIsAnOlderCopy() throws IOException {
         LogFixture.copyTree(broker.b, unmounted);
         broker.start();
