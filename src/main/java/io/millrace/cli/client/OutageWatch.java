@@ -38,7 +38,7 @@ public final class OutageWatch {
     private static final long QUORUM_POLL_MS = 250;
 
     /** A broker fails a change after this long without a quorum, whatever the request's timeout. */
-    private static final long BROKER_QUORUM_WAIT_MS = 30_000;
+    private static final long BROKER_QUORUM_WAIT_MS = 15_000;
 
     private final Time time = Time.SYSTEM;
     private final ClientOptions client;
