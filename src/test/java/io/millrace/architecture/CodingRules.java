@@ -32,6 +32,7 @@ final class CodingRules {
             "coordinator.group.service.GroupMonitor",
             "coordinator.group.service.RaisedAlerts",
             "coordinator.runtime.LoadedShard",
+            "coordinator.transaction.restore.DeletionTimes",
             "coordinator.transaction.service.BlockProducerIds",
             "feature.balancer.runtime.Balancer",
             "feature.balancer.runtime.RecentMoves",

@@ -24,12 +24,15 @@ import java.util.concurrent.ConcurrentHashMap;
  * <p>Thread-safe because the map is concurrent. Bounded by the restorable and the restored topics.
  */
 public final class DeletionTimes implements ImageListener {
+    private static final long MAX_CLOCK_STEP_MS = 1_000;
+
     private final Clock clock;
     private final long startedMs;
     private final Map<TopicId, Deletion> deletions = new ConcurrentHashMap<>();
 
     /** @param coordinators the transaction state topic before the deletion; empty if the time proves nothing about earlier transactions */
-    private record Deletion(long version, long seenMs, Optional<TopicRegistration> coordinators) {}
+    private record Deletion(
+            long version, long seenMs, long seenMonotonicMs, Optional<TopicRegistration> coordinators) {}
 
     public DeletionTimes(Clock clock) {
         this.clock = clock;
@@ -55,6 +58,7 @@ public final class DeletionTimes implements ImageListener {
                         new Deletion(
                                 deleted.deletedVersion(),
                                 clock.nowMs(),
+                                clock.monotonicMs(),
                                 previous.topic(InternalTopics.TRANSACTION_STATE).filter(topic -> first)));
             }
         }
@@ -63,7 +67,7 @@ public final class DeletionTimes implements ImageListener {
 
     /** Places the start of a transaction that this broker coordinates. */
     Began began(ClusterImage image, TopicId topicId, int partition, String transactionalId, long transactionStartedMs) {
-        Deletion deletion = deletions.getOrDefault(topicId, new Deletion(0, startedMs, Optional.empty()));
+        Deletion deletion = deletions.getOrDefault(topicId, new Deletion(0, startedMs, 0, Optional.empty()));
         if (transactionStartedMs > deletion.seenMs()) {
             return Began.AFTER_DELETION;
         }
@@ -75,7 +79,9 @@ public final class DeletionTimes implements ImageListener {
                 .flatMap(topic -> topic.partition(partition))
                 .filter(restored -> restored.uncleanEpoch() <= image.deletions().epochBeforeRestore(topicId, partition))
                 .isPresent();
-        return sameCoordinator && complete && transactionStartedMs < deletion.seenMs()
+        boolean clockWentBack = clock.monotonicMs() - deletion.seenMonotonicMs()
+                > clock.nowMs() - deletion.seenMs() + MAX_CLOCK_STEP_MS;
+        return sameCoordinator && complete && !clockWentBack && transactionStartedMs < deletion.seenMs()
                 ? Began.BEFORE_DELETION
                 : Began.UNCERTAIN;
     }

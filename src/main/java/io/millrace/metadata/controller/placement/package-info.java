@@ -1,5 +1,5 @@
 /**
- * Replica placement: for new partitions, for draining a broker, and for rebalancing. Pure. May use common, metadata and
+ * Replica placement: for new partitions, for draining a broker, and for rebalancing. Pure. May use common, security.access, metadata and
  * metadata.controller.replica.
  */
 @NullMarked
