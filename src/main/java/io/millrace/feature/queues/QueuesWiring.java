@@ -16,12 +16,14 @@ import io.millrace.feature.FeatureContext;
 import io.millrace.feature.HttpContext;
 import io.millrace.feature.queues.coordinator.ShareEventCodec;
 import io.millrace.feature.queues.http.dlq.DeadLetterRoutes;
+import io.millrace.feature.queues.http.queue.QueueCountsResource;
 import io.millrace.feature.queues.http.queue.QueueResource;
 import io.millrace.feature.queues.http.share.ReadOnlyShareService;
 import io.millrace.feature.queues.http.share.RoutedShares;
 import io.millrace.feature.queues.http.share.ShareGroupResource;
 import io.millrace.feature.queues.http.share.ShareHub;
 import io.millrace.feature.queues.kafka.ShareApis;
+import io.millrace.feature.queues.partition.LeaderCounts;
 import io.millrace.feature.queues.partition.ShareService;
 import io.millrace.feature.queues.state.ShareOffsets;
 import io.millrace.feature.queues.state.ShareStateLifecycleHandler;
@@ -129,6 +131,12 @@ final class QueuesWiring implements BrokerFeature {
                                 timeoutMs -> new PollDeadline(broker.vertx(), broker.clock(), timeoutMs),
                                 snapshots));
         new QueueResource(broker.vertx(), broker.clock(), http, routed, codec, shares::configOf).addTo(routes);
+        new QueueCountsResource(
+                        broker.clock(),
+                        cluster,
+                        new LeaderCounts(http.peers(), cluster),
+                        http.services().logViews())
+                .addTo(routes);
         new ShareGroupResource(
                         shares,
                         started().offsets(),

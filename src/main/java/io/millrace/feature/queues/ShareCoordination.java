@@ -14,17 +14,20 @@ import io.millrace.coordinator.runtime.Effects;
 import io.millrace.feature.BrokerContext;
 import io.millrace.feature.BrokerServices;
 import io.millrace.feature.ShardHosts;
+import io.millrace.feature.queues.coordinator.DelayPages;
 import io.millrace.feature.queues.coordinator.ShareCoordinator;
 import io.millrace.feature.queues.coordinator.ShareEvent;
 import io.millrace.feature.queues.coordinator.ShareEventCodec;
 import io.millrace.feature.queues.coordinator.ShareKey;
 import io.millrace.feature.queues.partition.BlockingRecords;
+import io.millrace.feature.queues.partition.LeaderCounts;
 import io.millrace.feature.queues.partition.ShareService;
 import io.millrace.feature.queues.partition.ShareServices;
 import io.millrace.feature.queues.partition.ShareSettings;
 import io.millrace.feature.queues.state.RoutedShareStates;
 import io.millrace.feature.queues.state.ShareStateStore;
 import io.millrace.feature.queues.state.ShareStateTrimmer;
+import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.runtime.ImageListener;
@@ -42,6 +45,8 @@ final class ShareCoordination {
     /** Few enough to load within a second when a broker takes over a state partition. */
     private static final long MAX_STATE_RECORDS = 100_000;
 
+    private static final String DELAYS_FILE = "millrace.delays";
+
     private final Vertx vertx;
     private final Clock clock;
     private final BrokerConfig broker;
@@ -49,12 +54,15 @@ final class ShareCoordination {
     private final ClusterView cluster;
     private final ShareSettings settings;
     private final CoordinatorHeap heap;
+    private final DelayPages delayPages;
     private final CoordinatorHosting<ShareEvent> hosting;
 
     /** Set before the first client request is accepted. */
     private volatile @Nullable ShareStateStore states;
 
     private volatile @Nullable BlockingRecords blockingRecords;
+
+    private volatile @Nullable LeaderCounts leaderCounts;
 
     ShareCoordination(BrokerContext node, ShardHosts hosts, ClusterView cluster) {
         this.vertx = node.vertx();
@@ -65,10 +73,13 @@ final class ShareCoordination {
         this.settings = new ShareSettings(broker);
         this.heap = new CoordinatorHeap(
                 node.heap().account(HeapUse.SHARES), ShareCoordinator.RESERVED_PERCENT, node.clock());
+        this.delayPages = new DelayPages(broker.primaryLogDir().resolve(DELAYS_FILE));
+        node.steps().done("the index of delayed records", delayPages::close);
         int updates = config.updatesPerSnapshot();
         CoordinatorKind<ShareEvent> kind = new CoordinatorKind<>(
                 InternalTopics.SHARE_GROUP_STATE,
-                () -> new ShareCoordinator(updates, heap),
+                () -> new ShareCoordinator(
+                        updates, heap, delayPages, () -> cluster.supports(ChangeKind.PAGED_SHARE_DELAYS)),
                 new ShareEventCodec(),
                 Effects.NONE,
                 config.writeTimeoutMs(),
@@ -109,6 +120,11 @@ final class ShareCoordination {
                 : Future.succeededFuture(Optional.empty());
     }
 
+    Future<Optional<String>> bound(ShareKey key) {
+        LeaderCounts counts = leaderCounts;
+        return counts == null ? Future.succeededFuture(Optional.empty()) : counts.bound(key);
+    }
+
     /** Starts serving share consumers. */
     ShareService serve(BrokerServices core, HostedPartitions hosted, DeadLetterServices deadLetters) {
         PeerCalls peers = core.peers();
@@ -134,14 +150,18 @@ final class ShareCoordination {
                 deadLetters.deliveryLimits(),
                 deadLetters.acknowledgements(),
                 heap,
+                delayPages,
                 vertx.createSharedWorkerExecutor("millrace-share-keys", broker.networkInstances()));
         new ShareStateTrimmer(hosting.directory(), offsets, MAX_STATE_RECORDS).start(vertx);
         BlockingRecords records = new BlockingRecords(peers, cluster);
+        LeaderCounts counts = new LeaderCounts(peers, cluster);
         ShareService shares = TimedWait.await(
                 "the share group request handlers to start",
                 ShareService.start(services, broker.networkInstances(), config.maxSessions())
-                        .compose(started -> records.serve(started).map(started)));
+                        .compose(started -> Future.all(records.serve(started), counts.serve(started))
+                                .map(started)));
         blockingRecords = records;
+        leaderCounts = counts;
         return shares;
     }
 }

@@ -26,17 +26,22 @@ final class StoredShareProgress implements ShareProgress {
         }
         ShareKey key = new ShareKey(groupId, topicId, partition);
         Future<Optional<BlockingRecord>> blocking = coordination.blockingRecord(key);
+        Future<Optional<String>> bound = coordination.bound(key);
         return coordination
                 .states()
                 .send(new ShareCommand.Read(key, ShareCommand.ANY_EPOCH))
-                .compose(outcome -> blocking.map(
-                        record -> outcome.fold(state -> startOffset(state, record), StoredShareProgress::missing)));
+                .compose(outcome -> Future.all(blocking, bound)
+                        .map(done -> outcome.fold(
+                                state -> startOffset(state, blocking.result(), bound.result()),
+                                StoredShareProgress::missing)));
     }
 
-    private static StartOffset startOffset(ShareState state, Optional<BlockingRecord> blocking) {
+    private static StartOffset startOffset(
+            ShareState state, Optional<BlockingRecord> blocking, Optional<String> bound) {
         return state.startOffset() == ShareState.UNSET
                 ? StartOffset.Missing.NOT_STARTED
-                : new StartOffset.Shared(state.startOffset(), Math.max(0, state.settledCount()), blocking);
+                : new StartOffset.Shared(
+                        state.startOffset(), Math.max(0, state.settledCount()), state.delayedCount(), blocking, bound);
     }
 
     /**

@@ -105,6 +105,7 @@ final class FeatureChangeCodec {
                     DELETION_PROTECTION,
                     APPLICATION_API,
                     FINALIZED_UPGRADES,
+                    PAGED_SHARE_DELAYS,
                     RETENTION_HOLDS,
                     SCHEDULE_PARTITIONING,
                     SHARE_ORDERING,

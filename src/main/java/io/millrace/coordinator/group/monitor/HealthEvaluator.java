@@ -55,7 +55,7 @@ final class HealthEvaluator {
         return group.withHealth(false, partition -> {
             long waitingMs = Math.min(
                     partition.lagMs().orElse(0L), partition.sinceCommitMs().orElse(NEVER));
-            Health health = partition.isLagKnown() && partition.lag().orElse(0L) == 0
+            Health health = partition.isLagKnown() && partition.dueLag() == 0
                     ? Health.KEEPING_UP
                     : group.view().members().isEmpty() && waitingMs > rules.stalledMs()
                             ? Health.of(HealthStatus.STOPPED, waitingMs)
@@ -140,7 +140,7 @@ final class HealthEvaluator {
         for (PartitionLag partition : assigned) {
             PartitionProgress progress = progress(partition);
             advancedMs = Math.max(advancedMs, progress.backlogAdvancedMs());
-            lag += partition.lag().orElse(0L);
+            lag += partition.dueLag();
             advance += progress.advance();
             behind |= progress.isBehind() && !isOverdue(progress);
         }
@@ -214,7 +214,7 @@ final class HealthEvaluator {
         if (!partition.isLagKnown()) {
             return Health.UNKNOWN;
         }
-        if (partition.lag().orElse(0L) == 0 || (progress.advance() > 0 && !progress.hasBacklog())) {
+        if (partition.dueLag() == 0 || (progress.advance() > 0 && !progress.hasBacklog())) {
             return Health.KEEPING_UP;
         }
         if ((isConsumingBacklog(progress) || busy) && trend.status() != HealthStatus.UNKNOWN) {

@@ -17,7 +17,13 @@ public final class HealthMessages {
 
     /** Explains the group's status. Only the partitions in {@code group} are named. */
     public static String explain(GroupLag group) {
-        return explain(group, group.health().status());
+        HealthStatus status = group.health().status();
+        String message = explain(group, status);
+        return message
+                + bound(group.partitions())
+                        .filter(bound -> !message.contains(bound))
+                        .map(bound -> " " + bound)
+                        .orElse("");
     }
 
     /** Explains a status that the group {@linkplain GroupLag#has has}. */
@@ -31,7 +37,8 @@ public final class HealthMessages {
             case KEEPING_UP ->
                 subject
                         + (group.view().members().isEmpty() && group.lag() == 0 ? " has no lag." : " is keeping up.")
-                        + heldBack(affected);
+                        + heldBack(affected)
+                        + delayed(affected);
             case UNKNOWN -> "The health of group " + group.groupId() + " is unknown. " + unknownCause(affected);
             case CATCHING_UP ->
                 subject + " is catching up: its lag is " + lag(affected) + ", with about "
@@ -39,7 +46,9 @@ public final class HealthMessages {
             case FALLING_BEHIND ->
                 subject + " is falling behind in " + names(affected) + ": its lag of " + lag(affected)
                         + " is not shrinking. "
-                        + blockingKey(group, affected).orElse("Add consumers or speed up processing.");
+                        + blockingKey(group, affected)
+                                .or(() -> bound(affected))
+                                .orElse("Add consumers or speed up processing.");
             case STOPPED -> subject + " is stopped. " + stopped(group, affected);
             case STALLED ->
                 subject + " is stalled" + (group.rebalanceBlocked() ? blocked(group) : stalled(group, affected));
@@ -55,6 +64,17 @@ public final class HealthMessages {
         return held.isEmpty()
                 ? ""
                 : " Open transactions hold back " + Amounts.count(records, "record") + " in " + names(held) + ".";
+    }
+
+    private static String delayed(List<PartitionLag> partitions) {
+        long records = partitions.stream().mapToLong(PartitionLag::delayed).sum();
+        return records == 0 ? "" : " Its lag includes " + Amounts.count(records, "delayed record") + ".";
+    }
+
+    private static Optional<String> bound(List<PartitionLag> partitions) {
+        return partitions.stream()
+                .flatMap(partition -> partition.bound().stream())
+                .findFirst();
     }
 
     private static String unknownCause(List<PartitionLag> affected) {
@@ -93,7 +113,7 @@ public final class HealthMessages {
                 + ": the lag is " + lag(affected) + ", without progress for "
                 + Amounts.duration(first.health().waitingMs())
                 + " (group.alert.stalled.ms). "
-                + blockingKey(group, affected).orElseGet(() -> stallAdvice(group, first));
+                + blockingKey(group, affected).or(() -> bound(affected)).orElseGet(() -> stallAdvice(group, first));
     }
 
     /** Names the record but not its key, which requires READ on the topic. */

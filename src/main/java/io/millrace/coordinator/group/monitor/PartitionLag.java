@@ -98,6 +98,19 @@ public record PartitionLag(
                 : Optional.empty();
     }
 
+    /** Returns the part of the lag that a consumer could process now, or 0 if the lag is unknown. */
+    long dueLag() {
+        return Math.max(0, lag.orElse(0L) - delayed());
+    }
+
+    long delayed() {
+        return start.orElse(null) instanceof StartOffset.Shared shared ? shared.delayed() : 0;
+    }
+
+    Optional<String> bound() {
+        return start.orElse(null) instanceof StartOffset.Shared shared ? shared.bound() : Optional.empty();
+    }
+
     /** Returns a number that grows by one with each consumed record. */
     long consumed() {
         return from().orElse(0L) + completed(start);

@@ -20,6 +20,7 @@ final class PartitionProgress {
 
     private final RetentionForecast forecast = new RetentionForecast();
     private long consumed = -1;
+    private long delayed;
     private long firstEndOffset;
     private boolean assumed;
     private long advance;
@@ -46,7 +47,10 @@ final class PartitionProgress {
         advance = 0;
         if (partition.lag().isPresent()) {
             observeOffsets(
-                    partition, maybeSkipped, partition.log().orElseThrow().lastStableOffset(), nowMs);
+                    partition,
+                    maybeSkipped,
+                    partition.log().orElseThrow().lastStableOffset() - partition.delayed(),
+                    nowMs);
         }
     }
 
@@ -67,12 +71,16 @@ final class PartitionProgress {
             advancesBehind = endOffsets[0] - next > COMMIT_TOLERANCE * advance ? Math.min(2, advancesBehind + 1) : 0;
             waitingSinceMs = NEVER;
         }
+        if (partition.delayed() > delayed) {
+            waitingSinceMs = NEVER; // Only a consumer that is working delays records.
+        }
+        delayed = partition.delayed();
         consumed = next;
         System.arraycopy(endOffsets, 0, endOffsets, 1, BACKLOG_CHECKS - 1);
         endOffsets[0] = end;
         // A consumer that started at the end has nothing to commit until a record arrives.
         assumed = maybeSkipped && end == firstEndOffset;
-        if (partition.lag().orElse(0L) == 0 || assumed) {
+        if (partition.dueLag() == 0 || assumed) {
             waitingSinceMs = NEVER;
             advancesBehind = 0;
         } else {

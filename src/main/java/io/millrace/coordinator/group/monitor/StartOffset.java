@@ -6,10 +6,17 @@ import java.util.Optional;
 /** Where a group's unconsumed records begin in a partition for which the group coordinator has no committed offset. Immutable. */
 public sealed interface StartOffset {
 
-    /** A share-partition start offset, and the number of later records whose delivery is complete. */
-    record Shared(long offset, long completed, Optional<BlockingRecord> blocking) implements StartOffset {
+    /**
+     * A share-partition start offset.
+     *
+     * @param completed the later records whose delivery is complete
+     * @param delayed the later records that were released with a delay that has not ended
+     * @param bound a message that names the bound of the broker that holds back records, if one does
+     */
+    record Shared(long offset, long completed, long delayed, Optional<BlockingRecord> blocking, Optional<String> bound)
+            implements StartOffset {
         public Shared(long offset, long completed) {
-            this(offset, completed, Optional.empty());
+            this(offset, completed, 0, Optional.empty(), Optional.empty());
         }
     }
 

@@ -24,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -89,6 +90,15 @@ public final class LogViews {
             views.forEach((position, view) -> ends.put(position.partition(), view.highWatermark()));
             return ends;
         });
+    }
+
+    /** Returns the state of each log at an offset. A partition is missing if its leader did not respond. */
+    public Future<Map<TopicPartition, LogView>> viewsAt(Map<TopicPartition, Long> offsets) {
+        return viewsAt(offsets.entrySet().stream()
+                        .map(offset -> new LogViewMessages.PartitionOffset(offset.getKey(), offset.getValue()))
+                        .toList())
+                .map(views -> views.entrySet().stream()
+                        .collect(Collectors.toMap(view -> view.getKey().partition(), Map.Entry::getValue)));
     }
 
     boolean exists(TopicPartition partition) {

@@ -15,6 +15,27 @@ public record Acknowledgement(long first, long last, AcknowledgeType type, long 
     /** The longest backoff that a consumer may request. */
     public static final long MAX_BACKOFF_MS = 24 * 3_600_000L;
 
+    /** This and lower backoffs mark unsent records. A leader of an earlier version reads them as a plain release. */
+    private static final long UNSENT = -2;
+
+    /** Returns records that the broker has acquired but not sent. That does not count as a delivery. */
+    public static Acknowledgement unsent(long first, long last) {
+        return unsent(first, last, 0);
+    }
+
+    /** Like {@link #unsent(long, long)}, but the records become available only after a delay. */
+    public static Acknowledgement unsent(long first, long last, long delayMs) {
+        return new Acknowledgement(first, last, AcknowledgeType.RELEASE, UNSENT - delayMs, "");
+    }
+
+    public boolean isUnsent() {
+        return backoffMs <= UNSENT;
+    }
+
+    long unsentDelayMs() {
+        return UNSENT - backoffMs;
+    }
+
     /** Creates an acknowledgment with only the fields that Kafka's protocol has. */
     public Acknowledgement(long first, long last, AcknowledgeType type) {
         this(first, last, type, AS_CONFIGURED, "");

@@ -11,6 +11,9 @@ package io.millrace.feature.queues.coordinator;
 record Delivery(RecordState state, int count, String memberId, long untilMs, long rangeSize) {
     static final Delivery NEVER = completed(RecordState.AVAILABLE, 0);
 
+    /** The one state in which consumers leave records, whatever became of them, so that neighbors merge into one run. */
+    static final Delivery COMPLETED = completed(RecordState.ACKNOWLEDGED, 1);
+
     static Delivery completed(RecordState state, int count) {
         return new Delivery(state, count, "", 0, 0);
     }

@@ -24,7 +24,6 @@ public final class KeyOrdering {
     private static final int MAX_RECORDS_PER_FETCH = 100;
 
     private static final int MAX_REPORTED_KEYS = 10;
-    private static final Delivery COMPLETED = Delivery.completed(RecordState.ARCHIVED, 0);
 
     private final SharePartition partition;
     private final ShareRecords records;
@@ -66,7 +65,7 @@ public final class KeyOrdering {
     }
 
     void onDeleted(long first, long last) {
-        onChange(first, last, COMPLETED);
+        onChange(first, last, Delivery.COMPLETED);
     }
 
     void onTruncated(long logEndOffset) {
@@ -102,23 +101,23 @@ public final class KeyOrdering {
         return records.persistedWrite() < awaitedWrite ? 0 : partition.limits().maxLocks() - records.lockCount();
     }
 
-    /** The run limit stops only new offsets, because completing the others is what reduces the number of runs. */
-    private boolean isFull(int lookAheadLimit) {
+    /** Returns whether the look-ahead is full. The run limit stops only new offsets, because completing the others is what reduces the number of runs. */
+    public boolean isFull(int lookAheadLimit) {
         return index.size() >= lookAheadLimit || (partition.isFull() && skipCompleted() >= records.endOffset());
     }
 
     private long skipCompleted() {
         scannedOffset = Math.max(scannedOffset, records.startOffset());
         while (deliveryAt(scannedOffset).state().isTerminal()) {
-            scannedOffset = records.runs().at(scannedOffset).orElseThrow().last() + 1;
+            scannedOffset = records.at(scannedOffset).orElseThrow().last() + 1;
         }
         return scannedOffset;
     }
 
     private Delivery deliveryAt(long offset) {
         return offset < records.startOffset()
-                ? COMPLETED
-                : records.runs().at(offset).map(Run::value).orElse(Delivery.NEVER);
+                ? Delivery.COMPLETED
+                : records.at(offset).map(Run::value).orElse(Delivery.NEVER);
     }
 
     /**

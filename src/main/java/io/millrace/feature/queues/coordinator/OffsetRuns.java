@@ -26,7 +26,7 @@ final class OffsetRuns<V> {
             return last - first + 1;
         }
 
-        private Run<V> within(long from, long to) {
+        Run<V> within(long from, long to) {
             return first >= from && last <= to ? this : new Run<>(Math.max(first, from), Math.min(last, to), value);
         }
     }

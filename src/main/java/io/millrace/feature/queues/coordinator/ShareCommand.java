@@ -2,6 +2,7 @@ package io.millrace.feature.queues.coordinator;
 
 import io.millrace.coordinator.Command;
 import java.util.List;
+import java.util.Optional;
 
 /** A request on the persisted state of one share partition. The response is the resulting state. Immutable. */
 public sealed interface ShareCommand extends Command<ShareState> {
@@ -25,17 +26,35 @@ public sealed interface ShareCommand extends Command<ShareState> {
     /** Reads the whole state. A leader passes its epoch to fence writes from earlier leaders. */
     record Read(ShareKey key, int leaderEpoch) implements ShareCommand {}
 
-    /** Persists state changes, in the order in which they happened. */
+    /** Reads the next delayed runs, from the {@linkplain ShareState#unlistedOffset offset} that the previous read returned. */
+    record ReadDelays(ShareKey key, long fromOffset) implements ShareCommand {}
+
+    /**
+     * Persists state changes, in the order in which they happened.
+     *
+     * @param totals empty to keep the stored ones
+     */
     record Write(
             ShareKey key,
             int stateEpoch,
             int leaderEpoch,
             long startOffset,
             long completedCount,
-            List<StoredRun> changes)
+            List<StoredRun> changes,
+            Optional<ShareTotals> totals)
             implements ShareCommand {
         public Write {
             changes = List.copyOf(changes);
+        }
+
+        public Write(
+                ShareKey key,
+                int stateEpoch,
+                int leaderEpoch,
+                long startOffset,
+                long completedCount,
+                List<StoredRun> changes) {
+            this(key, stateEpoch, leaderEpoch, startOffset, completedCount, changes, Optional.empty());
         }
     }
 

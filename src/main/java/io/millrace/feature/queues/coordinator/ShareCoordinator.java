@@ -1,7 +1,9 @@
 package io.millrace.feature.queues.coordinator;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.millrace.common.Invariants;
 import io.millrace.common.OperationError.Reason;
+import io.millrace.common.file.Pages;
 import io.millrace.coordinator.Command;
 import io.millrace.coordinator.Coordinator;
 import io.millrace.coordinator.CoordinatorHeap;
@@ -14,8 +16,8 @@ import io.millrace.coordinator.TimerKey;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * The share coordinator for one partition of {@code __share_group_state}. Persists the delivery state of share groups,
@@ -30,7 +32,12 @@ public final class ShareCoordinator implements Coordinator<ShareEvent> {
 
     private static final int RUN_BYTES = 120;
 
+    /** The delayed runs that a snapshot lists, so that its cost does not depend on their number. */
+    private static final int LISTED_DELAYS = 1_000;
+
     private final int updatesPerSnapshot;
+    private final Pages pages;
+    private final BooleanSupplier mayOmitDelays;
     private final HeapShare heap;
     private long heapBytes;
     private final Map<ShareKey, StoredShare> shares = new LinkedHashMap<>();
@@ -39,8 +46,13 @@ public final class ShareCoordinator implements Coordinator<ShareEvent> {
      * Creates an empty state machine.
      *
      * @param updatesPerSnapshot the number of update records between two snapshots of a partition
+     * @param mayOmitDelays whether snapshots may leave out delays. Earlier versions would redeliver completed records after such a
+     *     snapshot
      */
-    public ShareCoordinator(int updatesPerSnapshot, CoordinatorHeap nodeHeap) {
+    public ShareCoordinator(
+            int updatesPerSnapshot, CoordinatorHeap nodeHeap, Pages pages, BooleanSupplier mayOmitDelays) {
+        this.pages = pages;
+        this.mayOmitDelays = mayOmitDelays;
         this.heap = nodeHeap.open();
         this.updatesPerSnapshot = updatesPerSnapshot;
     }
@@ -60,6 +72,9 @@ public final class ShareCoordinator implements Coordinator<ShareEvent> {
             initialize(initialize, to, decisionBuilder);
         } else if (command instanceof ShareCommand.Read read) {
             read(read, to, decisionBuilder);
+        } else if (command instanceof ShareCommand.ReadDelays read) {
+            admit(read.key(), ShareCommand.ANY_EPOCH, ShareCommand.ANY_EPOCH, to, decisionBuilder)
+                    .ifPresent(share -> decisionBuilder.respond(to, share.delaysFrom(read.fromOffset())));
         } else if (command instanceof ShareCommand.Write write) {
             write(write, to, decisionBuilder);
         } else if (command instanceof ShareCommand.Delete delete) {
@@ -78,8 +93,7 @@ public final class ShareCoordinator implements Coordinator<ShareEvent> {
         }
         if (known.isPresent()
                 && (command.startOffset() == ShareState.UNSET || command.stateEpoch() == ShareCommand.ANY_EPOCH)) {
-            decisionBuilder.respond(
-                    to, known.get().state().withoutRuns()); // A duplicate request; keep the progress made since.
+            decisionBuilder.respond(to, known.get().summary()); // A duplicate request; keep the progress made since.
             return;
         }
         if (known.isEmpty() && !heap.admits(CoordinatorHeap.Growth.NEW, heapBytes(command.key(), 0))) {
@@ -103,7 +117,7 @@ public final class ShareCoordinator implements Coordinator<ShareEvent> {
         Optional<StoredShare> share =
                 admit(command.key(), command.leaderEpoch(), ShareCommand.ANY_EPOCH, to, decisionBuilder);
         share.ifPresent(known -> {
-            ShareState state = known.state();
+            ShareState state = known.state(listedDelays(), known.delayedCount(decisionBuilder.nowMs()));
             if (command.leaderEpoch() > known.leaderEpoch()) {
                 decisionBuilder.emit(new ShareEvent.Update(
                         command.key(),
@@ -127,37 +141,61 @@ public final class ShareCoordinator implements Coordinator<ShareEvent> {
                             command.leaderEpoch(),
                             command.startOffset(),
                             command.completedCount(),
-                            command.changes()));
+                            command.changes(),
+                            command.totals()));
                     if (share.updatesSinceSnapshot() >= updatesPerSnapshot) {
-                        snapshot(command.key(), decisionBuilder);
+                        snapshot(command.key(), share, decisionBuilder);
                     }
-                    decisionBuilder.respond(to, share.state().withoutRuns());
+                    decisionBuilder.respond(to, share.summary());
                 });
     }
 
     private Decision<ShareEvent> write(Checkpoint checkpoint, ReplyToken<Checkpoint.Reply> to, long nowMs) {
         DecisionBuilder<ShareEvent> decisionBuilder = new DecisionBuilder<>(nowMs, this::apply);
         List<ShareKey> due = shares.entrySet().stream()
-                .takeWhile(share -> share.getValue().checkpoint() != checkpoint.round())
+                .takeWhile(share -> !share.getValue().isWrittenIn(checkpoint.round()))
                 .limit(checkpoint.limit() + 1L)
                 .map(Map.Entry::getKey)
                 .toList();
-        due.stream().limit(checkpoint.limit()).forEach(key -> {
-            snapshot(key, decisionBuilder);
+        boolean more = due.size() > checkpoint.limit();
+        for (ShareKey key : due.subList(0, Math.min(due.size(), checkpoint.limit()))) {
+            StoredShare share = find(key).orElseThrow();
+            share.writtenIn(
+                    checkpoint.round(),
+                    share.isBegunIn(checkpoint.round())
+                            ? rewriteDelays(key, share, decisionBuilder)
+                            : snapshot(key, share, decisionBuilder));
+            if (!share.isWrittenIn(checkpoint.round())) {
+                more = true;
+                break;
+            }
             // Moved to the end, so that the next slice does not scan what is written.
-            StoredShare written = Objects.requireNonNull(shares.remove(key));
-            written.writtenIn(checkpoint.round());
-            shares.put(key, written);
-        });
-        decisionBuilder.respond(to, new Checkpoint.Reply(due.size() > checkpoint.limit()));
+            shares.remove(key);
+            shares.put(key, share);
+        }
+        decisionBuilder.respond(to, new Checkpoint.Reply(more));
         return decisionBuilder.build();
     }
 
-    /** Writes the full state of a partition, so that its earlier records are no longer needed. */
-    private void snapshot(ShareKey key, DecisionBuilder<ShareEvent> decisionBuilder) {
-        find(key)
-                .ifPresent(share -> decisionBuilder.emit(new ShareEvent.Snapshot(
-                        key, share.snapshotNumber() + 1, share.state(), share.createdMs(), decisionBuilder.nowMs())));
+    /** Writes the state of a partition. Returns the offset from which its delays are still only in earlier records. */
+    @CanIgnoreReturnValue
+    private long snapshot(ShareKey key, StoredShare share, DecisionBuilder<ShareEvent> decisionBuilder) {
+        ShareState state = share.state(listedDelays(), 0);
+        decisionBuilder.emit(new ShareEvent.Snapshot(
+                key, share.snapshotNumber() + 1, state, share.createdMs(), decisionBuilder.nowMs()));
+        return state.unlistedOffset();
+    }
+
+    /** Repeats the next delays in an update that changes nothing. Returns the offset at which to continue. */
+    private static long rewriteDelays(ShareKey key, StoredShare share, DecisionBuilder<ShareEvent> decisionBuilder) {
+        ShareState page = share.delaysFrom(share.checkpointOffset());
+        decisionBuilder.emit(new ShareEvent.Update(
+                key, share.snapshotNumber(), page.leaderEpoch(), page.startOffset(), page.settledCount(), page.runs()));
+        return page.unlistedOffset();
+    }
+
+    private int listedDelays() {
+        return mayOmitDelays.getAsBoolean() ? LISTED_DELAYS : Integer.MAX_VALUE;
     }
 
     private void delete(
@@ -215,12 +253,13 @@ public final class ShareCoordinator implements Coordinator<ShareEvent> {
     public void apply(ShareEvent event) {
         heapBytes -= heapBytes(event.key());
         if (event instanceof ShareEvent.Snapshot snapshot) {
-            shares.put(snapshot.key(), new StoredShare(snapshot));
+            shares.computeIfAbsent(snapshot.key(), key -> new StoredShare(pages))
+                    .reset(snapshot);
         } else if (event instanceof ShareEvent.Update update) {
             // An update without a preceding snapshot is a leftover from a log whose beginning was deleted.
             find(update.key()).ifPresent(share -> share.update(update));
         } else {
-            shares.remove(event.key());
+            Optional.ofNullable(shares.remove(event.key())).ifPresent(StoredShare::close);
         }
         heapBytes += heapBytes(event.key());
         heap.resize(heapBytes);
@@ -228,7 +267,7 @@ public final class ShareCoordinator implements Coordinator<ShareEvent> {
 
     private long heapBytes(ShareKey key) {
         StoredShare share = shares.get(key);
-        return share == null ? 0 : heapBytes(key, share.runCount());
+        return share == null ? 0 : heapBytes(key, share.runCount()) + share.delayHeapBytes();
     }
 
     private static long heapBytes(ShareKey key, int runs) {
@@ -238,6 +277,7 @@ public final class ShareCoordinator implements Coordinator<ShareEvent> {
     @Override
     public void onUnloaded() {
         heap.release();
+        shares.values().forEach(StoredShare::close);
     }
 
     @Override

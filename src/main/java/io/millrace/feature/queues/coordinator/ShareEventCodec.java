@@ -6,6 +6,7 @@ import io.millrace.coordinator.EventCodec;
 import io.millrace.coordinator.RecordReader;
 import io.millrace.coordinator.RecordWriter;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -20,12 +21,23 @@ import org.jspecify.annotations.Nullable;
  *    run       first, last offset int64 · state int8 · deliveries int16
  * </pre>
  *
- * <p>Stateless.
+ * <p>Millrace adds tagged fields, which Kafka and earlier versions skip. They then deliver delayed records at once, and the records
+ * from the unlisted offset on again, so they lose none. Stateless.
+ *
+ * <pre>
+ *  run               tag 10000  due time int64
+ *  snapshot, update  tag 10000  done, failed int64
+ *  snapshot          tag 10001  unlisted offset int64 · the runs from that offset on
+ * </pre>
  */
 public final class ShareEventCodec implements EventCodec<ShareEvent> {
     private static final int SNAPSHOT = 0;
     private static final int UPDATE = 1;
     private static final int VERSION = 0;
+    private static final int COMPLETED_TAG = 0;
+    private static final int DUE_TAG = 10_000;
+    private static final int TOTALS_TAG = 10_000;
+    private static final int UNLISTED_TAG = 10_001;
 
     @Override
     public EncodedEvent encode(ShareEvent event) {
@@ -38,14 +50,32 @@ public final class ShareEventCodec implements EventCodec<ShareEvent> {
                     .writeLong(state.startOffset())
                     .writeLong(snapshot.createdMs())
                     .writeLong(snapshot.writtenMs());
-            return new EncodedEvent(key(SNAPSHOT, event.key()), end(value, state.runs(), state.settledCount()));
+            long unlisted = state.unlistedOffset();
+            writeRuns(
+                    value,
+                    state.runs().stream().filter(run -> run.first() < unlisted).toList());
+            writeCounts(
+                    value,
+                    state.settledCount(),
+                    Optional.of(state.totals()).filter(totals -> !totals.equals(ShareTotals.ZERO)));
+            if (unlisted != ShareState.ALL_LISTED) {
+                value.tagged(
+                        UNLISTED_TAG,
+                        state.runs().stream()
+                                .filter(run -> run.first() >= unlisted)
+                                .toList(),
+                        (out, runs) -> writeRuns(out.writeLong(unlisted), runs));
+            }
+            return new EncodedEvent(key(SNAPSHOT, event.key()), value.end().finish());
         }
         if (event instanceof ShareEvent.Update update) {
             RecordWriter value = new RecordWriter(VERSION, true)
                     .writeInt(update.number())
                     .writeInt(update.leaderEpoch())
                     .writeLong(update.startOffset());
-            return new EncodedEvent(key(UPDATE, event.key()), end(value, update.changes(), update.settledCount()));
+            writeRuns(value, update.changes());
+            writeCounts(value, update.settledCount(), update.totals());
+            return new EncodedEvent(key(UPDATE, event.key()), value.end().finish());
         }
         return new EncodedEvent(key(SNAPSHOT, event.key()), null);
     }
@@ -58,18 +88,29 @@ public final class ShareEventCodec implements EventCodec<ShareEvent> {
                 .finish();
     }
 
-    private static ByteBuffer end(RecordWriter value, List<StoredRun> runs, long settledCount) {
-        value.writeArray(
-                runs,
-                (out, run) -> out.writeLong(run.first())
-                        .writeLong(run.last())
-                        .writeByte(run.state().code())
-                        .writeShort(run.deliveries())
-                        .end());
-        return (settledCount == ShareState.UNKNOWN_COUNT
-                        ? value.end()
-                        : value.endTagged((int) settledCount, RecordWriter::writeInt))
-                .finish();
+    private static void writeRuns(RecordWriter value, List<StoredRun> runs) {
+        value.writeArray(runs, (out, run) -> {
+            out.writeLong(run.first())
+                    .writeLong(run.last())
+                    .writeByte(run.state().code())
+                    .writeShort(run.deliveries());
+            if (run.isDelayed()) {
+                out.tagged(DUE_TAG, run.dueMs(), RecordWriter::writeLong);
+            }
+            out.end();
+        });
+    }
+
+    private static void writeCounts(RecordWriter value, long settledCount, Optional<ShareTotals> totals) {
+        if (settledCount != ShareState.UNKNOWN_COUNT) {
+            value.tagged(COMPLETED_TAG, (int) settledCount, RecordWriter::writeInt);
+        }
+        if (totals.isPresent()) {
+            value.tagged(
+                    TOTALS_TAG,
+                    totals.get(),
+                    (out, each) -> out.writeLong(each.done()).writeLong(each.failed()));
+        }
     }
 
     @Override
@@ -97,8 +138,16 @@ public final class ShareEventCodec implements EventCodec<ShareEvent> {
         long startOffset = body.readLong();
         long createdMs = body.readLong();
         long writtenMs = body.readLong();
-        List<StoredRun> runs = body.readArray(ShareEventCodec::run);
-        ShareState state = new ShareState(stateEpoch, leaderEpoch, startOffset, settled(body), runs);
+        Body rest = new Body(body);
+        ShareState state = new ShareState(
+                stateEpoch,
+                leaderEpoch,
+                startOffset,
+                rest.settledCount,
+                rest.runs,
+                rest.totals.orElse(ShareTotals.ZERO),
+                rest.unlistedOffset,
+                0);
         return new ShareEvent.Snapshot(key, number, state, createdMs, writtenMs);
     }
 
@@ -106,18 +155,39 @@ public final class ShareEventCodec implements EventCodec<ShareEvent> {
         int number = body.readInt();
         int leaderEpoch = body.readInt();
         long startOffset = body.readLong();
-        List<StoredRun> changes = body.readArray(ShareEventCodec::run);
-        return new ShareEvent.Update(key, number, leaderEpoch, startOffset, settled(body), changes);
+        Body rest = new Body(body);
+        return new ShareEvent.Update(key, number, leaderEpoch, startOffset, rest.settledCount, rest.runs, rest.totals);
     }
 
     private static StoredRun run(RecordReader body) {
-        StoredRun run =
-                new StoredRun(body.readLong(), body.readLong(), RecordState.of(body.readByte()), body.readShort());
-        body.end();
-        return run;
+        long first = body.readLong();
+        long last = body.readLong();
+        RecordState state = RecordState.of(body.readByte());
+        int deliveries = body.readShort();
+        long[] dueMs = {0};
+        body.endEachTagged(tag -> dueMs[0] = tag == DUE_TAG ? body.readLong() : dueMs[0]);
+        return new StoredRun(first, last, state, deliveries, dueMs[0]);
     }
 
-    private static long settled(RecordReader body) {
-        return body.endTagged(RecordReader::readInt).orElse((int) ShareState.UNKNOWN_COUNT);
+    /** The runs and tagged fields with which both kinds of value end. */
+    private static final class Body {
+        private final List<StoredRun> runs;
+        private long settledCount = ShareState.UNKNOWN_COUNT;
+        private Optional<ShareTotals> totals = Optional.empty();
+        private long unlistedOffset = ShareState.ALL_LISTED;
+
+        Body(RecordReader body) {
+            runs = new ArrayList<>(body.readArray(ShareEventCodec::run));
+            body.endEachTagged(tag -> {
+                if (tag == COMPLETED_TAG) {
+                    settledCount = body.readInt();
+                } else if (tag == TOTALS_TAG) {
+                    totals = Optional.of(new ShareTotals(body.readLong(), body.readLong()));
+                } else if (tag == UNLISTED_TAG) {
+                    unlistedOffset = body.readLong();
+                    runs.addAll(body.readArray(ShareEventCodec::run));
+                }
+            });
+        }
     }
 }

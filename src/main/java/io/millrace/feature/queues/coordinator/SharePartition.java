@@ -2,6 +2,7 @@ package io.millrace.feature.queues.coordinator;
 
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
+import io.millrace.common.file.Pages;
 import io.millrace.feature.queues.coordinator.OffsetRuns.Run;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,10 +20,14 @@ import java.util.function.Predicate;
  */
 public final class SharePartition {
     /** Bounds memory use and the size of the state record when the partition is highly fragmented. */
-    static final int MAX_RUNS = 10_000;
+    public static final int MAX_RUNS = 10_000;
+
+    /** Keeps the event loop responsive and a state record small when many delays end at once. */
+    private static final int MAX_DELAYS_AT_ONCE = 5_000;
 
     private final ShareRecords records;
     private ShareLimits limits;
+    private boolean delaysCountAsRuns;
     private DeliveryLimitListener limitListener = (first, last) -> {};
 
     /** Learns of the records that reach the delivery limit. */
@@ -31,19 +36,35 @@ public final class SharePartition {
         void onLimitReached(long first, long last);
     }
 
-    /**
-     * Restores a partition from persisted state.
-     *
-     * @param stored the runs in write order; later ones override earlier ones
-     */
+    /** Restores a partition that keeps everything on the heap. */
     public SharePartition(ShareLimits limits, long startOffset, List<StoredRun> stored) {
+        this(limits, startOffset, stored, ShareTotals.ZERO, DelayPages.ON_HEAP);
+    }
+
+    /**
+     * Restores a partition from persisted state. It must be {@linkplain #close closed}.
+     *
+     * @param stored the runs in write order; later ones override earlier ones. They include the first delayed run
+     */
+    public SharePartition(
+            ShareLimits limits, long startOffset, List<StoredRun> stored, ShareTotals totals, Pages pages) {
         this.limits = limits;
-        this.records = new ShareRecords(startOffset, stored, limits.maxDeliveries());
+        this.records = new ShareRecords(startOffset, stored, totals, limits.maxDeliveries(), pages);
+    }
+
+    /** Adds the delayed runs that the persisted state did not list. Must precede any other use. */
+    public void restoreDelays(List<StoredRun> delayed) {
+        delayed.forEach(records::restore);
+    }
+
+    /** Releases what is outside the heap. Later changes must not be persisted. */
+    public void close() {
+        records.delays().close();
     }
 
     /** Creates a new partition whose start offset has yet to be persisted. */
-    public static SharePartition beginning(ShareLimits limits, long startOffset) {
-        SharePartition partition = new SharePartition(limits, startOffset, List.of());
+    public static SharePartition beginning(ShareLimits limits, long startOffset, Pages pages) {
+        SharePartition partition = new SharePartition(limits, startOffset, List.of(), ShareTotals.ZERO, pages);
         partition.records.startIsNew();
         return partition;
     }
@@ -55,6 +76,11 @@ public final class SharePartition {
 
     public void setLimitListener(DeliveryLimitListener listener) {
         limitListener = listener;
+    }
+
+    /** Sets whether delays count against {@link #MAX_RUNS}, because a snapshot has to list them all. */
+    public void countDelaysAsRuns(boolean counted) {
+        delaysCountAsRuns = counted;
     }
 
     /** Starts ordering by key, with an empty look-ahead. Records must then be acquired through the result. */
@@ -81,15 +107,15 @@ public final class SharePartition {
 
     /** Returns the next fetch offset, or empty while the limit on locks or runs is reached. */
     public OptionalLong nextOffset() {
-        if (records.lockCount() >= limits.maxLocks()) {
+        if (!hasFreeLocks()) {
             return OptionalLong.empty();
         }
-        for (Run<Delivery> run : records.runs().inOrder()) {
-            if (run.value().isAvailable()) {
-                return OptionalLong.of(run.first());
-            }
-        }
-        return records.runs().size() < MAX_RUNS ? OptionalLong.of(endOffset()) : OptionalLong.empty();
+        OptionalLong available = records.firstAvailable();
+        return available.isPresent() || isFull() ? available : OptionalLong.of(endOffset());
+    }
+
+    public boolean hasFreeLocks() {
+        return records.lockCount() < limits.maxLocks();
     }
 
     /** Acquires the available records among those read for a consumer. */
@@ -131,7 +157,7 @@ public final class SharePartition {
 
     /** Archives available offsets that hold nothing to deliver. */
     void archiveGap(long first, long last) {
-        records.setState(first, last, RecordState.ARCHIVED, 0);
+        records.complete(first, last);
         records.advance();
     }
 
@@ -191,11 +217,15 @@ public final class SharePartition {
     private void applyAcknowledgement(Run<Delivery> run, Acknowledgement said, long nowMs) {
         Delivery delivery = run.value();
         records.unlock(run);
+        if (said.isUnsent()) {
+            records.release(run, delivery.count() - 1, said.unsentDelayMs() > 0 ? nowMs + said.unsentDelayMs() : 0);
+            return;
+        }
         switch (said.type()) {
             case RENEW ->
                 records.lock(run, delivery.count(), delivery.memberId(), nowMs + said.lockMs(limits.lockMs()));
-            case ACCEPT -> records.setState(run.first(), run.last(), RecordState.ACKNOWLEDGED, delivery.count());
-            case GAP -> records.setState(run.first(), run.last(), RecordState.ARCHIVED, delivery.count());
+            case ACCEPT -> records.completeAsDone(run);
+            case GAP -> records.complete(run.first(), run.last());
             case REJECT -> markArchiving(run, new DeliveryFailure(true, delivery.memberId(), said.error()));
             case RELEASE -> {
                 boolean asConfigured = said.backoffMs() == Acknowledgement.AS_CONFIGURED;
@@ -220,8 +250,7 @@ public final class SharePartition {
         if (limits.deadLetters()) {
             records.markArchiving(run, why);
         } else {
-            records.setState(
-                    run.first(), run.last(), RecordState.ARCHIVED, run.value().count());
+            records.completeAsFailed(run);
         }
     }
 
@@ -233,8 +262,7 @@ public final class SharePartition {
     /** Archives records that have been written to the DLQ or have nothing to write. */
     public void archive(long first, long last) {
         for (Run<Delivery> run : records.takeArchiving(first, last)) {
-            records.setState(
-                    run.first(), run.last(), RecordState.ARCHIVED, run.value().count());
+            records.completeAsFailed(run);
         }
         records.advance();
     }
@@ -253,6 +281,8 @@ public final class SharePartition {
      * @return false if the record is not completed and therefore still pending
      */
     public boolean redrive(long offset, int times) {
+        // Its DLQ record can be redriven before the write of that record is confirmed.
+        records.takeArchiving(offset, offset).forEach(records::completeAsFailed);
         boolean settled = offset < startOffset()
                 || records.within(offset, offset).stream()
                         .anyMatch(run -> run.value().state().isTerminal());
@@ -267,9 +297,13 @@ public final class SharePartition {
         return records.runs().size();
     }
 
+    public long delayHeapBytes() {
+        return records.delays().heapBytes();
+    }
+
     /** Returns whether the run limit is reached, so that no more gaps may be created. */
     public boolean isFull() {
-        return records.runs().size() >= MAX_RUNS;
+        return records.runs().size() + (delaysCountAsRuns ? records.delays().size() : 0) >= MAX_RUNS;
     }
 
     /** Completes an available record without a consumer. Returns false if the record is not available. */
@@ -285,57 +319,47 @@ public final class SharePartition {
         return free;
     }
 
-    /** Releases all records of a member that has left. */
+    /** Releases all records of a member that has left. A request leaves only if its response was not sent. */
     public void release(String memberId) {
-        releaseWhere(delivery -> delivery.belongsTo(memberId));
+        releaseWhere(delivery -> delivery.belongsTo(memberId), !LockOwners.isRequest(memberId));
     }
 
-    /** Releases all acquired records and ends all backoffs. Returns the number of records affected. */
-    public long releaseAll() {
-        long released = 0;
-        for (Run<Delivery> run : records.runs().all()) {
-            if (run.value().isInBackoff()) {
-                records.endBackoff(run);
-                released += run.count();
-            }
-        }
-        released += records.lockCount();
-        releaseWhere(delivery -> delivery.state() == RecordState.ACQUIRED);
-        return released;
+    /** Releases all acquired records. */
+    public void releaseAll() {
+        releaseWhere(delivery -> delivery.state() == RecordState.ACQUIRED, true);
+    }
+
+    /** Ends some delays early, from an offset on. Returns the offset at which to continue, or {@link Long#MAX_VALUE}. */
+    public long cancelDelays(long fromOffset) {
+        return records.cancelDelays(fromOffset, MAX_DELAYS_AT_ONCE);
     }
 
     /** Returns when the next lock or backoff expires, or empty if there is none. */
     public OptionalLong nextTimeoutMs() {
         OptionalLong lock = records.firstLockMs();
-        OptionalLong rest = records.firstBackoffEndMs();
+        OptionalLong rest = records.firstDelayEndMs();
         return lock.isPresent() && rest.isPresent()
                 ? OptionalLong.of(Math.min(lock.getAsLong(), rest.getAsLong()))
                 : lock.isPresent() ? lock : rest;
     }
 
-    /** Releases the records whose lock or backoff has expired. */
+    /** Releases the records whose lock or backoff has expired. If there are many, {@link #nextTimeoutMs} stays in the past. */
     public void expire(long nowMs) {
-        if (isOver(records.firstLockMs(), nowMs)) {
-            releaseWhere(delivery -> delivery.state() == RecordState.ACQUIRED && delivery.untilMs() <= nowMs);
+        if (records.firstLockMs().orElse(Long.MAX_VALUE) <= nowMs) {
+            releaseWhere(delivery -> delivery.state() == RecordState.ACQUIRED && delivery.untilMs() <= nowMs, true);
         }
-        if (isOver(records.firstBackoffEndMs(), nowMs)) {
-            for (Run<Delivery> run : records.runs().all()) {
-                if (run.value().isInBackoff() && run.value().untilMs() <= nowMs) {
-                    records.endBackoff(run);
-                }
-            }
-        }
+        records.endDueDelays(nowMs, MAX_DELAYS_AT_ONCE);
     }
 
-    private static boolean isOver(OptionalLong time, long nowMs) {
-        return time.isPresent() && time.getAsLong() <= nowMs;
-    }
-
-    private void releaseWhere(Predicate<Delivery> which) {
+    private void releaseWhere(Predicate<Delivery> which, boolean delivered) {
         for (Run<Delivery> run : records.runs().all()) {
             if (which.test(run.value())) {
                 records.unlock(run);
-                releaseRun(run, 0, 0);
+                if (delivered) {
+                    releaseRun(run, 0, 0);
+                } else {
+                    records.release(run, run.value().count() - 1, 0);
+                }
             }
         }
         records.advance();
@@ -385,16 +409,25 @@ public final class SharePartition {
         return SharePartitionStats.of(records);
     }
 
-    /** Returns all runs, for comparing two instances. */
+    public ShareCounts counts() {
+        return ShareCounts.of(records);
+    }
+
+    public ShareTotals totals() {
+        return records.totals();
+    }
+
+    /** Returns a copy of all runs, for comparing two instances. */
     OffsetRuns<Delivery> runs() {
-        return records.runs();
+        OffsetRuns<Delivery> all = new OffsetRuns<>();
+        records.within(0, Long.MAX_VALUE).forEach(run -> all.put(run.first(), run.last(), run.value()));
+        return all;
     }
 
     /** Returns whether a record is acquired, in backoff, or available below the end offset. */
     public boolean isPending(long offset) {
         return offset >= startOffset()
-                && records.runs()
-                        .at(offset)
+                && records.at(offset)
                         .map(run -> run.value().state())
                         .filter(state -> state == RecordState.AVAILABLE || state == RecordState.ACQUIRED)
                         .isPresent();
@@ -404,7 +437,8 @@ public final class SharePartition {
     public void skip(long offset) {
         if (isPending(offset)) {
             records.cancelTimeouts(offset, offset);
-            archiveGap(offset, offset);
+            records.completeAsFailed(new Run<>(offset, offset, Delivery.NEVER));
+            records.advance();
         }
     }
 }

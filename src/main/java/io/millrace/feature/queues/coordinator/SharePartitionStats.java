@@ -28,15 +28,14 @@ public record SharePartitionStats(
         Map<Integer, Long> attempts) {
     static SharePartitionStats of(ShareRecords records) {
         Map<String, Long> inFlight = new TreeMap<>();
-        Map<Integer, Long> attempts = new TreeMap<>();
-        long free = 0;
-        long resting = 0;
+        Map<Integer, Long> attempts = new TreeMap<>(records.delays().countsByDeliveries());
+        long free = records.delays().dueCount();
         long givenUp = 0;
         for (Run<Delivery> run : records.runs().inOrder()) {
             Delivery delivery = run.value();
             boolean skipped = records.isOrdered() && delivery.count() == 0;
             free += delivery.isAvailable() && !skipped ? run.count() : 0;
-            resting += delivery.isInBackoff() ? run.count() : 0;
+
             givenUp += delivery.state() == RecordState.ARCHIVING ? run.count() : 0;
             if (delivery.state() == RecordState.ACQUIRED) {
                 inFlight.merge(LockOwners.consumerOf(delivery.memberId()), run.count(), Long::sum);
@@ -49,7 +48,7 @@ public record SharePartitionStats(
                 records.startOffset(),
                 records.endOffset(),
                 free,
-                resting,
+                records.delays().delayedCount(),
                 givenUp,
                 records.firstLockMs(),
                 inFlight,

@@ -1,10 +1,12 @@
 package io.millrace.feature.queues.coordinator;
 
+import io.millrace.common.file.Pages;
 import io.millrace.feature.queues.coordinator.OffsetRuns.Run;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,17 +19,19 @@ import org.jspecify.annotations.Nullable;
  *  completed ─┴──────────────────────────────────────────────┴──────────────────────►
  * </pre>
  *
- * <p>Invariant: the runs cover all offsets from start to end, and the first run is not terminal.
+ * <p>Invariant: the runs cover all offsets from start to end, and the first record is not completed. The runs show the records in
+ * {@link #delays} as completed; {@link #within} and {@link #at} return their real state.
  */
 final class ShareRecords {
     private final OffsetRuns<Delivery> runs = new OffsetRuns<>();
     private final ShareLocks locks = new ShareLocks();
-    private final ShareLocks backoffs = new ShareLocks();
+    private final DelayedRuns delays;
     private final DeliveryFailures deliveryFailures = new DeliveryFailures();
     /** The redrive counts of records. Not persisted. */
     private final OffsetRuns<Integer> redrives = new OffsetRuns<>();
 
     private final List<StoredRun> changes = new ArrayList<>();
+    private ShareTotals totals;
     private long startOffset;
     private long endOffset;
     private long storedStartOffset;
@@ -36,15 +40,13 @@ final class ShareRecords {
     private @Nullable KeyOrdering ordering;
 
     /** Restores the persisted runs. Later ones override earlier ones. */
-    ShareRecords(long startOffset, List<StoredRun> stored, int maxDeliveries) {
+    ShareRecords(long startOffset, List<StoredRun> stored, ShareTotals totals, int maxDeliveries, Pages pages) {
+        this.delays = new DelayedRuns(pages);
+        this.totals = totals;
         this.startOffset = startOffset;
         this.endOffset = startOffset;
         this.storedStartOffset = startOffset;
-        for (StoredRun run : stored) {
-            if (run.last() >= startOffset) {
-                put(Math.max(run.first(), startOffset), run.last(), asStored(run));
-            }
-        }
+        stored.forEach(this::restore);
         fillGaps();
         for (Run<Delivery> run : runs.inOrder()) {
             if (run.value().state() == RecordState.ARCHIVING) {
@@ -59,10 +61,20 @@ final class ShareRecords {
      * Delivery ranges are not persisted, so records that were released together are assumed to have been delivered
      * together.
      */
-    private static Delivery asStored(StoredRun run) {
-        return run.state() == RecordState.AVAILABLE && run.deliveries() > 0
-                ? Delivery.released(run.deliveries(), 0, run.last() - run.first() + 1)
-                : Delivery.completed(run.state(), run.deliveries());
+    void restore(StoredRun run) {
+        long first = Math.max(run.first(), startOffset);
+        long size = run.last() - run.first() + 1;
+        if (first > run.last()) {
+            return;
+        }
+        if (run.isDelayed()) {
+            long dueMs = run.dueMs() == StoredRun.OVERDUE ? 0 : run.dueMs();
+            putDelayed(first, run.last(), Delivery.released(run.deliveries(), dueMs, size));
+        } else if (run.state() == RecordState.AVAILABLE && run.deliveries() > 0) {
+            put(first, run.last(), Delivery.released(run.deliveries(), 0, size));
+        } else {
+            put(first, run.last(), Delivery.completed(run.state(), run.deliveries()));
+        }
     }
 
     /** Records that were acquired when the previous leader stopped have no persisted state. */
@@ -102,6 +114,14 @@ final class ShareRecords {
         return runs;
     }
 
+    DelayedRuns delays() {
+        return delays;
+    }
+
+    ShareTotals totals() {
+        return totals;
+    }
+
     /** Returns the number of acquired records. */
     long lockCount() {
         return locks.count();
@@ -109,11 +129,41 @@ final class ShareRecords {
 
     /** Returns a copy of the runs in a range, clipped to the start offset, in order. */
     List<Run<Delivery>> within(long first, long last) {
-        return runs.within(Math.max(first, startOffset), last);
+        return delays.overlay(runs, Math.max(first, startOffset), last, Function.identity());
+    }
+
+    /** Returns the run that starts at an offset, if that is between the start and end offsets. */
+    Optional<Run<Delivery>> at(long offset) {
+        long delayed = delays.firstOffsetFrom(offset);
+        return delayed == offset
+                ? delays.from(offset).map(run -> run.within(offset, run.last()))
+                : runs.at(offset).map(run -> run.within(offset, delayed - 1));
+    }
+
+    /** Returns the first available offset below the end offset. */
+    OptionalLong firstAvailable() {
+        long due = delays.firstDue().map(Run::first).orElse(endOffset);
+        for (Run<Delivery> run : runs.inOrder()) {
+            if (run.value().isAvailable()) {
+                return OptionalLong.of(Math.min(due, run.first()));
+            }
+        }
+        return due < endOffset ? OptionalLong.of(due) : OptionalLong.empty();
     }
 
     private void put(long first, long last, Delivery delivery) {
+        delays.remove(first, last);
         runs.put(first, last, delivery);
+        onChange(first, last, delivery);
+    }
+
+    private void putDelayed(long first, long last, Delivery delivery) {
+        delays.put(first, last, delivery);
+        runs.put(first, last, Delivery.COMPLETED);
+        onChange(first, last, delivery);
+    }
+
+    private void onChange(long first, long last, Delivery delivery) {
         endOffset = Math.max(endOffset, last + 1);
         if (ordering != null) {
             ordering.onChange(first, last, delivery);
@@ -146,22 +196,63 @@ final class ShareRecords {
         changes.add(new StoredRun(first, last, state, deliveries));
     }
 
-    /** Makes a run available again, immediately or at {@code dueMs}. The due time is not persisted. */
+    /** Completes offsets that hold no job. */
+    void complete(long first, long last) {
+        setState(first, last, Delivery.COMPLETED.state(), Delivery.COMPLETED.count());
+    }
+
+    void completeAsDone(Run<Delivery> run) {
+        complete(run.first(), run.last());
+        totals = totals.plusDone(run.count());
+    }
+
+    void completeAsFailed(Run<Delivery> run) {
+        complete(run.first(), run.last());
+        totals = totals.plusFailed(run.count());
+    }
+
+    /** Makes a run available again at {@code dueMs}, or immediately if that is 0. */
     void release(Run<Delivery> run, int deliveries, long dueMs) {
-        put(
-                run.first(),
-                run.last(),
-                Delivery.released(deliveries, dueMs, run.value().rangeSize()));
-        changes.add(new StoredRun(run.first(), run.last(), RecordState.AVAILABLE, deliveries));
+        Delivery released = Delivery.released(
+                deliveries, dueMs, deliveries == 0 ? 0 : run.value().rangeSize());
         if (dueMs > 0) {
-            backoffs.add(dueMs, run.count());
+            putDelayed(run.first(), run.last(), released);
+        } else {
+            put(run.first(), run.last(), released);
+        }
+        changes.add(new StoredRun(run.first(), run.last(), RecordState.AVAILABLE, deliveries, dueMs));
+    }
+
+    /** Ends the delays that are due, up to a number of runs. The persisted due times need no update. */
+    void endDueDelays(long nowMs, int maxRuns) {
+        for (int i = 0; i < maxRuns && firstDelayEndMs().orElse(Long.MAX_VALUE) <= nowMs; i++) {
+            endDelay(delays.nextDue().orElseThrow());
         }
     }
 
-    void endBackoff(Run<Delivery> run) {
-        backoffs.remove(run.value().untilMs(), run.count());
-        Delivery delivery = run.value();
-        put(run.first(), run.last(), Delivery.released(delivery.count(), 0, delivery.rangeSize()));
+    /** Ends delays early, up to a number of runs from an offset on. Returns the offset of the next, or {@link Long#MAX_VALUE}. */
+    long cancelDelays(long fromOffset, int maxRuns) {
+        long next = fromOffset;
+        for (Run<Delivery> run : delays.within(fromOffset, Long.MAX_VALUE, maxRuns)) {
+            if (run.value().isInBackoff()) {
+                endDelay(run);
+                changes.add(new StoredRun(
+                        run.first(),
+                        run.last(),
+                        RecordState.AVAILABLE,
+                        run.value().count(),
+                        StoredRun.OVERDUE));
+            }
+            next = run.last() + 1;
+        }
+        return delays.firstOffsetFrom(next);
+    }
+
+    private void endDelay(Run<Delivery> run) {
+        putDelayed(
+                run.first(),
+                run.last(),
+                Delivery.released(run.value().count(), 0, run.value().rangeSize()));
     }
 
     /** Marks a run to be archived once it has been written to the DLQ. */
@@ -189,20 +280,18 @@ final class ShareRecords {
     /** Resets a range to never delivered, even below the start offset, and records its redrive count. */
     void redrive(long first, long last, int times) {
         if (first < startOffset) {
-            setState(first, startOffset - 1, RecordState.ACKNOWLEDGED, 0);
+            complete(first, startOffset - 1);
             startOffset = first;
         }
         setState(first, last, RecordState.AVAILABLE, 0);
         redrives.put(first, last, times);
+        totals = totals.redriven();
         if (ordering != null) {
             ordering.reset();
         }
     }
 
-    /**
-     * Completes the available offsets in a range that has no records. They count as accepted on the first delivery, so
-     * that they merge with their neighbors into one run.
-     */
+    /** Completes the available offsets in a range that has no records. */
     void completeGap(long first, long last) {
         if (first > last) {
             return;
@@ -210,7 +299,7 @@ final class ShareRecords {
         extendTo(last + 1);
         for (Run<Delivery> run : within(first, last)) {
             if (run.value().isAvailable()) {
-                setState(run.first(), run.last(), RecordState.ACKNOWLEDGED, 1);
+                complete(run.first(), run.last());
             }
         }
     }
@@ -235,31 +324,33 @@ final class ShareRecords {
         return locks.firstMs();
     }
 
-    /** Returns when the first backoff expires. */
-    OptionalLong firstBackoffEndMs() {
-        return backoffs.firstMs();
+    /** Returns when the first delay ends. */
+    OptionalLong firstDelayEndMs() {
+        return delays.nextDue()
+                .map(run -> OptionalLong.of(run.value().untilMs()))
+                .orElse(OptionalLong.empty());
     }
 
     /** Advances the start offset past completed records. */
     void advance() {
+        long firstDelayed = delays.firstOffsetFrom(startOffset);
         Optional<Run<Delivery>> first = runs.first();
-        while (first.isPresent() && first.get().value().state().isTerminal()) {
-            startOffset = first.get().last() + 1;
+        while (first.isPresent() && first.get().value().state().isTerminal() && startOffset < firstDelayed) {
+            startOffset = Math.min(first.get().last() + 1, firstDelayed);
             runs.removeBelow(startOffset);
             first = runs.first();
         }
         redrives.removeBelow(startOffset);
     }
 
-    /** Drops the locks and backoffs in a range. The caller must set its new state immediately. */
+    /** Drops the locks and delays in a range. The caller must set its new state immediately. */
     void cancelTimeouts(long first, long last) {
         for (Run<Delivery> run : runs.within(first, last)) {
             if (run.value().state() == RecordState.ACQUIRED) {
                 unlock(run);
-            } else if (run.value().isInBackoff()) {
-                backoffs.remove(run.value().untilMs(), run.count());
             }
         }
+        delays.remove(first, last);
     }
 
     /** Drops the state from an offset on, because those offsets will be reused. */
@@ -282,14 +373,17 @@ final class ShareRecords {
         startOffset = Math.min(startOffset, offset);
     }
 
-    /** Drops the state below an offset. */
+    /** Drops the state below an offset. The records there that were not completed have failed. */
     void removeBelow(long offset) {
+        long removed = offset - startOffset;
+        long completedBefore = completedCount();
         if (ordering != null) {
             ordering.onDeleted(startOffset, offset - 1);
         }
         cancelTimeouts(startOffset, offset - 1);
         runs.removeBelow(offset);
         deliveryFailures.removeBelow(offset);
+        totals = totals.plusFailed(removed - (completedBefore - completedCount()));
         startOffset = offset;
         endOffset = Math.max(endOffset, offset);
         advance();
@@ -326,7 +420,7 @@ final class ShareRecords {
     }
 
     long completedCount() {
-        long count = 0;
+        long count = -delays.delayedCount() - delays.dueCount();
         for (Run<Delivery> run : runs.inOrder()) {
             count += run.value().state().isTerminal() ? run.count() : 0;
         }

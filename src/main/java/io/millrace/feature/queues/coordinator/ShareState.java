@@ -11,19 +11,33 @@ import java.util.List;
  *     group's reset policy
  * @param settledCount the number of completed records after the start offset
  * @param runs the record states from the start offset on, in order; omitted from write responses
+ * @param unlistedOffset the offset from which {@code runs} shows delayed records as completed, or {@link #ALL_LISTED}. {@link
+ *     ShareCommand.ReadDelays} returns them
+ * @param delayedCount the number of records whose delay has not ended; only in the response to a read
  */
-public record ShareState(int stateEpoch, int leaderEpoch, long startOffset, long settledCount, List<StoredRun> runs) {
+public record ShareState(
+        int stateEpoch,
+        int leaderEpoch,
+        long startOffset,
+        long settledCount,
+        List<StoredRun> runs,
+        ShareTotals totals,
+        long unlistedOffset,
+        long delayedCount) {
     /** A start offset that has not been resolved yet. */
     public static final long UNSET = -1;
 
     /** The completed count in records from an older Kafka, which does not write it. */
     public static final long UNKNOWN_COUNT = -1;
 
+    public static final long ALL_LISTED = Long.MAX_VALUE;
+
     public ShareState {
         runs = List.copyOf(runs);
     }
 
-    ShareState withoutRuns() {
-        return new ShareState(stateEpoch, leaderEpoch, startOffset, settledCount, List.of());
+    /** Creates a state with only the fields that Kafka has. */
+    public ShareState(int stateEpoch, int leaderEpoch, long startOffset, long settledCount, List<StoredRun> runs) {
+        this(stateEpoch, leaderEpoch, startOffset, settledCount, runs, ShareTotals.ZERO, ALL_LISTED, 0);
     }
 }

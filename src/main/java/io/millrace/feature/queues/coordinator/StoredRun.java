@@ -7,5 +7,26 @@ package io.millrace.feature.queues.coordinator;
  * @param last the last offset, inclusive
  * @param state never ACQUIRED, because acquisitions do not survive a leader change
  * @param deliveries the delivery count
+ * @param dueMs when delayed records become available, or 0 if they were not delayed. It is wall-clock time, except in a {@link
+ *     SharePartition}
  */
-public record StoredRun(long first, long last, RecordState state, int deliveries) {}
+public record StoredRun(long first, long last, RecordState state, int deliveries, long dueMs) {
+    /** The due time of a delay that has ended, on any clock. */
+    static final long OVERDUE = 1;
+
+    public StoredRun(long first, long last, RecordState state, int deliveries) {
+        this(first, last, state, deliveries, 0);
+    }
+
+    public boolean isDelayed() {
+        return dueMs > 0;
+    }
+
+    /** Converts the due time between two clocks, given what each of them shows now. */
+    public StoredRun onClock(long fromNowMs, long toNowMs) {
+        return isDelayed()
+                ? new StoredRun(
+                        first, last, state, deliveries, dueMs > fromNowMs ? dueMs - fromNowMs + toNowMs : OVERDUE)
+                : this;
+    }
+}

@@ -6,8 +6,8 @@ import io.millrace.common.Outcome;
 import io.millrace.common.PartitionId;
 import io.millrace.common.config.group.ShareConfig;
 import io.millrace.feature.queues.coordinator.Acknowledgement;
-import io.millrace.feature.queues.coordinator.KeyOrderingStats;
 import io.millrace.feature.queues.coordinator.SharePartitionStats;
+import io.millrace.feature.queues.request.ShareFetchResult;
 import io.millrace.feature.queues.request.ShareRequest;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -172,11 +172,21 @@ final class HostedShareGroup {
         return released;
     }
 
-    Optional<KeyOrderingStats> orderingStats(PartitionId partition) {
-        return partitions.served().stream()
-                .filter(share -> share.partitionId().equals(partition))
-                .findFirst()
-                .flatMap(HostedSharePartition::orderingStats);
+    /** Returns a partition if it is loaded. */
+    Optional<HostedSharePartition> served(PartitionId partition) {
+        return partitions.served(partition);
+    }
+
+    /** Returns why some of these partitions have no records for a fetch although the queue is not known to be empty. */
+    List<ShareFetchResult> obstacles(List<PartitionId> fetched) {
+        List<ShareFetchResult> errors = new ArrayList<>();
+        for (PartitionId partition : fetched) {
+            served(partition)
+                    .map(share -> share.bound().map(bound -> new OperationError(Reason.THROTTLED, bound)))
+                    .orElseGet(() -> Optional.of(partitions.loading(partition)))
+                    .ifPresent(error -> errors.add(ShareFetchResult.refused(partition, error)));
+        }
+        return errors;
     }
 
     List<SharePartitionStatus> report() {
@@ -269,7 +279,7 @@ final class HostedShareGroup {
         scheduleCheck(share.expire());
     }
 
-    private void scheduleCheck(OptionalLong ms) {
+    void scheduleCheck(OptionalLong ms) {
         long atMs = ms.orElse(Long.MAX_VALUE / 2) + services.clock().nowNanos() / 1_000_000;
         if (ms.isEmpty() || (timer >= 0 && timerAtMs <= atMs)) {
             return;
@@ -288,6 +298,7 @@ final class HostedShareGroup {
     void retire() {
         services.vertx().cancelTimer(timer);
         timer = -1;
+        partitions.stop(new OperationError(Reason.NOT_LEADER, "The idle share group was unloaded. Retry the request."));
         heap.release();
     }
 

@@ -14,6 +14,7 @@ import io.millrace.feature.queues.coordinator.AcquireRequest;
 import io.millrace.feature.queues.coordinator.AcquiredRun;
 import io.millrace.feature.queues.coordinator.KeyOrderingStats;
 import io.millrace.feature.queues.coordinator.LockOwners;
+import io.millrace.feature.queues.coordinator.ShareCounts;
 import io.millrace.feature.queues.coordinator.ShareLimits;
 import io.millrace.feature.queues.coordinator.SharePartition;
 import io.millrace.feature.queues.coordinator.SharePartitionStats;
@@ -129,8 +130,35 @@ final class HostedSharePartition {
         return offset < partition.endOffset() || host.heap().admitsRecords(partition.runCount());
     }
 
-    long lookAheadBytes() {
-        return ordered == null ? 0 : ordered.heapBytes();
+    /** Returns the heap of the delays and the look-ahead. */
+    long indexBytes() {
+        return partition.delayHeapBytes() + (ordered == null ? 0 : ordered.heapBytes());
+    }
+
+    /** See {@link ShareBounds#reached}. */
+    Optional<String> bound() {
+        return new ShareBounds(host, this, partition).reached(ordered != null && ordered.isFull());
+    }
+
+    LeaderCounts.Report counts() {
+        return new LeaderCounts.Report(partition.counts(), bound());
+    }
+
+    /** Like {@link #counts}, but applies retention first, and fails while a new leader does not know its high watermark. */
+    Future<Outcome<LeaderCounts.Report>> currentCounts() {
+        return find(new OffsetQuery.Latest(FetchIsolation.HIGH_WATERMARK))
+                .compose(end -> end instanceof Outcome.Done<TimestampOffset>
+                        ? syncLogStart()
+                        : Future.succeededFuture(end.<Long>propagate()))
+                .map(start -> abandoned
+                        ? Outcome.refused(
+                                Reason.NOT_LEADER, "The leader of " + source() + " has changed. Retry the request.")
+                        : start.map(offset -> counts()));
+    }
+
+    private Future<Outcome<TimestampOffset>> find(OffsetQuery query) {
+        return services.offsets()
+                .find(new PartitionRef(partitionId.topicId(), topic, partitionId.partition(), ANY_EPOCH), query);
     }
 
     int runCount() {
@@ -180,10 +208,12 @@ final class HostedSharePartition {
         return result.onComplete(done -> {
             reading = false;
             writes.begin();
+            host.scheduleCheck(msUntilTimeout()); // The new locks can expire before a delay that the timer is set for.
         });
     }
 
     private void configure(ShareConfig config) {
+        partition.countDelaysAsRuns(!services.pagesDelays());
         partition.setLimits(limits(config));
         if (!config.orderedByKey()) {
             partition.stopOrdering();
@@ -224,25 +254,18 @@ final class HostedSharePartition {
      * leader.
      */
     private Future<Void> syncLogEnd() {
-        return services.offsets()
-                .find(
-                        new PartitionRef(partitionId.topicId(), topic, partitionId.partition(), ANY_EPOCH),
-                        new OffsetQuery.Latest(FetchIsolation.LOG_END))
-                .map(found -> {
-                    if (found instanceof Outcome.Done<TimestampOffset> end) {
-                        partition.truncateTo(end.value().offset());
-                        writes.begin();
-                    }
-                    return null;
-                });
+        return find(new OffsetQuery.Latest(FetchIsolation.LOG_END)).map(found -> {
+            if (found instanceof Outcome.Done<TimestampOffset> end) {
+                partition.truncateTo(end.value().offset());
+                writes.begin();
+            }
+            return null;
+        });
     }
 
     /** Looks up the log start offset and drops the state of the records that retention has deleted. */
     Future<Outcome<Long>> syncLogStart() {
-        return services.offsets()
-                .find(
-                        new PartitionRef(partitionId.topicId(), topic, partitionId.partition(), ANY_EPOCH),
-                        new OffsetQuery.Earliest())
+        return find(new OffsetQuery.Earliest())
                 .map(found -> found.map(start -> {
                     logStartsAt(start.offset());
                     writes.begin();
@@ -345,7 +368,7 @@ final class HostedSharePartition {
         if (refusal.isPresent()) {
             return Future.succeededFuture(refusal);
         }
-        said.forEach(services.acknowledgements()::count);
+        said.stream().filter(each -> !each.isUnsent()).forEach(services.acknowledgements()::count);
         Future<Optional<OperationError>> kept = writes.whenPersisted();
         deadLetterWriter.begin();
         return kept;
@@ -366,7 +389,7 @@ final class HostedSharePartition {
      */
     void releaseUnsent(String memberId, List<AcquiredRun> acquired) {
         for (AcquiredRun run : acquired) {
-            Acknowledgement release = new Acknowledgement(run.first(), run.last(), AcknowledgeType.RELEASE, 0, "");
+            Acknowledgement release = Acknowledgement.unsent(run.first(), run.last());
             partition.acknowledge(memberId, List.of(release), nowMs());
         }
         writes.begin();
@@ -381,6 +404,10 @@ final class HostedSharePartition {
         partition.expire(nowMs());
         writes.begin();
         deadLetterWriter.begin();
+        return msUntilTimeout();
+    }
+
+    private OptionalLong msUntilTimeout() {
         OptionalLong next = partition.nextTimeoutMs();
         return next.isPresent() ? OptionalLong.of(Math.max(1, next.getAsLong() - nowMs())) : next;
     }
@@ -400,11 +427,25 @@ final class HostedSharePartition {
         return writes.whenPersisted();
     }
 
+    /** Releases all acquired records and ends all delays. Returns the number of these records. */
     long releaseAll() {
-        long released = partition.releaseAll();
-        writes.begin();
+        ShareCounts before = partition.counts();
+        partition.releaseAll();
+        cancelDelays(0);
         deadLetterWriter.begin();
-        return released;
+        return before.locked() + before.delayed();
+    }
+
+    private void cancelDelays(long fromOffset) {
+        long next = partition.cancelDelays(fromOffset);
+        writes.whenPersisted().onSuccess(error -> {
+            if (error.isEmpty() && next != Long.MAX_VALUE) {
+                services.vertx().runOnContext(later -> {
+                    cancelDelays(next);
+                    host.wake();
+                });
+            }
+        });
     }
 
     SharePartitionStats stats() {
@@ -429,6 +470,7 @@ final class HostedSharePartition {
         abandoned = true;
         deadLetterWriter.close();
         writes.abandon(why);
+        partition.close();
     }
 
     /** See {@link ShareStateWriter#checkCurrent}. */

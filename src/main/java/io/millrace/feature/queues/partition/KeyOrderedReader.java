@@ -76,6 +76,10 @@ final class KeyOrderedReader {
         return ready.isPresent() ? ready : ordering.nextScanOffset(1, lookAheadLimit());
     }
 
+    boolean isFull() {
+        return ordering.isFull(lookAheadLimit());
+    }
+
     private int lookAheadLimit() {
         return host.heap().admitsLookAhead() ? LOOK_AHEAD_RECORDS : LOW_MEMORY_LOOK_AHEAD_RECORDS;
     }

@@ -9,11 +9,13 @@ import io.millrace.feature.queues.coordinator.ShareKey;
 import io.millrace.feature.queues.coordinator.ShareLimits;
 import io.millrace.feature.queues.coordinator.SharePartition;
 import io.millrace.feature.queues.coordinator.ShareState;
+import io.millrace.feature.queues.coordinator.StoredRun;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.partition.service.FetchIsolation;
 import io.millrace.partition.service.OffsetService.OffsetQuery;
 import io.millrace.partition.service.PartitionRef;
 import io.vertx.core.Future;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -52,24 +54,60 @@ final class SharePartitionLoader {
             }
             ShareState state = outcome.orElseThrow();
             ShareLimits limits = HostedSharePartition.limits(config);
-            return state.startOffset() == ShareState.UNSET
-                    ? begin(state, limits)
-                    : Future.succeededFuture(
-                            Outcome.done(host(state, new SharePartition(limits, state.startOffset(), state.runs()))));
+            if (state.startOffset() == ShareState.UNSET) {
+                return begin(state, limits, query());
+            }
+            // Records that were deleted before the group started have not failed.
+            boolean fromBeginning = state.startOffset() == 0
+                    && state.leaderEpoch() == ShareCommand.ANY_EPOCH
+                    && state.runs().isEmpty();
+            return fromBeginning ? begin(state, limits, new OffsetQuery.Earliest()) : restore(state, limits);
         });
+    }
+
+    private Future<Outcome<HostedSharePartition>> restore(ShareState state, ShareLimits limits) {
+        SharePartition partition = new SharePartition(
+                limits, state.startOffset(), onMonotonicClock(state), state.totals(), services.delayPages());
+        return restoreDelays(partition, state.unlistedOffset()).map(error -> {
+            if (error.isPresent()) {
+                partition.close();
+                return new Outcome.Refused<>(error.get());
+            }
+            return Outcome.done(host(partition, writes(state, partition)));
+        });
+    }
+
+    private Future<Optional<OperationError>> restoreDelays(SharePartition partition, long fromOffset) {
+        if (fromOffset == ShareState.ALL_LISTED) {
+            return Future.succeededFuture(Optional.empty());
+        }
+        return services.states()
+                .send(new ShareCommand.ReadDelays(key, fromOffset))
+                .compose(outcome -> outcome.fold(
+                        page -> {
+                            partition.restoreDelays(onMonotonicClock(page));
+                            return restoreDelays(partition, page.unlistedOffset());
+                        },
+                        error -> Future.succeededFuture(Optional.of(error))));
+    }
+
+    private List<StoredRun> onMonotonicClock(ShareState state) {
+        long nowMs = services.clock().nowMs();
+        long monotonicMs = services.clock().monotonicMs();
+        return state.runs().stream().map(run -> run.onClock(nowMs, monotonicMs)).toList();
     }
 
     /**
      * Persists a new group's start offset before any record is delivered, so that the next leader cannot choose a
      * different one.
      */
-    private Future<Outcome<HostedSharePartition>> begin(ShareState state, ShareLimits limits) {
-        return start(query()).compose(found -> {
+    private Future<Outcome<HostedSharePartition>> begin(ShareState state, ShareLimits limits, OffsetQuery query) {
+        return start(query).compose(found -> {
             if (found instanceof Outcome.Refused<Long> refused) {
                 return Future.succeededFuture(new Outcome.Refused<>(refused.error()));
             }
             long offset = found.orElseThrow();
-            SharePartition partition = SharePartition.beginning(limits, offset);
+            SharePartition partition = SharePartition.beginning(limits, offset, services.delayPages());
             ShareStateWriter writes = writes(state, partition);
             return writes.whenPersisted()
                     .map(refusal -> refusal.<Outcome<HostedSharePartition>>map(Outcome.Refused::new)
@@ -96,10 +134,6 @@ final class SharePartitionLoader {
         });
     }
 
-    private HostedSharePartition host(ShareState state, SharePartition partition) {
-        return host(partition, writes(state, partition));
-    }
-
     private HostedSharePartition host(SharePartition partition, ShareStateWriter writes) {
         return new HostedSharePartition(
                 host, new PartitionId(key.topicId(), key.partition()), topic, partition, writes);
@@ -107,6 +141,13 @@ final class SharePartitionLoader {
 
     private ShareStateWriter writes(ShareState state, SharePartition partition) {
         return new ShareStateWriter(
-                key, partition, services.states(), state.stateEpoch(), leaderEpoch, host::wake, onLost);
+                key,
+                partition,
+                services.states(),
+                services.clock(),
+                state.stateEpoch(),
+                leaderEpoch,
+                host::wake,
+                onLost);
     }
 }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,8 @@ final class SharePartitions {
         private final int leaderEpoch;
         private @Nullable HostedSharePartition share;
 
+        private boolean failed;
+
         private Slot(int leaderEpoch) {
             this.leaderEpoch = leaderEpoch;
         }
@@ -53,6 +56,10 @@ final class SharePartitions {
 
     boolean contains(PartitionId place) {
         return slots.containsKey(place);
+    }
+
+    Optional<HostedSharePartition> served(PartitionId place) {
+        return Optional.ofNullable(slots.get(place)).map(slot -> slot.share);
     }
 
     /** Returns the partitions whose state is loaded. */
@@ -106,10 +113,10 @@ final class SharePartitions {
 
     /** Like {@link #find}, but waits for the load. Returns an error on timeout. */
     Future<Outcome<HostedSharePartition>> loaded(PartitionId place) {
-        return loaded(place, services.clock().monotonicMs() + LOAD_TIMEOUT_MS);
+        return loaded(place, services.clock().monotonicMs() + LOAD_TIMEOUT_MS, false);
     }
 
-    private Future<Outcome<HostedSharePartition>> loaded(PartitionId place, long deadlineMs) {
+    private Future<Outcome<HostedSharePartition>> loaded(PartitionId place, long deadlineMs, boolean failedBefore) {
         Outcome<Optional<HostedSharePartition>> found = find(place);
         if (found instanceof Outcome.Refused<Optional<HostedSharePartition>> refused) {
             return Future.succeededFuture(new Outcome.Refused<>(refused.error()));
@@ -118,13 +125,26 @@ final class SharePartitions {
         if (share.isPresent()) {
             return Future.succeededFuture(Outcome.done(share.get()));
         }
+        boolean failed = failedBefore || Objects.requireNonNull(slots.get(place)).failed;
         if (services.clock().monotonicMs() > deadlineMs) {
+            if (!failed) {
+                return Future.succeededFuture(new Outcome.Refused<>(loading(place)));
+            }
             return Future.succeededFuture(Outcome.refused(
                     Reason.GROUP_ID_NOT_FOUND,
                     "Share group " + host.groupId() + " has no state for partition " + place.partition()
                             + " of the topic. The state is not initialized or was deleted."));
         }
-        return services.vertx().timer(LOAD_POLL_MS, TimeUnit.MILLISECONDS).compose(later -> loaded(place, deadlineMs));
+        return services.vertx()
+                .timer(LOAD_POLL_MS, TimeUnit.MILLISECONDS)
+                .compose(later -> loaded(place, deadlineMs, failed));
+    }
+
+    OperationError loading(PartitionId place) {
+        return new OperationError(
+                Reason.COORDINATOR_LOAD_IN_PROGRESS,
+                "The leader has not loaded the state of share group " + host.groupId() + " for partition "
+                        + place.partition() + " yet. Retry shortly.");
     }
 
     private Slot load(PartitionId place, String topic, PartitionRegistration registration) {
@@ -146,6 +166,11 @@ final class SharePartitions {
                 .onSuccess(loaded -> {
                     if (loaded instanceof Outcome.Done<HostedSharePartition> done) {
                         slot.share = done.value();
+                        if (slots.get(place) == slot) {
+                            host.recheck(done.value());
+                        } else {
+                            done.value().abandon(loading(place)); // It was dropped during the load.
+                        }
                     } else {
                         OperationError operationError = loaded.error();
                         log.warn(
@@ -172,6 +197,7 @@ final class SharePartitions {
 
     /** Schedules another load. Until then the partition delivers no records. */
     private void retryLater(PartitionId place, Slot slot) {
+        slot.failed = true;
         services.vertx().setTimer(RETRY_LOAD_MS, due -> {
             slots.remove(place, slot);
             host.wake();

@@ -125,6 +125,15 @@ public final class ShareService implements SessionlessShareService {
         return onOwner(groupId, verticle -> Future.succeededFuture(verticle.orderingStats(groupId, partition)));
     }
 
+    /**
+     * Returns the counts of a partition that this broker leads, or empty if the group has not started consuming it.
+     *
+     * @param loads whether to load the partition. Otherwise the result is also empty if it is not in use
+     */
+    Future<Outcome<Optional<LeaderCounts.Report>>> counts(String groupId, PartitionId partition, boolean loads) {
+        return onOwner(groupId, verticle -> verticle.counts(groupId, partition, loads));
+    }
+
     @Override
     public void leave(String groupId, String memberId) {
         Owner owner = ownerOf(groupId);

@@ -1,10 +1,12 @@
 package io.millrace.feature.queues.partition;
 
 import io.millrace.common.Clock;
+import io.millrace.common.file.Pages;
 import io.millrace.coordinator.CoordinatorHeap;
 import io.millrace.coordinator.group.service.RaisedAlerts;
 import io.millrace.feature.queues.dlq.DeadLetterWriter;
 import io.millrace.feature.queues.state.ShareStateStore;
+import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterView;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.service.FetchService;
@@ -33,4 +35,11 @@ public record ShareServices(
         DeliveryLimitAlerts deliveryLimits,
         AcknowledgementMetrics acknowledgements,
         CoordinatorHeap heap,
-        WorkerExecutor keyWorkers) {}
+        Pages delayPages,
+        WorkerExecutor keyWorkers) {
+
+    /** Returns whether snapshots may leave out delays, so that their number has no limit. */
+    boolean pagesDelays() {
+        return cluster.supports(ChangeKind.PAGED_SHARE_DELAYS);
+    }
+}

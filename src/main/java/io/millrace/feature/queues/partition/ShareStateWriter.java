@@ -1,5 +1,6 @@
 package io.millrace.feature.queues.partition;
 
+import io.millrace.common.Clock;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.feature.queues.coordinator.ShareCommand;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Persists the state changes of a share-partition. One write is in flight at a time, and changes made meanwhile are
@@ -22,12 +24,14 @@ final class ShareStateWriter {
     private final ShareKey key;
     private final SharePartition partition;
     private final ShareStateStore store;
+    private final Clock clock;
     private final int stateEpoch;
     private final int leaderEpoch;
     private final Consumer<OperationError> onLost;
     private final Runnable onDeliverable;
     private List<Promise<Optional<OperationError>>> waiting = new ArrayList<>();
     private boolean writing;
+    private @Nullable OperationError abandoned;
 
     /**
      * @param onDeliverable called when a write may have made records deliverable
@@ -36,6 +40,7 @@ final class ShareStateWriter {
             ShareKey key,
             SharePartition partition,
             ShareStateStore store,
+            Clock clock,
             int stateEpoch,
             int leaderEpoch,
             Runnable onDeliverable,
@@ -44,6 +49,7 @@ final class ShareStateWriter {
         this.key = key;
         this.partition = partition;
         this.store = store;
+        this.clock = clock;
         this.stateEpoch = stateEpoch;
         this.leaderEpoch = leaderEpoch;
         this.onLost = onLost;
@@ -51,6 +57,9 @@ final class ShareStateWriter {
 
     /** Completes when all state changes so far are persisted, or with the error that prevented it. */
     Future<Optional<OperationError>> whenPersisted() {
+        if (abandoned != null) {
+            return Future.succeededFuture(Optional.of(abandoned));
+        }
         if (!writing && !partition.hasChanges()) {
             return Future.succeededFuture(Optional.empty());
         }
@@ -62,19 +71,24 @@ final class ShareStateWriter {
 
     /** Starts a write of the pending changes, unless one is in flight. */
     void begin() {
-        if (writing || (waiting.isEmpty() && !partition.hasChanges())) {
+        if (writing || abandoned != null || (waiting.isEmpty() && !partition.hasChanges())) {
             return;
         }
         writing = true;
         List<Promise<Optional<OperationError>>> answered = waiting;
         waiting = new ArrayList<>();
+        long monotonicMs = clock.monotonicMs();
+        long nowMs = clock.nowMs();
         ShareCommand.Write write = new ShareCommand.Write(
                 key,
                 stateEpoch,
                 leaderEpoch,
                 partition.startOffset(),
                 partition.completedCount(),
-                partition.takeChanges());
+                partition.takeChanges().stream()
+                        .map(run -> run.onClock(monotonicMs, nowMs))
+                        .toList(),
+                Optional.of(partition.totals()));
         store.send(write).onSuccess(outcome -> done(outcome, answered));
     }
 
@@ -93,8 +107,9 @@ final class ShareStateWriter {
         }
     }
 
-    /** Completes all queued waiters with the given error. */
+    /** Stops writing, and completes all queued waiters with the given error. */
     void abandon(OperationError why) {
+        abandoned = why;
         waiting.forEach(promise -> promise.complete(Optional.of(why)));
         waiting.clear();
     }

@@ -6,6 +6,9 @@ import io.millrace.common.Outcome;
 import io.millrace.common.PartitionId;
 import io.millrace.feature.queues.coordinator.KeyOrderingStats;
 import io.millrace.feature.queues.coordinator.LockOwners;
+import io.millrace.feature.queues.coordinator.ShareCommand;
+import io.millrace.feature.queues.coordinator.ShareKey;
+import io.millrace.feature.queues.coordinator.ShareState;
 import io.millrace.feature.queues.request.SessionlessShareRequest;
 import io.millrace.feature.queues.request.ShareFetchParams;
 import io.millrace.feature.queues.request.ShareFetchResult;
@@ -104,7 +107,9 @@ final class ShareVerticle extends VerticleBase {
         var acknowledged = host.acknowledge(fetchSessionless.memberId(), right, fetchSessionless.acknowledgements());
         var fetched = new DelayedShareFetch(
                         host, fetchSessionless.memberId(), right, fetchSessionless.partitions(), wishes)
-                .begin();
+                .begin()
+                .map(records ->
+                        records.isEmpty() && wishes.any() ? host.obstacles(fetchSessionless.partitions()) : records);
         return acknowledged
                 .compose(answers -> fetched.map(records ->
                         new ShareReply(fetchSessionless.lockMs(host.config().lockMs()), answers, records)))
@@ -148,7 +153,38 @@ final class ShareVerticle extends VerticleBase {
     }
 
     Optional<KeyOrderingStats> orderingStats(String groupId, PartitionId partition) {
-        return Optional.ofNullable(hosts.get(groupId)).flatMap(host -> host.orderingStats(partition));
+        return served(groupId, partition).flatMap(HostedSharePartition::orderingStats);
+    }
+
+    private Optional<HostedSharePartition> served(String groupId, PartitionId partition) {
+        return Optional.ofNullable(hosts.get(groupId)).flatMap(host -> host.served(partition));
+    }
+
+    /** See {@link ShareService#counts}. */
+    Future<Outcome<Optional<LeaderCounts.Report>>> counts(String groupId, PartitionId partition, boolean loads) {
+        if (!loads) {
+            return Future.succeededFuture(
+                    Outcome.done(served(groupId, partition).map(HostedSharePartition::counts)));
+        }
+        ShareKey key = new ShareKey(groupId, partition.topicId(), partition.partition());
+        return services.states()
+                .send(new ShareCommand.Read(key, ShareCommand.ANY_EPOCH))
+                .compose(stored -> {
+                    boolean notStarted = stored.fold(
+                            state -> state.startOffset() == ShareState.UNSET,
+                            error -> error.reason() == Reason.INVALID_REQUEST);
+                    return notStarted || stored instanceof Outcome.Refused<ShareState>
+                            ? Future.succeededFuture(notStarted ? Outcome.done(Optional.empty()) : stored.propagate())
+                            : loadCounts(host(groupId), partition);
+                });
+    }
+
+    private Future<Outcome<Optional<LeaderCounts.Report>>> loadCounts(HostedShareGroup host, PartitionId partition) {
+        host.linger();
+        return host.loaded(partition)
+                .compose(found -> found.fold(
+                        share -> share.currentCounts().map(counts -> counts.map(Optional::of)),
+                        error -> Future.succeededFuture(new Outcome.Refused<>(error))));
     }
 
     private HostedShareGroup host(String groupId) {

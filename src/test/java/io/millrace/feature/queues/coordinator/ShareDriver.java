@@ -16,7 +16,13 @@ final class ShareDriver extends CoordinatorDriver<ShareEvent, ShareCoordinator> 
     }
 
     ShareDriver(CoordinatorHeap heap) {
-        super(() -> new ShareCoordinator(UPDATES_PER_SNAPSHOT, heap), ShareDriver::throughTheLog);
+        this(heap, true);
+    }
+
+    ShareDriver(CoordinatorHeap heap, boolean finalized) {
+        super(
+                () -> new ShareCoordinator(UPDATES_PER_SNAPSHOT, heap, DelayPages.ON_HEAP, () -> finalized),
+                ShareDriver::throughTheLog);
     }
 
     private static ShareEvent throughTheLog(ShareEvent event) {

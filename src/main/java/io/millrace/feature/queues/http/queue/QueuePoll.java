@@ -185,7 +185,7 @@ final class QueuePoll {
         List<Acknowledgement> unsent = new ArrayList<>();
         Set<Long> gaps = partition.forEachRecord(queue.topic(), (record, deliveries) -> {
             if (recordBytes >= MAX_RECORD_BYTES) {
-                unsent.add(new Acknowledgement(record.offset(), record.offset(), AcknowledgeType.RELEASE, 0, ""));
+                unsent.add(Acknowledgement.unsent(record.offset(), record.offset()));
                 return;
             }
             long bytes = record.sizeBytes();

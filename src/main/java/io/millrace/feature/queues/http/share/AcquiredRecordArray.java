@@ -71,7 +71,8 @@ final class AcquiredRecordArray {
             unreadableRecords.add(record.topic() + "-" + record.partition() + " at offset " + record.offset());
             acknowledge(place, record.offset(), AcknowledgeType.RELEASE);
         } catch (SchemaNotLoadedException later) {
-            acknowledge(place, record.offset(), AcknowledgeType.RELEASE); // A later poll fetches the remaining schemas.
+            // A later poll fetches the remaining schemas.
+            acknowledge(place, Acknowledgement.unsent(record.offset(), record.offset()));
         }
     }
 
@@ -79,13 +80,15 @@ final class AcquiredRecordArray {
         int last = ranges.size() - 1;
         boolean goesOn = last >= 0 && ranges.get(last).last() == offset - 1;
         long first = goesOn ? ranges.remove(last).first() : offset;
-        ranges.add(new Acknowledgement(first, offset, AcknowledgeType.RELEASE, 0, ""));
+        ranges.add(Acknowledgement.unsent(first, offset));
     }
 
-    private void acknowledge(PartitionId place, long offset, AcknowledgeType verdict) {
-        autoAcknowledgements
-                .computeIfAbsent(place, known -> new ArrayList<>())
-                .add(new Acknowledgement(offset, offset, verdict));
+    private void acknowledge(PartitionId place, long offset, AcknowledgeType type) {
+        acknowledge(place, new Acknowledgement(offset, offset, type));
+    }
+
+    private void acknowledge(PartitionId place, Acknowledgement acknowledgement) {
+        autoAcknowledgements.computeIfAbsent(place, known -> new ArrayList<>()).add(acknowledgement);
     }
 
     int count() {
@@ -96,10 +99,7 @@ final class AcquiredRecordArray {
         return autoAcknowledgements;
     }
 
-    /**
-     * Returns the acknowledgements to send if the client does not receive the records. The deliveries still count, as
-     * for Kafka clients.
-     */
+    /** Returns the acknowledgements to send if the client does not receive the records. */
     Map<PartitionId, List<Acknowledgement>> undeliveredAcks() {
         return undeliveredAcks;
     }

@@ -14,6 +14,7 @@ import io.millrace.http.HttpMemory;
 import io.millrace.http.PollDeadline;
 import io.millrace.http.PollSequencer;
 import io.millrace.http.ProblemCode;
+import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.http.decoding.RecordFormatConverter;
@@ -182,6 +183,12 @@ final class ShareConsumer {
             return said.compose(done -> {
                 if (found.count() == 0 && found.unreadable().isPresent()) {
                     return Future.failedFuture(found.unreadable().get());
+                }
+                if (over && found.count() == 0) {
+                    Problems.throwIfPresent(visited.acknowledged().values().stream()
+                            .flatMap(Optional::stream)
+                            .filter(error -> error.reason() == OperationError.Reason.THROTTLED)
+                            .findFirst());
                 }
                 if (over) {
                     deferredError = found.unreadable();

@@ -1,0 +1,181 @@
+package io.millrace.feature.queues.http.queue;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.millrace.common.Clock;
+import io.millrace.common.TopicPartition;
+import io.millrace.coordinator.group.monitor.LogView;
+import io.millrace.coordinator.group.service.LogViews;
+import io.millrace.feature.queues.coordinator.ShareCounts;
+import io.millrace.feature.queues.coordinator.ShareKey;
+import io.millrace.feature.queues.partition.LeaderCounts;
+import io.millrace.feature.queues.partition.LeaderCounts.Report;
+import io.millrace.http.ApiRequest;
+import io.millrace.http.AsyncLoop;
+import io.millrace.http.ProblemCode;
+import io.millrace.http.Problems;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.RequiredPermissions;
+import io.millrace.http.RouteTable;
+import io.millrace.http.json.Doc;
+import io.millrace.metadata.ClusterView;
+import io.millrace.security.access.Operation;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Reports how many jobs of a queue are in each state. Immutable. */
+public record QueueCountsResource(Clock clock, ClusterView cluster, LeaderCounts leaders, LogViews logs) {
+    private static final int MAX_CONCURRENT_PARTITIONS = 32;
+    private static final int MAX_REPORTED_LIMITS = 10;
+    private static final String AGE =
+            ", in milliseconds. It is 0 without such a job, and null if it is only in tiered storage";
+
+    record JobCounts(
+            @Doc("Jobs that wait for a worker") long waiting,
+
+            @Doc("Jobs that a worker has received and not acknowledged")
+            long locked,
+
+            @Doc("Jobs that were released, and wait for their delay to end")
+            long delayed,
+
+            @Doc("Jobs that were accepted since the queue was created or reset")
+            long done,
+
+            @Doc(
+                    "Jobs that were rejected, reached the delivery limit or were deleted by retention, and were not redriven")
+            long failed) {
+        JobCounts plus(JobCounts other) {
+            return new JobCounts(
+                    waiting + other.waiting,
+                    locked + other.locked,
+                    delayed + other.delayed,
+                    done + other.done,
+                    failed + other.failed);
+        }
+    }
+
+    record PartitionJobCounts(int partition, @JsonUnwrapped JobCounts counts) {}
+
+    record QueueCounts(
+            String topic,
+            String queue,
+
+            @Doc("Whether a worker has ever received from the queue")
+            boolean started,
+
+            @JsonUnwrapped JobCounts counts,
+
+            @Doc("The age of the oldest job that is waiting, locked or delayed" + AGE) @Nullable
+            Long oldestJobAgeMs,
+
+            @Doc("The age of the oldest waiting job" + AGE) @Nullable
+            Long oldestWaitingAgeMs,
+
+            @Doc("The limits of the broker that hold back waiting jobs")
+            List<String> limits,
+
+            List<PartitionJobCounts> partitions) {}
+
+    public void addTo(RouteTable.Builder routes) {
+        routes.get(
+                        "/api/v1/topics/{topic}/queues/{group}",
+                        RequiredPermissions.onTopic(Operation.DESCRIBE)
+                                .and(RequiredPermissions.onGroup(Operation.DESCRIBE)),
+                        "Returns the number of a queue's jobs in each state")
+                .application()
+                .description("Each job is in exactly one count. The request does not create the queue. Until a worker"
+                        + " receives from it, all jobs are waiting.")
+                .responseExample("""
+                        {"topic":"orders","queue":"billing","started":true,"waiting":120,"locked":16,"delayed":7,"done":5400,
+                        "failed":2,"oldest_job_age_ms":64000,"oldest_waiting_age_ms":900,"limits":[],
+                        "partitions":[{"partition":0,"waiting":120,"locked":16,"delayed":7,"done":5400,"failed":2}]}""")
+                .handle(QueueCounts.class, this::describe);
+    }
+
+    /** The logs are read after the counts, so that they have every job that the counts include. */
+    private Future<QueueCounts> describe(ApiRequest request) {
+        QueueId queue = QueueId.of(request, cluster);
+        Map<Integer, Report> reports = new HashMap<>();
+        return AsyncLoop.inBatches(
+                        queue.partitions(),
+                        MAX_CONCURRENT_PARTITIONS,
+                        id -> leaders.counts(new ShareKey(queue.groupId(), id.topicId(), id.partition()))
+                                .map(Problems::valueOf)
+                                .onSuccess(report -> report.ifPresent(found -> reports.put(id.partition(), found))))
+                .compose(done -> logsAt(queue, reports, ShareCounts::startOffset))
+                .compose(atOldest -> logsAt(queue, reports, ShareCounts::firstWaitingOffset)
+                        .map(atWaiting -> summarize(queue, reports, atOldest, atWaiting)));
+    }
+
+    /** Returns the state of each partition's log at an offset, by partition. */
+    private Future<List<LogView>> logsAt(
+            QueueId queue, Map<Integer, Report> reports, ToLongFunction<ShareCounts> offset) {
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        for (int partition = 0; partition < queue.partitionCount(); partition++) {
+            offsets.put(new TopicPartition(queue.topic(), partition), offset.applyAsLong(countsOf(reports, partition)));
+        }
+        return logs.viewsAt(offsets)
+                .map(views -> queue.partitions().stream()
+                        .map(id -> new TopicPartition(queue.topic(), id.partition()))
+                        .map(partition -> Optional.ofNullable(views.get(partition))
+                                .orElseThrow(() -> new RequestRejectedException(
+                                        ProblemCode.NOT_READY,
+                                        "The leader of " + partition + " is unavailable. Retry shortly.")))
+                        .toList());
+    }
+
+    private static ShareCounts countsOf(Map<Integer, Report> reports, int partition) {
+        Report report = reports.get(partition);
+        return report == null ? ShareCounts.startingAt(0) : report.counts();
+    }
+
+    private QueueCounts summarize(
+            QueueId queue, Map<Integer, Report> reports, List<LogView> atOldest, List<LogView> atWaiting) {
+        List<PartitionJobCounts> partitions = new ArrayList<>();
+        JobCounts total = new JobCounts(0, 0, 0, 0, 0);
+        for (int partition = 0; partition < queue.partitionCount(); partition++) {
+            ShareCounts counts = countsOf(reports, partition);
+            LogView log = atWaiting.get(partition);
+            long neverDelivered = Math.max(0, log.highWatermark() - Math.max(counts.endOffset(), log.logStartOffset()));
+            // A worker skips transaction markers and aborted records, but none is needed if there is nothing else.
+            boolean onlyMarkers = log.firstUnconsumed().isEmpty() && log.lastStableOffset() == log.highWatermark();
+            JobCounts jobs = new JobCounts(
+                    onlyMarkers ? 0 : counts.waiting() + neverDelivered,
+                    counts.locked(),
+                    counts.delayed(),
+                    counts.done(),
+                    counts.failed());
+            partitions.add(new PartitionJobCounts(partition, jobs));
+            total = total.plus(jobs);
+        }
+        return new QueueCounts(
+                queue.topic(),
+                queue.groupId(),
+                !reports.isEmpty(),
+                total,
+                ageMs(atOldest),
+                ageMs(atWaiting),
+                reports.values().stream()
+                        .flatMap(report -> report.bound().stream())
+                        .limit(MAX_REPORTED_LIMITS)
+                        .toList(),
+                partitions);
+    }
+
+    private @Nullable Long ageMs(Collection<LogView> logs) {
+        long nowMs = clock.nowMs();
+        List<LogView.FirstUnconsumed> firsts =
+                logs.stream().flatMap(log -> log.firstUnconsumed().stream()).toList();
+        if (firsts.stream().anyMatch(first -> first.timestampMs() == LogView.FirstUnconsumed.REMOTE.timestampMs())) {
+            return null;
+        }
+        return firsts.stream().mapToLong(first -> nowMs - first.timestampMs()).reduce(0, Math::max);
+    }
+}

@@ -1,0 +1,120 @@
+package io.millrace.feature.queues.partition;
+
+import io.millrace.cluster.rpc.PeerCalls;
+import io.millrace.cluster.rpc.PeerCodec;
+import io.millrace.cluster.rpc.PeerRequest;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.common.PartitionId;
+import io.millrace.feature.queues.coordinator.ShareCounts;
+import io.millrace.feature.queues.coordinator.ShareKey;
+import io.millrace.http.cluster.PeerFields;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.PartitionRegistration;
+import io.vertx.core.Future;
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.util.Optional;
+
+/** Queries partition leaders for the counts of a share group's records, and for the bounds that it has reached. Immutable. */
+public record LeaderCounts(PeerCalls peers, ClusterView cluster) {
+    private static final PeerRequest<Request, Optional<Report>> KIND =
+            new PeerRequest<>("share-counts", 1, new RequestCodec(), new ResponseCodec());
+
+    /** Longer than a leader waits for a share partition to load. */
+    private static final long LOAD_TIMEOUT_MS = 10_000;
+
+    /** Shorter than the group monitor waits for the lag. */
+    private static final long MONITOR_TIMEOUT_MS = 1_000;
+
+    /** The counts of a partition, and a message that names the bound that holds back its waiting records, if one does. */
+    public record Report(ShareCounts counts, Optional<String> bound) {}
+
+    /** @param loads whether the leader loads a partition that no consumer is using */
+    private record Request(ShareKey key, boolean loads) {}
+
+    /** Starts serving requests from all brokers. */
+    public Future<Void> serve(ShareService shares) {
+        return peers.serve(
+                KIND,
+                request -> shares.counts(
+                        request.key().groupId(),
+                        new PartitionId(request.key().topicId(), request.key().partition()),
+                        request.loads()));
+    }
+
+    /** Returns the counts of a partition, or empty if the group has not started consuming it. */
+    public Future<Outcome<Optional<Report>>> counts(ShareKey key) {
+        return call(new Request(key, true), LOAD_TIMEOUT_MS);
+    }
+
+    /** Returns the bound that is reached. The result is also empty if the leader is down or runs an older version. */
+    public Future<Optional<String>> bound(ShareKey key) {
+        return call(new Request(key, false), MONITOR_TIMEOUT_MS)
+                .map(outcome -> outcome.fold(report -> report.flatMap(Report::bound), error -> Optional.empty()));
+    }
+
+    private Future<Outcome<Optional<Report>>> call(Request request, long timeoutMs) {
+        return cluster.image()
+                .topic(request.key().topicId())
+                .flatMap(topic -> topic.partition(request.key().partition()))
+                .filter(PartitionRegistration::hasLeader)
+                .map(partition -> peers.call(partition.leader(), KIND, request, timeoutMs))
+                .orElseGet(() -> Future.succeededFuture(Outcome.refused(
+                        Reason.NOT_LEADER, "Partition " + request.key().partition() + " has no leader.")));
+    }
+
+    private static final class RequestCodec implements PeerCodec<Request> {
+        @Override
+        public void write(DataOutput out, Request request) throws IOException {
+            PeerFields.writeText(out, request.key().groupId());
+            PeerFields.writeTopicId(out, request.key().topicId());
+            out.writeInt(request.key().partition());
+            out.writeBoolean(request.loads());
+        }
+
+        @Override
+        public Request read(DataInput in) throws IOException {
+            return new Request(
+                    new ShareKey(PeerFields.readText(in), PeerFields.readTopicId(in), in.readInt()), in.readBoolean());
+        }
+    }
+
+    private static final class ResponseCodec implements PeerCodec<Optional<Report>> {
+        @Override
+        public void write(DataOutput out, Optional<Report> report) throws IOException {
+            out.writeBoolean(report.isPresent());
+            if (report.isPresent()) {
+                ShareCounts counts = report.get().counts();
+                out.writeLong(counts.startOffset());
+                out.writeLong(counts.firstWaitingOffset());
+                out.writeLong(counts.endOffset());
+                out.writeLong(counts.waiting());
+                out.writeLong(counts.locked());
+                out.writeLong(counts.delayed());
+                out.writeLong(counts.done());
+                out.writeLong(counts.failed());
+                PeerFields.writeText(out, report.get().bound().orElse(""));
+            }
+        }
+
+        @Override
+        public Optional<Report> read(DataInput in) throws IOException {
+            if (!in.readBoolean()) {
+                return Optional.empty();
+            }
+            ShareCounts counts = new ShareCounts(
+                    in.readLong(),
+                    in.readLong(),
+                    in.readLong(),
+                    in.readLong(),
+                    in.readLong(),
+                    in.readLong(),
+                    in.readLong(),
+                    in.readLong());
+            return Optional.of(
+                    new Report(counts, Optional.of(PeerFields.readText(in)).filter(bound -> !bound.isEmpty())));
+        }
+    }
+}
