@@ -63,6 +63,6 @@ final class LogLine extends LayoutBase<ILoggingEvent> {
     private static boolean isExpectedError(String logger, IThrowableProxy thrown) {
         return logger.equals("io.netty.bootstrap.ServerBootstrap")
                 || (thrown instanceof ThrowableProxy proxy
-                        && TransientErrorFilter.isTransient(logger, proxy.getThrowable()));
+                        && TransientErrorFilter.isTransient(logger, null, proxy.getThrowable()));
     }
 }

@@ -6,6 +6,11 @@ import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
 import java.io.IOException;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Marker;
 
@@ -14,11 +19,44 @@ import org.slf4j.Marker;
  * it: senders retry, and the broker reports a failure that lasts itself. Stateless.
  */
 final class TransientErrorFilter extends TurboFilter {
+    /** What a call fails with if its target, its caller or its connection is gone. Hazelcast's types are named, not loaded. */
+    private static final Set<String> MEMBER_FAILURES = Set.of(
+            "com.hazelcast.core.HazelcastInstanceNotActiveException",
+            "com.hazelcast.core.MemberLeftException",
+            "com.hazelcast.core.OperationTimeoutException",
+            "com.hazelcast.spi.exception.RetryableHazelcastException",
+            "com.hazelcast.spi.exception.TargetDisconnectedException",
+            IOException.class.getName(),
+            InterruptedException.class.getName(),
+            RejectedExecutionException.class.getName(),
+            TimeoutException.class.getName());
+
+    /** Logged by a member that is stopped during a merge. Otherwise the broker restarts or fails to start, and reports why. */
+    private static final String NOT_JOINED = "Could not join cluster. Shutting down now!";
+
+    private static final int MAX_CAUSES = 16;
+
     /** Returns whether a library logs such an event whenever a connection breaks or a member leaves. */
-    static boolean isTransient(String logger, @Nullable Throwable thrown) {
-        return logger.startsWith("com.hazelcast.")
-                || logger.startsWith("io.vertx.spi.cluster.hazelcast.")
-                || (logger.startsWith("io.vertx.") && thrown instanceof IOException);
+    static boolean isTransient(String logger, @Nullable String message, @Nullable Throwable thrown) {
+        if (!logger.startsWith("com.hazelcast.") && !logger.startsWith("io.vertx.spi.cluster.hazelcast.")) {
+            return logger.startsWith("io.vertx.") && thrown instanceof IOException;
+        }
+        return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+                        .limit(MAX_CAUSES)
+                        .anyMatch(TransientErrorFilter::isMemberFailure)
+                || isOfOutdatedMigration(logger, thrown)
+                || (thrown == null && message != null && message.endsWith(NOT_JOINED));
+    }
+
+    private static boolean isMemberFailure(Throwable thrown) {
+        return Stream.<Class<?>>iterate(thrown.getClass(), Objects::nonNull, Class::getSuperclass)
+                .anyMatch(type -> MEMBER_FAILURES.contains(type.getName()));
+    }
+
+    /** Members reject the migration steps and partition tables of a master that has left, and its successor starts again. */
+    private static boolean isOfOutdatedMigration(String logger, @Nullable Throwable thrown) {
+        return logger.startsWith("com.hazelcast.internal.partition.")
+                && (thrown == null || thrown instanceof IllegalStateException);
     }
 
     @Override
@@ -30,7 +68,7 @@ final class TransientErrorFilter extends TurboFilter {
             Object @Nullable [] arguments,
             @Nullable Throwable thrown) {
         if (level.toInt() != Level.ERROR_INT
-                || !isTransient(logger.getName(), thrown)
+                || !isTransient(logger.getName(), format, thrown)
                 || logger.getEffectiveLevel().toInt() > Level.ERROR_INT) {
             return FilterReply.NEUTRAL;
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.LoggingEvent;
+import com.hazelcast.core.MemberLeftException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.List;
@@ -37,11 +38,11 @@ class LogLineTest {
 
     @Test
     void whatHazelcastMetIsOneLine() {
-        LoggingEvent event = event("com.hazelcast.cp.internal.RaftService", new IllegalStateException("member left"));
+        LoggingEvent event = event("com.hazelcast.cp.internal.RaftService", new MemberLeftException("member left"));
 
         String line = new LogLine(Level.INFO).doLayout(event);
 
-        assertThat(line).endsWith("RaftService: orders-0 is offline (IllegalStateException: member left)\n");
+        assertThat(line).endsWith("RaftService: orders-0 is offline (MemberLeftException: member left)\n");
     }
 
     @Test
