@@ -9,6 +9,7 @@ import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.instance.impl.HazelcastInstanceFactory;
 import io.millrace.cluster.hazelcast.failure.HeartbeatMonitor;
+import io.millrace.cluster.hazelcast.failure.MemberShutdown;
 import io.millrace.cluster.hazelcast.failure.StuckPromotionDetector;
 import io.millrace.cluster.isrmap.SharedMap;
 import io.millrace.common.Clock;
@@ -55,6 +56,7 @@ public final class HazelcastNode implements AutoCloseable {
     private final HazelcastMembership membership;
     private final HeartbeatMonitor heartbeats;
     private final NodeAddressCache clusterManager;
+    private final MemberShutdown shutdown;
     private final Clock clock;
     private final Promise<String> restartRequested = Promise.promise();
     private volatile boolean closing;
@@ -71,6 +73,7 @@ public final class HazelcastNode implements AutoCloseable {
     private HazelcastNode(
             HazelcastInstance instance, OtherVersionDetector otherVersions, ClusterSettings settings, Clock clock) {
         this.instance = instance;
+        this.shutdown = new MemberShutdown(instance);
         this.otherVersions = otherVersions;
         this.clock = clock;
 
@@ -257,11 +260,15 @@ public final class HazelcastNode implements AutoCloseable {
     public void terminateAndRestart(Vertx vertx, String why) {
         closing = true;
         terminationReason = Optional.of(why);
-        vertx.executeBlocking(() -> {
-                    instance.getLifecycleService().terminate();
-                    return null;
-                })
-                .onComplete(ended -> requestRestart(why));
+        Context caller = vertx.getOrCreateContext();
+        Runnable terminate = () -> {
+            try {
+                shutdown.terminate();
+            } finally {
+                caller.runOnContext(ignored -> requestRestart(why));
+            }
+        };
+        new Thread(terminate, "millrace-member-termination").start(); // Hazelcast may be blocking the workers.
     }
 
     /** Hazelcast shuts itself down when it runs out of memory. */
@@ -328,13 +335,18 @@ public final class HazelcastNode implements AutoCloseable {
 
     @Override
     public void close() {
+        close(MemberShutdown.TIMEOUT);
+    }
+
+    /** Like {@link #close()}, with a custom timeout for leaving gracefully. */
+    void close(Duration timeout) {
         closing = true;
-        instance.shutdown();
+        shutdown.leave(timeout);
     }
 
     /** Stops the member without waiting for the others, which fails all pending calls to them. */
     public void terminate() {
         closing = true;
-        instance.getLifecycleService().terminate();
+        shutdown.terminate();
     }
 }

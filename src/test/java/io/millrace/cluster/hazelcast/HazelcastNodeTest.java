@@ -1,6 +1,7 @@
 package io.millrace.cluster.hazelcast;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.hazelcast.cluster.ClusterState;
@@ -254,6 +255,40 @@ class HazelcastNodeTest {
         } catch (IllegalStateException busy) {
             return false;
         }
+    }
+
+    @Test
+    void aStuckMergeDoesNotBlockAStop() throws Exception {
+        HazelcastNode node = start(1, 0, UUID.randomUUID());
+
+        duringStuckMerge(node, () -> {
+            node.close(Duration.ofMillis(1));
+
+            assertThat(node.isRunning()).isFalse();
+        });
+    }
+
+    @Test
+    void aStuckMergeDoesNotBlockARestart() throws Exception {
+        HazelcastNode node = start(1, 0, UUID.randomUUID());
+        Vertx vertx = Vertx.vertx();
+
+        duringStuckMerge(node, () -> {
+            node.terminateAndRestart(vertx, "of a test");
+
+            assertThat(node.restartRequested().await()).isEqualTo("of a test");
+            node.close(Duration.ofDays(1));
+            assertThatCode(() -> start(1, 0, UUID.randomUUID())).doesNotThrowAnyException();
+        });
+        vertx.close().await();
+    }
+
+    /** Holds the lock under which Hazelcast merges. The member is stopped on other threads. */
+    private static void duringStuckMerge(HazelcastNode node, Runnable test) {
+        ((HazelcastInstanceProxy) node.instance())
+                .getOriginal()
+                .getLifecycleService()
+                .runUnderLifecycleLock(test);
     }
 
     /** Has a node take all others for gone, as after a long pause. */

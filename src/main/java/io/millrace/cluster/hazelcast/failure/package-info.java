@@ -1,6 +1,6 @@
 /**
  * Failure detection: when a silent member is suspected, how the timeouts back off on overloaded machines, and a
- * stuck promotion after a member has failed. It affects only availability, never safety.
+ * stuck promotion or merge after a member has failed. It affects only availability, never safety.
  */
 @NullMarked
 package io.millrace.cluster.hazelcast.failure;
