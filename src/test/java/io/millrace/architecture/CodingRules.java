@@ -71,6 +71,7 @@ final class CodingRules {
             "metadata.service.ApiTokenService",
             "metadata.service.ExpiredTokenCleaner",
             "metadata.service.TokenService",
+            "partition.housekeeping.LogScrubber",
             "log.recovery.TruncatedTails",
             "monitoring.NodeHistory",
             "monitoring.audit.TopicDelivery",

@@ -10,6 +10,7 @@ import java.nio.channels.ReadableByteChannel;
 import java.nio.channels.WritableByteChannel;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -23,7 +24,9 @@ public final class GatedDisk implements FileOpener {
 
     private final Semaphore forces = new Semaphore(OPEN);
     private volatile CountDownLatch heldForce = new CountDownLatch(1);
+    private volatile CompletableFuture<Boolean> writeGate = CompletableFuture.completedFuture(true);
     private volatile boolean full;
+    private volatile boolean readsFail;
     private volatile boolean forcesFail;
     private volatile boolean forcesDie;
     private volatile boolean writesDie;
@@ -49,8 +52,21 @@ public final class GatedDisk implements FileOpener {
         forces.release(OPEN);
     }
 
+    /** From now on every write waits. */
+    public void holdWrites() {
+        writeGate = new CompletableFuture<>();
+    }
+
+    public void letWritesThrough() {
+        writeGate.complete(true);
+    }
+
     public void fillUp() {
         full = true;
+    }
+
+    public void failReads() {
+        readsFail = true;
     }
 
     public void failForces() {
@@ -70,6 +86,7 @@ public final class GatedDisk implements FileOpener {
     /** Writes and forces work again. */
     public void repair() {
         full = false;
+        readsFail = false;
         forcesFail = false;
         forcesDie = false;
         writesDie = false;
@@ -95,7 +112,8 @@ public final class GatedDisk implements FileOpener {
         channel.force(metaData);
     }
 
-    private void failIfFull() throws IOException {
+    private void beforeWrite() throws IOException {
+        writeGate.join();
         if (writesDie) {
             throw new NoClassDefFoundError("made by a test");
         }
@@ -118,19 +136,19 @@ public final class GatedDisk implements FileOpener {
 
         @Override
         public int write(ByteBuffer source) throws IOException {
-            failIfFull();
+            beforeWrite();
             return channel.write(source);
         }
 
         @Override
         public int write(ByteBuffer source, long position) throws IOException {
-            failIfFull();
+            beforeWrite();
             return channel.write(source, position);
         }
 
         @Override
         public long write(ByteBuffer[] sources, int offset, int length) throws IOException {
-            failIfFull();
+            beforeWrite();
             return channel.write(sources, offset, length);
         }
 
@@ -146,6 +164,9 @@ public final class GatedDisk implements FileOpener {
 
         @Override
         public int read(ByteBuffer destination, long position) throws IOException {
+            if (readsFail) {
+                throw new IOException("Input/output error");
+            }
             return channel.read(destination, position);
         }
 

@@ -48,6 +48,7 @@ public final class Housekeeping implements MetricsSource {
     private final BlockingPool files;
     private final BlockingPool cleaners;
     private final Compaction compaction;
+    private final LastScrub lastScrub;
     private final LogScrubber logScrubber;
 
     /** The latest run of each job, finished or not. Confined to {@link #control}, like all fields below. */
@@ -76,7 +77,8 @@ public final class Housekeeping implements MetricsSource {
         this.cleanerBackoffMs = cleanerBackoffMs;
         this.logs = logs;
         this.files = scheduler.lane("Housekeeping", FILE_JOBS);
-        this.logScrubber = new LogScrubber(this.config, clock, logs, files);
+        this.lastScrub = new LastScrub(config.primaryLogDir());
+        this.logScrubber = new LogScrubber(this.config, clock, logs, files, lastScrub);
         int cleanerThreads = this.config.cleanerThreads();
         this.cleaners = scheduler.lane("The log cleaner", cleanerThreads);
         this.compaction = new Compaction(
@@ -137,6 +139,10 @@ public final class Housekeeping implements MetricsSource {
                 .sample(compaction.backlogBytes());
         out.gauge("millrace_compaction_failing_partitions", "Partitions whose last compaction failed")
                 .sample(compaction.failures().size());
+        out.gauge(
+                        "millrace_corruption_scan_completed_timestamp_seconds",
+                        "When the corruption scan last read all logs to the end, or 0 if it never has")
+                .sample(lastScrub.completedMs() / 1_000);
     }
 
     private Future<Void> checkpoint() {

@@ -3,6 +3,7 @@ package io.millrace.partition.housekeeping;
 import io.millrace.common.ByteRateLimiter;
 import io.millrace.common.Clock;
 import io.millrace.common.config.HousekeepingConfig;
+import io.millrace.common.text.Amounts;
 import io.millrace.log.LogScrub;
 import io.millrace.log.PartitionLog;
 import io.millrace.log.directory.LogManager;
@@ -32,6 +33,7 @@ final class LogScrubber {
     private final Clock clock;
     private final LogManager logs;
     private final BlockingPool files;
+    private final LastScrub last;
     private final long stepBytes;
     private final long intervalNanos;
 
@@ -41,11 +43,14 @@ final class LogScrubber {
     private @Nullable LogScrub current;
     private boolean firstRound = true;
     private long nextRoundNanos;
+    private long roundBytes;
+    private int skippedLogs;
 
-    LogScrubber(HousekeepingConfig config, Clock clock, LogManager logs, BlockingPool files) {
+    LogScrubber(HousekeepingConfig config, Clock clock, LogManager logs, BlockingPool files, LastScrub last) {
         this.clock = clock;
         this.logs = logs;
         this.files = files;
+        this.last = last;
         this.stepBytes = ByteRateLimiter.bytesIn(STEP_INTERVAL_MS, config.scrubBytesPerSecond());
         this.intervalNanos = TimeUnit.MILLISECONDS.toNanos(config.scrubIntervalMs());
         this.nextRoundNanos = clock.nowNanos();
@@ -77,16 +82,34 @@ final class LogScrubber {
             bytes += read;
             current = read == 0 ? null : current;
         }
+        roundBytes += bytes;
         if (current == null && remaining.isEmpty()) {
-            firstRound = false;
+            endRound();
         }
     }
 
-    private static long read(LogScrub scrub, long maxBytes) {
+    private void endRound() {
+        if (skippedLogs > 0) {
+            log.warn(
+                    "The corruption scan is incomplete, because it could not read {}. Check the disks in log.dirs",
+                    Amounts.count(skippedLogs, "log"));
+        } else {
+            last.onCompleted(clock.nowMs());
+            if (roundBytes > 0) {
+                log.info("The corruption scan has completed after reading {} bytes", roundBytes);
+            }
+        }
+        firstRound = false;
+        roundBytes = 0;
+        skippedLogs = 0;
+    }
+
+    private long read(LogScrub scrub, long maxBytes) {
         try {
             return scrub.step(maxBytes);
         } catch (IOException unreadable) {
             log.warn("The corruption scan is skipping a log that cannot be read: {}", unreadable.toString());
+            skippedLogs++;
             return 0;
         }
     }

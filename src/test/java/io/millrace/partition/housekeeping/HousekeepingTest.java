@@ -21,7 +21,7 @@ class HousekeepingTest {
             Housekeeping housekeeping = new Housekeeping(
                     node.vertx,
                     Schedulers.on(node.vertx),
-                    BrokerConfig.defaults(),
+                    BrokerConfig.defaults().with("log.dirs", dir.toString()),
                     pauses::getAndIncrement,
                     SystemClock.INSTANCE,
                     node.logs,
@@ -57,7 +57,7 @@ class HousekeepingTest {
             Housekeeping housekeeping = new Housekeeping(
                     node.vertx,
                     Schedulers.on(node.vertx),
-                    BrokerConfig.defaults(),
+                    BrokerConfig.defaults().with("log.dirs", dir.toString()),
                     () -> 60_000,
                     failingForScrubs,
                     node.logs,
