@@ -45,6 +45,12 @@ final class HttpProtocolDetector extends ChannelInboundHandlerAdapter {
             channel.close();
             return;
         }
+        if (first >= 0 && HealthCheckSlots.rejects(channel.channel(), bytes)) {
+            rejected = true;
+            ReferenceCountUtil.release(message);
+            channel.close(); // ConnectionCapacity has logged the reason.
+            return;
+        }
         if (first >= 0) {
             String client = Peer.of(channel.channel(), "HTTP").clientAddress();
             channel.pipeline().replace(this, "headerGuard", new HttpHeaderGuard(capacity, client));

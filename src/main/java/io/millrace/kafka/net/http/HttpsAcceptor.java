@@ -68,17 +68,15 @@ public final class HttpsAcceptor extends ChannelInboundHandlerAdapter {
             TcpConfig port, ServerBootstrap server, ConnectionCapacity capacity, HttpOutputGuard.SharedBudget output) {
         boolean encrypted = hasPurpose(SocketPurpose.HTTPS, port);
         if (encrypted || hasPurpose(SocketPurpose.HTTP, port)) {
+            HealthCheckSlots healthChecks = new HealthCheckSlots();
             server.handler(new ChannelInboundHandlerAdapter() {
                 @Override
                 public void channelRead(ChannelHandlerContext listening, Object accepted) {
                     Channel channel = (Channel) accepted;
                     Kind kind = encrypted ? Kind.HTTPS : Kind.HTTP;
-                    if (!capacity.tryAcquire(kind, String.valueOf(channel.remoteAddress()))) {
-                        channel.unsafe().closeForcibly(); // The channel has no event loop yet.
-                        return;
-                    }
+                    boolean admitted = capacity.tryAcquire(kind, String.valueOf(channel.remoteAddress()));
                     channel.pipeline()
-                            .addLast(new ConnectionCounter(capacity, kind))
+                            .addLast(admitted ? new ConnectionCounter(capacity, kind) : healthChecks)
                             .addLast(new HttpOutputGuard(output))
                             .addLast(
                                     "door",
