@@ -44,6 +44,7 @@ import io.millrace.server.bootstrap.BrokerBootstrap;
 import io.millrace.server.bootstrap.ClusterLink;
 import io.millrace.server.bootstrap.EventLoops;
 import io.millrace.server.bootstrap.HazelcastLink;
+import io.millrace.server.config.ForeignFiles;
 import io.millrace.server.memory.HeapMonitor;
 import io.millrace.server.port.CertificateExpiry;
 import io.millrace.server.port.PortSecurity;
@@ -133,6 +134,7 @@ public final class MillraceBroker implements RunningNode {
 
     private static MillraceBroker start(
             BrokerConfig config, Clock clock, Consumer<String> exit, Bootstrapper bootstrapper) throws IOException {
+        ForeignFiles.check(config.logDirs());
         while (true) {
             MillraceBroker broker = new MillraceBroker(config, clock, exit);
             broker.heapMonitor.start();

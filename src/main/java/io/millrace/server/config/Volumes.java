@@ -101,7 +101,9 @@ record Volumes(ProcessEnvironment process) {
 
     /** Kafka's image runs as another user. An import that failed halfway would leave files of both. */
     private static void requireWritable(Path directory) throws ConfigException, IOException {
-        Optional<Path> readOnly = firstReadOnly(directory);
+        Optional<Path> readOnly = Files.isWritable(directory)
+                ? ForeignFiles.firstIn(directory, file -> !Files.isWritable(file))
+                : Optional.of(directory);
         if (readOnly.isPresent()) {
             Object owner = Files.getAttribute(readOnly.get(), "unix:uid");
             throw new ConfigException(
@@ -110,31 +112,5 @@ record Volumes(ProcessEnvironment process) {
                             + ", or 'user:' in"
                             + " Compose). Alternatively, change the owner of all its files to the container's user, by default 10001.");
         }
-    }
-
-    private static Optional<Path> firstReadOnly(Path path) throws IOException {
-        if (!Files.isWritable(path)) {
-            return Optional.of(path);
-        }
-        if (!Files.isDirectory(path)) {
-            return Optional.empty();
-        }
-        try (Stream<Path> entries = Files.list(path)) {
-            for (Path entry : entries.filter(Volumes::isKafkaFile).toList()) {
-                Optional<Path> found = firstReadOnly(entry);
-                if (found.isPresent()) {
-                    return found;
-                }
-            }
-        }
-        return Optional.empty();
-    }
-
-    /** Kafka writes partition directories, segments and checkpoints. A volume can hold other things, such as lost+found. */
-    private static boolean isKafkaFile(Path entry) {
-        return !Files.isSymbolicLink(entry)
-                && entry.getFileName()
-                        .toString()
-                        .matches(".+-\\d+|\\d{20}\\.(log|index|timeindex)|.+-checkpoint|meta\\.properties|\\.lock");
     }
 }
