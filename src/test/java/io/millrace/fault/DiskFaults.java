@@ -3,7 +3,6 @@ package io.millrace.fault;
 import io.millrace.fault.power.VolatileDisk;
 import io.millrace.testkit.Await;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -162,15 +161,7 @@ final class DiskFaults {
 
     /** A node comes back from a clean stop with a bit turned over in one of its older segments, and finds it. */
     static Fault flippedBit() {
-        return damaged("bit flipped", (segment, random) -> {
-            try (RandomAccessFile file = new RandomAccessFile(segment.toFile(), "rw")) {
-                long position = random.nextLong(file.length());
-                file.seek(position);
-                int value = file.read();
-                file.seek(position);
-                file.write(value ^ (1 << random.nextInt(Byte.SIZE)));
-            }
-        });
+        return damaged("bit flipped", (segment, random) -> FlippedBits.flip(segment, 0, Files.size(segment), random));
     }
 
     private interface Damage {

@@ -292,6 +292,13 @@ public final class FaultCluster implements AutoCloseable {
         start(nodeIds.stream().mapToInt(Integer::intValue).toArray());
     }
 
+    /** Launches a broker that is down, without waiting for it. */
+    FatJarNode launch(int nodeId) throws IOException {
+        archiveOutput(nodeId);
+        node(nodeId).launch();
+        return node(nodeId);
+    }
+
     /** Launches a broker with a new ID, which it returns. It does not count among {@link #nodeIds}. */
     public int launchNewNode() throws IOException {
         int id = nodes.add(networks.place(size + 1));

@@ -88,7 +88,7 @@ public final class FaultSuite {
             Map.entry("group-rolling", GroupFaults::rollingRestart),
             Map.entry("storm", () -> MetadataStorm.of(Integer.getInteger("millrace.fault.storm.topics", 1_000))),
             Map.entry("turmoil", () -> Turmoil.of(TURMOIL)),
-            Map.entry("flipped-bit", DiskFaults::flippedBit));
+            Map.entry("flipped-bit", FlippedBits::inEachKindOfFile));
 
     /** What can strike transactions, which run while one of these is asked for. */
     private static final Map<String, Function<WatchedTransactions, Fault>> TRANSACTION_FAULTS = Map.of(
