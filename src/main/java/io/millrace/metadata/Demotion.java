@@ -15,7 +15,7 @@ public record Demotion(Cause cause, String evidence) {
         UNRESPONSIVE("Check its machine, its garbage collection and its network."),
         /** It cannot communicate with another broker, although both run. */
         BROKEN_LINK("Check the network and the firewalls between the two."),
-        /** Its fsyncs hang, or take far longer than those of all other brokers. */
+        /** Its writes or fsyncs hang, or its fsyncs take far longer than those of all other brokers. */
         SLOW_DISK("Check the disk and the kernel log.");
 
         private final String remedy;

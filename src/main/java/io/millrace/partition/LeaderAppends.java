@@ -125,7 +125,7 @@ final class LeaderAppends {
 
     private void appendAdmitted(QueuedAppend append, short acks) {
         AppendOutcome outcome = write(append);
-        if (acks != LeaderState.ACKS_ALL) {
+        if (!awaitsIsr(acks)) {
             complete(append, outcome);
         } else if (outcome instanceof AppendOutcome.Appended appended) {
             park(append, appended.end().offset(), outcome);
@@ -136,6 +136,15 @@ final class LeaderAppends {
         } else {
             complete(append, outcome);
         }
+    }
+
+    /** During a handover, acks=1 waits too, because the next leader would truncate a record that it has not fetched. */
+    private boolean awaitsIsr(short acks) {
+        return acks == LeaderState.ACKS_ALL
+                || (acks == LeaderState.ACKS_LEADER
+                        && assignment.owner().ports().handingOver().getAsBoolean()
+                        && state.isServing()
+                        && state.leader().canHandOver());
     }
 
     private Optional<OperationError> admit(QueuedAppend append, short acks) {

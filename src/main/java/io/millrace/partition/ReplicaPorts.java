@@ -6,6 +6,7 @@ import io.millrace.metadata.runtime.IsrChanges;
 import io.millrace.metadata.runtime.IsrWithdrawals;
 import io.vertx.core.Future;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
@@ -17,20 +18,22 @@ import java.util.function.Supplier;
  * @param isolationError returns an error while this broker cannot commit because it is isolated from the quorum; normally
  *     empty; called on any thread for every append
  * @param demoted tests whether a broker is demoted; called on any thread
+ * @param handingOver tests whether this broker may lose its leaderships before it learns of that; called on any thread
  */
 public record ReplicaPorts(
         IsrChanges isrChanges,
         FollowerListener followers,
         IsrWithdrawals withdrawals,
         Supplier<Optional<OperationError>> isolationError,
-        IntPredicate demoted) {
+        IntPredicate demoted,
+        BooleanSupplier handingOver) {
     /** Creates the ports for a cluster that demotes no broker. */
     public ReplicaPorts(
             IsrChanges isrChanges,
             FollowerListener followers,
             IsrWithdrawals withdrawals,
             Supplier<Optional<OperationError>> isolationError) {
-        this(isrChanges, followers, withdrawals, isolationError, nodeId -> false);
+        this(isrChanges, followers, withdrawals, isolationError, nodeId -> false, () -> false);
     }
 
     /** Returns the ports of a standalone broker, which never fetches or changes an ISR. */

@@ -6,6 +6,7 @@ import io.millrace.cluster.rpc.EventBusPeerCalls;
 import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.common.OperationError;
 import io.millrace.common.concurrent.TimedWait;
+import io.millrace.common.file.FileWrites;
 import io.millrace.feature.BrokerContext;
 import io.millrace.feature.BrokerResources.ClusterResources;
 import io.millrace.kafka.net.SocketWorkers;
@@ -55,8 +56,13 @@ final class ClusterWiring {
         metadata.subscribe(majority);
         metadata.subscribe(StrayLogs.inFirstImage(
                 broker.vertx(), broker.nodeId(), broker.resources().logs()));
-        this.replication =
-                new ReplicationWiring(broker, metadata.controller(), open, clusterResources, orStaleLeader(majority));
+        this.replication = new ReplicationWiring(
+                broker,
+                metadata.controller(),
+                open,
+                clusterResources,
+                orStaleLeader(majority),
+                staleLeader::isHandingOver);
         StaleAclGuard rights = new StaleAclGuard(
                 broker.vertx(),
                 broker.clock(),
@@ -149,6 +155,7 @@ final class ClusterWiring {
         return new DiskProbe(
                 directory.toAbsolutePath().normalize().toString(),
                 timer::timeFsync,
+                () -> FileWrites.inFlight(directory),
                 broker.config().cluster().failureDetection().slowFsyncMs());
     }
 

@@ -27,6 +27,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -45,7 +46,8 @@ final class ReplicationWiring {
             ControllerVerticle cluster,
             OpenPartitions open,
             ClusterResources part,
-            Supplier<Optional<OperationError>> majority) {
+            Supplier<Optional<OperationError>> majority,
+            BooleanSupplier handingOver) {
         Vertx vertx = broker.vertx();
         BrokerConfig config = broker.config();
         Clock clock = broker.clock();
@@ -78,7 +80,8 @@ final class ReplicationWiring {
                         fetchers,
                         new CommittedIsrWithdrawals(cluster, config),
                         majority,
-                        nodeId -> cluster.newestImage().isDemoted(nodeId)),
+                        nodeId -> cluster.newestImage().isDemoted(nodeId),
+                        handingOver),
                 workers::contextOn);
         this.server = new ReplicaFetchServer(
                 vertx,

@@ -14,7 +14,9 @@ import io.millrace.log.directory.LogManager;
 import io.millrace.log.record.RecordBatchBuilder;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.partition.role.PartitionLeadership;
+import io.millrace.testkit.Await;
 import io.millrace.testkit.GatedDisk;
+import io.vertx.core.Future;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -24,7 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A new leader keeps the order of a producer whose earlier batches went to the previous leader. */
+/** A new leader keeps the order of a producer whose earlier batches went to the previous leader, and the old one loses no record. */
 class LeaderHandoverTest {
     private static final List<Integer> BOTH = List.of(1, 2);
     private static final List<Integer> SOLE = List.of(1);
@@ -88,6 +90,43 @@ class LeaderHandoverTest {
         apply(replica, registration(1, 2, SOLE));
 
         assertThat(send(replica, 40)).containsExactly(WRITTEN);
+    }
+
+    @Test
+    void acksOneWaitsForTheFollowersWhileADemotionIsExpected() throws IOException {
+        HostedPartition replica = host(registration(1, 0, BOTH));
+        assertThat(send(replica, 0)).containsExactly(WRITTEN);
+        stepped.handingOver.set(true);
+
+        Future<AppendOutcome> outcome = stepped.append(replica, batch(1), 1, TIMEOUT_MS);
+
+        Await.until("the leader has flushed", () -> replica.log().flushedEnd().offset() == 2);
+        stepped.settle();
+        assertThat(outcome.isComplete()).isFalse();
+        replica.onFollowerFetch(2, 1, 0, 2, 0);
+        stepped.settle();
+        assertThat(await(outcome)).isInstanceOf(AppendOutcome.Appended.class);
+    }
+
+    @Test
+    void acksOneIsNotAcknowledgedIfTheDemotionComesFirst() throws IOException {
+        HostedPartition replica = host(registration(1, 0, BOTH));
+        stepped.handingOver.set(true);
+        Future<AppendOutcome> outcome = stepped.append(replica, batch(0), 1, TIMEOUT_MS);
+
+        apply(replica, registration(2, 1, BOTH));
+
+        assertThat(((AppendOutcome.Rejected) await(outcome)).error().reason()).isEqualTo(Reason.NOT_LEADER);
+    }
+
+    @Test
+    void acksOneDoesNotWaitWhereNoFollowerCanTakeOver() throws IOException {
+        HostedPartition replica = host(new PartitionRegistration(0, 1, 0, 0, BOTH, SOLE));
+        stepped.handingOver.set(true);
+
+        Future<AppendOutcome> outcome = stepped.append(replica, batch(0), 1, TIMEOUT_MS);
+
+        assertThat(await(outcome)).isInstanceOf(AppendOutcome.Appended.class);
     }
 
     private HostedPartition host(PartitionRegistration registration) throws IOException {

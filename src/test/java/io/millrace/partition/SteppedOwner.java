@@ -36,6 +36,7 @@ final class SteppedOwner implements AutoCloseable {
     final AtomicLong clockReads = new AtomicLong();
     final List<List<Integer>> proposedIsrs = new CopyOnWriteArrayList<>();
     final List<Integer> withdrawnPartitions = new CopyOnWriteArrayList<>();
+    final AtomicBoolean handingOver = new AtomicBoolean();
     final AtomicReference<Optional<OperationError>> isolation = new AtomicReference<>(Optional.empty());
 
     private final AtomicLong timeMs = new AtomicLong(1_700_000_000_000L);
@@ -75,7 +76,9 @@ final class SteppedOwner implements AutoCloseable {
                     withdrawnPartitions.add(partition);
                     return Future.succeededFuture();
                 },
-                isolation::get);
+                isolation::get,
+                nodeId -> false,
+                handingOver::get);
     }
 
     HostedPartition host(PartitionLog log, PartitionRegistration registration) throws IOException {
@@ -132,7 +135,7 @@ final class SteppedOwner implements AutoCloseable {
     }
 
     /** Waits for the queued commands, and for the flushes that they start. */
-    private void settle() {
+    void settle() {
         owner.wake();
         await(Future.<Boolean>future(
                 flushed -> context.runOnContext(ignored -> pool.run(() -> true).onComplete(flushed))));

@@ -5,6 +5,7 @@ import io.millrace.metadata.Demotion;
 import io.millrace.metadata.Demotion.Cause;
 import io.millrace.metadata.quorum.Majority;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,13 +34,23 @@ public final class DemotionPolicy {
     /** For how long each finding has held without interruption. */
     private Map<Finding, Long> findingAgesMs = Map.of();
 
-    /** The broker to demote, and why. */
-    public record Verdict(int nodeId, Demotion demotion) {}
+    private Optional<Suspicion> ownSuspicion = Optional.empty();
+
+    /**
+     * The broker to demote, and why.
+     *
+     * @param unreached the brokers that cannot fetch from it, and so lack its latest records
+     */
+    public record Verdict(int nodeId, Demotion demotion, Set<Integer> unreached) {}
 
     private record Finding(int nodeId, Cause cause) {}
 
-    /** @param overdue whether the condition has lasted for its timeout */
-    private record Suspicion(int nodeId, Cause cause, boolean overdue, String evidence) {}
+    /** @param elapsedMs how much of the demotion timeout the condition has used up */
+    private record Suspicion(Verdict verdict, long elapsedMs) {
+        Suspicion(int nodeId, Cause cause, long elapsedMs, String evidence, Set<Integer> unreached) {
+            this(new Verdict(nodeId, new Demotion(cause, evidence), unreached), elapsedMs);
+        }
+    }
 
     /** @param delaysWrites tests whether a partition that this broker leads is waiting for another broker */
     public DemotionPolicy(int nodeId, IntPredicate delaysWrites) {
@@ -65,21 +76,39 @@ public final class DemotionPolicy {
                 .filter(HealthReport::hasSlowDisk)
                 .forEach(peer -> slowDisk(peer, all, voters, timeoutMs).ifPresent(suspicions::add));
         new TreeMap<>(own.silentMs())
-                .forEach((silent, forMs) -> silence(silent, forMs, all, voters, oldestFirst.get(), timeoutMs)
-                        .ifPresent(suspicions::add));
+                .forEach((silent, forMs) ->
+                        silence(silent, forMs, all, voters, oldestFirst.get()).ifPresent(suspicions::add));
+
+        ownSuspicion = Stream.concat(
+                        own.hasSlowDisk() ? slowDisk(own, all, voters, timeoutMs).stream() : Stream.empty(),
+                        suspicions.stream()
+                                .filter(suspicion -> suspicion.verdict().nodeId() == nodeId))
+                .max(Comparator.comparingLong(Suspicion::elapsedMs));
 
         Map<Finding, Long> ages = new HashMap<>();
         List<Verdict> verdicts = new ArrayList<>();
         for (Suspicion suspicion : suspicions) {
-            Finding finding = new Finding(suspicion.nodeId(), suspicion.cause());
+            Finding finding = new Finding(
+                    suspicion.verdict().nodeId(), suspicion.verdict().demotion().cause());
             long ageMs = findingAgesMs.getOrDefault(finding, 0L);
             ages.put(finding, ageMs + PeerReports.TICK_MS);
-            if (suspicion.overdue() && ageMs >= CONFIRMATION_MS) {
-                verdicts.add(new Verdict(suspicion.nodeId(), new Demotion(suspicion.cause(), suspicion.evidence())));
+            if (suspicion.elapsedMs() >= timeoutMs && ageMs >= CONFIRMATION_MS) {
+                verdicts.add(suspicion.verdict());
             }
         }
         findingAgesMs = ages;
         return verdicts;
+    }
+
+    /**
+     * Returns the demotion that this broker is halfway to, as of the last {@link #tick}.
+     *
+     * @param timeoutMs the timeout without backoff, because that of the broker that decides may not have grown
+     */
+    public Optional<Demotion> expectedOwnDemotion(long timeoutMs) {
+        return ownSuspicion
+                .filter(suspicion -> suspicion.elapsedMs() >= timeoutMs / 2)
+                .map(suspicion -> suspicion.verdict().demotion());
     }
 
     private static Optional<Suspicion> slowDisk(
@@ -97,44 +126,43 @@ public final class DemotionPolicy {
         return Optional.of(new Suspicion(
                 suspect.nodeId(),
                 Cause.SLOW_DISK,
-                hangs || disk.slowForMs() >= timeoutMs * 3 / 2,
-                "an fsync in " + disk.directory() + (hangs ? " had not returned after " : " took ") + disk.fsyncMs()
-                        + " ms, against at most " + othersMs + " ms on the other brokers"));
+                Math.max(disk.fsyncMs(), disk.slowForMs() * 2 / 3),
+                (hangs ? "a write or an fsync in " : "an fsync in ") + disk.directory()
+                        + (hangs ? " had not returned after " : " took ") + disk.fsyncMs() + " ms, against at most "
+                        + othersMs + " ms on the other brokers",
+                Set.of()));
     }
 
     private Optional<Suspicion> silence(
-            int silent,
-            long forMs,
-            List<HealthReport> all,
-            Set<Integer> voters,
-            List<Integer> oldestFirst,
-            long timeoutMs) {
+            int silent, long forMs, List<HealthReport> all, Set<Integer> voters, List<Integer> oldestFirst) {
         List<HealthReport> witnesses =
                 all.stream().filter(report -> report.nodeId() != silent).toList();
         if (!isMajority(witnesses, voters) || !oldestFirst.contains(silent) || !delaysWrites.test(silent)) {
             return Optional.empty();
         }
-        long agreeing = witnesses.stream()
+        Set<Integer> agreeing = witnesses.stream()
                 .filter(report -> report.silenceOf(silent) > 0)
-                .count();
-        if (agreeing == witnesses.size()) {
+                .map(HealthReport::nodeId)
+                .collect(Collectors.toUnmodifiableSet());
+        if (agreeing.size() == witnesses.size()) {
             return Optional.of(new Suspicion(
                     silent,
                     Cause.UNRESPONSIVE,
-                    forMs >= timeoutMs,
-                    "it did not respond to the other brokers for " + forMs + " ms"));
+                    forMs,
+                    "it did not respond to the other brokers for " + forMs + " ms",
+                    Set.of()));
         }
         // The end with more broken links, or else the younger one: the oldest member drops those that it cannot hear.
         long ownBrokenLinks = all.get(0).silentMs().size();
-        boolean demotesSilent = agreeing == ownBrokenLinks
+        boolean demotesSilent = agreeing.size() == ownBrokenLinks
                 ? oldestFirst.indexOf(silent) > oldestFirst.indexOf(nodeId)
-                : agreeing > ownBrokenLinks;
+                : agreeing.size() > ownBrokenLinks;
         return Optional.of(new Suspicion(
                 demotesSilent ? silent : nodeId,
                 Cause.BROKEN_LINK,
-                forMs >= timeoutMs * 3 / 2,
-                "its link to broker " + (demotesSilent ? nodeId : silent) + " carried no response for " + forMs
-                        + " ms"));
+                forMs * 2 / 3,
+                "its link to broker " + (demotesSilent ? nodeId : silent) + " carried no response for " + forMs + " ms",
+                demotesSilent ? agreeing : all.get(0).silentMs().keySet()));
     }
 
     /** Returns the longest fsync time in these reports, and at least 1. */

@@ -30,7 +30,7 @@ public record HealthReport(
     /**
      * The state of a log directory.
      *
-     * @param fsyncMs the duration of the last fsync, or of the current one if that is already longer
+     * @param fsyncMs the duration of the last fsync, or of a current fsync or write if that is already longer
      * @param slowForMs how long its fsyncs have been slow; 0 if they are not
      */
     public record Disk(String directory, long fsyncMs, long slowForMs) {}

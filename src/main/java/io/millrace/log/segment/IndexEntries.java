@@ -2,6 +2,7 @@ package io.millrace.log.segment;
 
 import io.millrace.common.Invariants;
 import io.millrace.common.file.FileReplacement;
+import io.millrace.common.file.FileWrites;
 import io.millrace.common.file.PortableFiles;
 import java.io.EOFException;
 import java.io.IOException;
@@ -375,10 +376,7 @@ final class IndexEntries {
             ByteBuffer rest = now.tail()
                     .slice((flushedCount - now.tailStart()) * entryBytes, (now.count() - flushedCount) * entryBytes);
             long position = (long) flushedCount * entryBytes;
-            while (rest.hasRemaining()) {
-                position += channel.write(rest, position);
-            }
-            channel.truncate(position);
+            channel.truncate(FileWrites.writeFully(channel, file, rest, position));
             if (truncationPending) {
                 channel.force(false);
                 truncationPending = false;

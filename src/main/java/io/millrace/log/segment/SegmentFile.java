@@ -1,6 +1,7 @@
 package io.millrace.log.segment;
 
 import io.millrace.common.Invariants;
+import io.millrace.common.file.FileWrites;
 import io.millrace.common.file.PortableFiles;
 import io.millrace.log.file.CachedFile;
 import io.millrace.log.file.DestructionReason;
@@ -237,9 +238,7 @@ public final class SegmentFile {
         FileChannel channel = file.pin();
         try {
             channel.position(position);
-            while (parts[parts.length - 1].hasRemaining()) {
-                channel.write(parts);
-            }
+            FileWrites.writeFully(channel, path(), parts);
         } finally {
             file.unpinWritten();
         }
@@ -412,9 +411,7 @@ public final class SegmentFile {
     public void rewrite(ByteBuffer bytes, long position) throws IOException {
         FileChannel channel = file.pin();
         try {
-            for (long next = position; bytes.hasRemaining(); ) {
-                next += channel.write(bytes, next);
-            }
+            FileWrites.writeFully(channel, path(), bytes, position);
         } finally {
             file.unpinWritten();
         }

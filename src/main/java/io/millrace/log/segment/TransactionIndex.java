@@ -5,6 +5,7 @@ import static io.millrace.log.segment.TransactionIndexFile.VERSION;
 
 import io.millrace.common.AbortedTransaction;
 import io.millrace.common.Invariants;
+import io.millrace.common.file.FileWrites;
 import io.millrace.common.file.PortableFiles;
 import io.millrace.log.file.FileOpener;
 import io.millrace.log.file.FsyncFailureGuard;
@@ -213,11 +214,7 @@ public final class TransactionIndex {
         }
         bytes.flip();
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            long position = (long) from * ENTRY_BYTES;
-            while (bytes.hasRemaining()) {
-                position += channel.write(bytes, position);
-            }
-            channel.truncate(position);
+            channel.truncate(FileWrites.writeFully(channel, file, bytes, (long) from * ENTRY_BYTES));
         }
     }
 

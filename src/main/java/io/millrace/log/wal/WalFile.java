@@ -6,6 +6,7 @@ import com.sun.nio.file.ExtendedOpenOption;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.concurrent.Pacer;
 import io.millrace.common.file.FileReplacement;
+import io.millrace.common.file.FileWrites;
 import io.millrace.log.file.DestructionReason;
 import io.millrace.log.file.FileOpener;
 import io.millrace.log.file.RecordDestruction;
@@ -73,7 +74,8 @@ final class WalFile {
         WalFile file = new WalFile(path, open(opener, path), sizeBytes);
         try {
             for (int at = 0; at < sizeBytes; at += ZEROS.capacity()) {
-                writeFully(file.channel, ZEROS.slice(0, Math.min(ZEROS.capacity(), sizeBytes - at)), at);
+                FileWrites.writeFully(
+                        file.channel, path, ZEROS.slice(0, Math.min(ZEROS.capacity(), sizeBytes - at)), at);
                 if (at > 0 && at % ZEROS_PER_FSYNC == 0) {
                     file.channel.force(false); // Otherwise the next flush of the disk's cache pays for the whole file.
                     pacer.charge();
@@ -103,18 +105,11 @@ final class WalFile {
         return opener.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     }
 
-    private static void writeFully(FileChannel channel, ByteBuffer bytes, long position) throws IOException {
-        long next = position;
-        while (bytes.hasRemaining()) {
-            next += channel.write(bytes, next);
-        }
-    }
-
     /** Durably invalidates all frames by writing a new header. */
     void recycle(long generation, long nowMs) throws IOException {
         header = new WalFormat.Header(generation, NONCES.nextLong());
         WalFormat.putHeader(headerPage.clear(), header);
-        writeFully(channel, headerPage, 0);
+        FileWrites.writeFully(channel, path, headerPage, 0);
         channel.force(false);
         position = PAGE_BYTES;
         recycledMs = nowMs;
@@ -125,7 +120,7 @@ final class WalFile {
         WalFormat.finishFrame(frame, header.nonce(), sequence);
         int at = position;
         position += frame.limit();
-        writeFully(channel, frame, at);
+        FileWrites.writeFully(channel, path, frame, at);
         channel.force(false);
     }
 

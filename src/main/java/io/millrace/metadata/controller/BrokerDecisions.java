@@ -148,8 +148,10 @@ public final class BrokerDecisions {
     /**
      * Demotes an active broker, unless another active one is demoted. The same commit changes its partitions, because it
      * may be the controller.
+     *
+     * @param unreached the brokers that cannot fetch from it, which take over only where no other replica can
      */
-    public Decision<Boolean> demote(ClusterState state, int nodeId, Demotion demotion) {
+    public Decision<Boolean> demote(ClusterState state, int nodeId, Demotion demotion, Set<Integer> unreached) {
         if (!canDemote(state.image(), nodeId, demotion)) {
             return new Decision<>(List.of(), false);
         }
@@ -163,7 +165,7 @@ public final class BrokerDecisions {
                 changes.add(new BrokerRegistered(changed));
             }
         }
-        changes.addAll(leaderAndIsrChanges(state.image(), nodeId, new Elections(brokers)));
+        changes.addAll(leaderAndIsrChanges(state.image(), nodeId, new Elections(brokers, unreached)));
         return new Decision<>(changes, true);
     }
 

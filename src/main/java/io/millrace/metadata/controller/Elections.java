@@ -10,6 +10,7 @@ import io.millrace.metadata.controller.replica.ReplicaRemoval;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -21,8 +22,15 @@ import java.util.stream.Stream;
  */
 public final class Elections {
     private final Map<Integer, BrokerRegistration> brokers;
+    private final Set<Integer> lagging;
 
     public Elections(Map<Integer, BrokerRegistration> brokers) {
+        this(brokers, Set.of());
+    }
+
+    /** @param lagging brokers that may lack records above the high watermark, and so lose a tie */
+    Elections(Map<Integer, BrokerRegistration> brokers, Set<Integer> lagging) {
+        this.lagging = lagging;
         this.brokers = brokers;
     }
 
@@ -165,8 +173,12 @@ public final class Elections {
     private int best(PartitionRegistration partition, List<Integer> candidates) {
         return preferenceOrder(partition)
                 .filter(candidates::contains)
-                .reduce((first, next) -> reluctance(next) < reluctance(first) ? next : first)
+                .reduce((first, next) -> rank(next) < rank(first) ? next : first)
                 .orElseGet(() -> candidates.get(0));
+    }
+
+    private int rank(int node) {
+        return 2 * reluctance(node) + (lagging.contains(node) ? 1 : 0);
     }
 
     private boolean active(int node) {

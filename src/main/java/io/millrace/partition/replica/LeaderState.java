@@ -188,6 +188,11 @@ public final class LeaderState {
         return isr.maximalIsrFollowers();
     }
 
+    /** Returns whether a follower could become the leader, and the high watermark can show that it has a record. */
+    public boolean canHandOver() {
+        return canCommit() && !electableFollowers().isEmpty();
+    }
+
     /** Returns the offset below which all replicas, including out-of-sync ones, have every record. */
     public long fullyReplicatedOffset() {
         return isr.lowestEndOfAll(acknowledgedEnd);

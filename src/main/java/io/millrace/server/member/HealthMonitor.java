@@ -119,15 +119,18 @@ public final class HealthMonitor {
         boolean demoted = image.isDemoted(nodeId);
         own = report(measureDisks(demoted));
         guard.onReport(own);
-        guard.tick();
         peers.startChecks(own.disk().isPresent() || guard.get().isPresent()).forEach(this::check);
 
         Optional<Verdict> verdict = judge(image);
+        guard.tick(image.isDemotedAsLeader(nodeId) || expectsDemotion(image));
         if (probation.tick(demoted, own, peers.fresh())) {
             commit(state -> BrokerDecisions.reinstate(state, nodeId));
         } else if (verdict.isPresent()) {
             commit(state -> decisions.demote(
-                    state, verdict.get().nodeId(), verdict.get().demotion()));
+                    state,
+                    verdict.get().nodeId(),
+                    verdict.get().demotion(),
+                    verdict.get().unreached()));
         } else {
             due = null;
         }
@@ -188,6 +191,12 @@ public final class HealthMonitor {
                 .stream()
                 .filter(verdict -> BrokerDecisions.canDemote(image, verdict.nodeId(), verdict.demotion()))
                 .findFirst();
+    }
+
+    private boolean expectsDemotion(ClusterImage image) {
+        return policy.expectedOwnDemotion(config.demotionTimeoutMs())
+                .filter(demotion -> BrokerDecisions.canDemote(image, nodeId, demotion))
+                .isPresent();
     }
 
     /** A commit that fails is repeated at the next tick, if it is still due. */

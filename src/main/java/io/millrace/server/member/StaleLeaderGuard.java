@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,13 +19,18 @@ import org.slf4j.LoggerFactory;
  * Keeps this broker from answering as a leader when its metadata cannot show that it was replaced: after a pause, or while
  * its disk keeps it from applying its own demotion. Clients would otherwise wait here until their requests time out.
  *
- * <p>{@link #get} is thread-safe. The rest is confined to the context of the {@link HealthMonitor}.
+ * <p>It learns of a demotion only after the new leaders have, so it {@link #isHandingOver hands over} in advance.
+ *
+ * <p>{@link #get} and {@link #isHandingOver} are thread-safe. The rest is confined to the context of the {@link HealthMonitor}.
  */
 public final class StaleLeaderGuard implements Supplier<Optional<OperationError>> {
     private static final Logger log = LoggerFactory.getLogger(StaleLeaderGuard.class);
 
     /** A broker that applies its demotion within this many ticks answers the waiting requests itself. */
     private static final int DISCONNECT_TICKS = 2;
+
+    /** A handover outlasts its cause by this many ticks, because the demotion may already be on its way to a commit. */
+    static final int HANDOVER_TICKS = 8;
 
     private static final Optional<OperationError> DEMOTED_ERROR = Optional.of(new OperationError(
             OperationError.Reason.SEPARATED,
@@ -39,6 +45,7 @@ public final class StaleLeaderGuard implements Supplier<Optional<OperationError>
 
     private volatile long demotedInVersion = -1;
     private volatile Runnable disconnectClients = () -> {};
+    private final AtomicInteger handoverTicksLeft = new AtomicInteger();
     private int staleTicks;
 
     private record Answer(long sentNanos, long metadataVersion) {}
@@ -58,6 +65,11 @@ public final class StaleLeaderGuard implements Supplier<Optional<OperationError>
     @Override
     public Optional<OperationError> get() {
         return missesDemotion() ? DEMOTED_ERROR : pauses.error();
+    }
+
+    /** Returns whether other brokers may take over this broker's partitions at any moment, without the records that only it has. */
+    public boolean isHandingOver() {
+        return handoverTicksLeft.get() > 0;
     }
 
     private boolean missesDemotion() {
@@ -92,7 +104,9 @@ public final class StaleLeaderGuard implements Supplier<Optional<OperationError>
         }
     }
 
-    void tick() {
+    /** @param losesLeadership whether this broker is demoted as a leader, or is about to be */
+    void tick(boolean losesLeadership) {
+        handoverTicksLeft.updateAndGet(left -> losesLeadership ? HANDOVER_TICKS : Math.max(0, left - 1));
         staleTicks = missesDemotion() ? staleTicks + 1 : 0;
         if (staleTicks == DISCONNECT_TICKS) {
             log.warn("This broker was demoted, but has not been able to apply that. Disconnecting its clients, so that"

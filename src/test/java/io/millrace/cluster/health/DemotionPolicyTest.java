@@ -46,6 +46,51 @@ class DemotionPolicyTest {
     }
 
     @Test
+    void demotesABrokerWhoseWriteHangsWhileItsFsyncsReturn() {
+        cluster.hungWrites = Set.of(3);
+
+        assertThat(cluster.runFor(1_750)).isEmpty();
+        assertAll(cluster.runFor(750), 3, Cause.SLOW_DISK);
+    }
+
+    @Test
+    void demotesNobodyWhenWritesHangOnSeveralBrokers() {
+        cluster.hungWrites = Set.of(2, 3);
+
+        assertThat(cluster.runFor(30_000)).isEmpty();
+        assertThat(cluster.expecting()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"slow fsync", "hung fsync", "hung write", "broken link"})
+    void aBrokerExpectsItsDemotionWellBeforeTheVerdict(String fault) {
+        switch (fault) {
+            case "slow fsync" -> cluster.fsyncMs = broker -> broker == 2 ? 150 : 2;
+            case "hung fsync" -> cluster.fsyncMs = broker -> broker == 2 ? Long.MAX_VALUE : 2;
+            case "hung write" -> cluster.hungWrites = Set.of(2);
+            default -> cluster.cut = (one, other) -> one == 1 && other == 2;
+        }
+        cluster.runFor(750);
+        assertThat(cluster.expecting()).as("after a short stall").isEmpty();
+
+        long warnedMs = 0;
+        for (int tick = 0; tick < 20 && cluster.runFor(PeerReports.TICK_MS).isEmpty(); tick++) {
+            warnedMs = cluster.expecting().equals(List.of(2)) ? warnedMs + PeerReports.TICK_MS : 0;
+        }
+
+        assertThat(warnedMs).isBetween(750L, 2_000L);
+    }
+
+    @Test
+    void namesTheOtherEndOfABrokenLink() {
+        cluster.cut = (one, other) -> one == 1 && other == 2;
+
+        assertThat(cluster.runFor(4_000))
+                .isNotEmpty()
+                .allMatch(verdict -> verdict.unreached().equals(Set.of(1)));
+    }
+
+    @Test
     void toleratesRepeatedShortStalls() {
         Random random = new Random(1);
         for (int round = 0; round < 500; round++) {

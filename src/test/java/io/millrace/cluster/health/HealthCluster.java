@@ -1,7 +1,9 @@
 package io.millrace.cluster.health;
 
 import io.millrace.cluster.health.DemotionPolicy.Verdict;
+import io.millrace.common.file.FileWrites.Write;
 import io.vertx.core.Promise;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +21,7 @@ final class HealthCluster {
     IntToLongFunction fsyncMs = broker -> 2;
     BiPredicate<Integer, Integer> cut = (one, other) -> false;
     Set<Integer> frozen = Set.of();
+    Set<Integer> hungWrites = Set.of();
     boolean writing = true;
     int checks;
 
@@ -30,6 +33,7 @@ final class HealthCluster {
         final PeerReports peers;
         final DemotionPolicy policy;
         final DiskProbe disk;
+        final Write write = new Write(Path.of("segment"));
         Promise<Long> fsync = Promise.promise();
         long fsyncStartMs;
         HealthReport report;
@@ -45,6 +49,7 @@ final class HealthCluster {
                         fsyncStartMs = nowMs;
                         return fsync.future();
                     },
+                    () -> hungWrites.contains(id) ? List.of(write) : List.of(new Write(Path.of("brief"))),
                     100);
             report = new HealthReport(id, 0, HealthReport.NO_BROKER, Optional.empty(), Map.of());
         }
@@ -59,7 +64,7 @@ final class HealthCluster {
                     id,
                     0,
                     HealthReport.NO_BROKER,
-                    disk.tick(durationMs >= 100 || peers.anyDiskIsSlow()),
+                    disk.tick(durationMs >= 100 || hungWrites.contains(id) || peers.anyDiskIsSlow()),
                     peers.silentMs());
             for (int other : peers.startChecks(report.disk().isPresent())) {
                 checks++;
@@ -75,6 +80,14 @@ final class HealthCluster {
 
     HealthCluster(int size) {
         IntStream.rangeClosed(1, size).forEach(id -> brokers.put(id, new Broker(id)));
+    }
+
+    /** Returns the brokers that expect their own demotion. */
+    List<Integer> expecting() {
+        return brokers.values().stream()
+                .filter(broker -> broker.policy.expectedOwnDemotion(2_000).isPresent())
+                .map(broker -> broker.id)
+                .toList();
     }
 
     /** Returns all verdicts of all brokers in that time. */

@@ -109,7 +109,7 @@ final class FailoverRun {
         apply(() -> process.signal("STOP"), seconds, () -> process.signal("CONT"));
         assertThat(cluster.brokers.story())
                 .as("a pause is not blamed on the disk")
-                .doesNotContain("Disk I/O", "because an fsync");
+                .doesNotContain("Disk I/O", "an fsync in");
     }
 
     private void apply(Step fault, int seconds, Step repair) throws Exception {

@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -42,6 +43,17 @@ class DemotionDecisionsTest {
         assertThat(partition().isr()).containsExactly(2, 3);
         assertThat(ControllerElection.decide(state, 2, members))
                 .containsExactly(new MetadataChange.ControllerElected(2, 2));
+        assertThat(tasks.decide(state, members)).isEmpty();
+    }
+
+    @Test
+    void theOtherEndOfABrokenLinkDoesNotTakeOver() {
+        given(2, 1, 2, 3);
+
+        demote(1, Cause.BROKEN_LINK, 2);
+
+        assertThat(partition().leader()).isEqualTo(3);
+        assertThat(partition().isr()).containsExactly(2, 3);
         assertThat(tasks.decide(state, members)).isEmpty();
     }
 
@@ -140,9 +152,9 @@ class DemotionDecisionsTest {
                         List.of(partition)))));
     }
 
-    private void demote(int broker, Cause cause) {
+    private void demote(int broker, Cause cause, Integer... unreached) {
         state = state.apply(new BrokerDecisions(config)
-                .demote(state, broker, new Demotion(cause, "of a test"))
+                .demote(state, broker, new Demotion(cause, "of a test"), Set.of(unreached))
                 .changes());
     }
 

@@ -28,10 +28,23 @@ class StaleLeaderGuardTest {
         guard.onReport(report(1, 1));
 
         assertThat(guard.get()).isPresent();
-        IntStream.range(0, 10).forEach(tick -> guard.tick());
+        IntStream.range(0, 10).forEach(tick -> guard.tick(true));
         assertThat(disconnects).isEqualTo(1);
         applyNextVersion();
         assertThat(guard.get()).isEmpty();
+    }
+
+    @Test
+    void handsOverUntilAnExpectedDemotionCanNoLongerBeCommitted() {
+        assertThat(guard.isHandingOver()).isFalse();
+
+        guard.tick(true);
+        IntStream.range(1, StaleLeaderGuard.HANDOVER_TICKS).forEach(tick -> guard.tick(false));
+
+        assertThat(guard.isHandingOver()).isTrue();
+        assertThat(guard.get()).isEmpty();
+        guard.tick(false);
+        assertThat(guard.isHandingOver()).isFalse();
     }
 
     @Test

@@ -144,7 +144,8 @@ public final class SimulatedBroker {
                         fetchers,
                         new CommittedIsrWithdrawals(metadata, config),
                         quorum::isolationError,
-                        node -> metadata.newestImage().isDemoted(node));
+                        node -> metadata.newestImage().isDemoted(node),
+                        () -> false);
         owners = new PartitionVerticles(vertx, background, config, clock, partitions, ports, process::contextOn);
         server = new ReplicaFetchServer(
                 vertx,

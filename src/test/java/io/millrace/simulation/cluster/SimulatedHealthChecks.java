@@ -36,8 +36,8 @@ public final class SimulatedHealthChecks {
         FailureDetectionConfig config = broker.config.cluster().failureDetection();
         ContextInternal thread = broker.process.contextOn("millrace-health");
         List<DiskProbe> disks = broker.config.logDirs().stream()
-                .map(directory ->
-                        new DiskProbe(directory.toString(), () -> timeFsync(broker, directory), config.slowFsyncMs()))
+                .map(directory -> new DiskProbe(
+                        directory.toString(), () -> timeFsync(broker, directory), List::of, config.slowFsyncMs()))
                 .toList();
         ProcessPauseDetector pauses = new ProcessPauseDetector(broker.clock, config.failureTimeoutMs());
         HealthMonitor monitor = new HealthMonitor(
