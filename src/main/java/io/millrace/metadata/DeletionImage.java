@@ -90,6 +90,14 @@ public record DeletionImage(
         return purge != null && purge.requested();
     }
 
+    /** Returns the topics that users have purged since an earlier image. */
+    public Set<TopicId> purgesRequestedSince(DeletionImage before) {
+        Set<TopicId> ids = new HashSet<>();
+        PersistentMap.copyOf(purged).forEachKeyChangedSince(PersistentMap.copyOf(before.purged), ids::add);
+        ids.removeIf(id -> !isPurgeRequested(id));
+        return ids;
+    }
+
     /** Forgets a topic if {@code brokers} is empty. */
     DeletionImage withHolders(TopicId id, Optional<Set<Integer>> brokers) {
         return new DeletionImage(with(holders, id, brokers), restorable, purged, restored);

@@ -10,12 +10,15 @@ import io.millrace.log.PartitionLog;
 import io.millrace.log.directory.LocalLog;
 import io.millrace.log.directory.LogManager;
 import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.DeletionImage;
 import io.millrace.metadata.MetadataDelta;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.RemoteLogRange;
 import io.millrace.metadata.TopicDelta;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.runtime.ImageListener;
+import io.millrace.partition.lifecycle.LogPlanner;
 import io.millrace.partition.retention.PartitionHold;
 import io.millrace.partition.role.PartitionLeadership;
 import io.millrace.partition.waiting.BlockingPool;
@@ -31,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -38,7 +42,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reconciles this broker's partitions with the metadata image: opens and creates logs, hands them to their owners,
- * applies config and leadership changes, and hands the logs of removed replicas to {@link UnassignedLogs}. It touches only the partitions in a delta, and those
+ * applies config and leadership changes, and executes the {@link LogPlan} of the logs that leave. It touches only the partitions in a delta, and those
  * whose config may have changed.
  *
  * <p>Owned by the context that created it; images are applied sequentially. Files are opened on a dedicated worker
@@ -54,7 +58,7 @@ public final class PartitionReconciler implements ImageListener {
 
     private final int nodeId;
     private final LogManager logs;
-    private final UnassignedLogs unassigned;
+
     private final HostedPartitions hostedPartitions;
     private final PartitionVerticles verticles;
     private final BiFunction<ClusterImage, TopicRegistration, TopicConfig> configs;
@@ -71,6 +75,9 @@ public final class PartitionReconciler implements ImageListener {
 
     /** The remote ranges in the last image, read by the workers that open logs. */
     private volatile Map<PartitionId, RemoteLogRange> remoteRanges = Map.of();
+
+    /** Plans with the last image, on the workers that open and remove logs. */
+    private volatile LogPlanner planner;
 
     private record PendingOpen(
             TopicPartition topicPartition, TopicId topicId, TopicConfig config, PartitionLeadership leadership) {}
@@ -102,7 +109,8 @@ public final class PartitionReconciler implements ImageListener {
         this.vertx = vertx;
         this.nodeId = nodeId;
         this.logs = logs;
-        this.unassigned = new UnassignedLogs(nodeId, logs.disposal());
+
+        this.planner = new LogPlanner(nodeId, ClusterState.empty(nodeId).image(), logs.disposal()::find);
         this.hostedPartitions = hostedPartitions;
         this.verticles = verticles;
         this.configs = configs;
@@ -132,6 +140,7 @@ public final class PartitionReconciler implements ImageListener {
 
     private Future<Void> reconcile(MetadataDelta delta) {
         ClusterImage image = delta.current();
+        planner = new LogPlanner(nodeId, image, logs.disposal()::find);
         applyRemoteRanges(image.tiers());
         // A topic that was deleted and restored under another name between two images leaves under its old name.
         List<TopicId> deleted = Stream.concat(delta.deletedTopics().stream(), delta.renamedTopics().stream())
@@ -155,9 +164,9 @@ public final class PartitionReconciler implements ImageListener {
                 reconcile(image, topic.current(), affected, topic.configChanged(), changes);
             }
         }
-        Future<Void> removed = Future.join(
-                        removeTopics(delta, deleted), removeUnopened(delta, changes.abandoned()), removeKept(delta))
+        Future<Void> closed = Future.join(removeTopics(delta, deleted), removeUnopened(delta, changes.abandoned()))
                 .mapEmpty();
+        Future<Void> removed = closed.transform(ignored -> removeClosed(delta)).compose(ignored -> closed);
         return removed.transform(ignored -> removeReplicas(delta, changes.leaving()))
                 .transform(ignored -> openAll(changes.openings()))
                 .compose(ignored -> Future.join(changes.commands()))
@@ -239,17 +248,29 @@ public final class PartitionReconciler implements ImageListener {
         return remove(delta, removed, OperationError.Reason.UNKNOWN_TOPIC_OR_PARTITION, " was deleted");
     }
 
-    private Future<Void> removeKept(MetadataDelta delta) {
-        Set<TopicId> released = new HashSet<>(delta.current()
-                .deletions()
-                .restorableChangedSince(delta.previous().deletions()));
-        released.removeIf(delta.current().deletions()::keepsLogs);
+    /** Removes what is left of the topics that can no longer be restored. */
+    private Future<Void> removeClosed(MetadataDelta delta) {
+        DeletionImage deletions = delta.current().deletions();
+        Set<TopicId> purged = deletions.purgesRequestedSince(delta.previous().deletions());
+        Set<TopicId> released =
+                new HashSet<>(deletions.restorableChangedSince(delta.previous().deletions()));
+        released.removeIf(deletions::keepsLogs);
+        released.addAll(purged);
         return released.isEmpty()
                 ? Future.succeededFuture()
                 : files.run(() -> {
-                    verticles.unownedIo().run(() -> unassigned.removeKept(released::contains, delta.current()));
+                    verticles.unownedIo().run(() -> {
+                        if (!purged.isEmpty()) {
+                            logs.disposal().eraseRemains(purged);
+                        }
+                        removeClosed(released::contains);
+                    });
                     return null;
                 });
+    }
+
+    private void removeClosed(Predicate<TopicId> topics) throws IOException {
+        planner.plan(logs.disposal().closed(topics)).execute(logs.disposal(), closed -> true);
     }
 
     /** A partition that failed to open may still have a log. */
@@ -331,12 +352,12 @@ public final class PartitionReconciler implements ImageListener {
                     .flatMap(topic -> topic.partition(name.partition()))
                     .map(PartitionRegistration::leaderEpoch)
                     .orElse(-1);
-            unassigned.remove(local.get(), delta.current(), assignedEpoch, true);
+            planner.step(local.get(), assignedEpoch).execute(logs.disposal(), true);
         } else {
             // The log of a restored topic still has its deleted name if it could not be opened.
             Optional<TopicRegistration> topic = delta.previous().topic(name.topic());
             if (topic.isPresent()) {
-                unassigned.removeKept(topic.get().id()::equals, delta.current());
+                removeClosed(topic.get().id()::equals);
             }
         }
     }
@@ -383,10 +404,7 @@ public final class PartitionReconciler implements ImageListener {
                 .filter(local -> !local.topicId().equals(opening.topicId())
                         && !local.topicId().equals(TopicId.ZERO));
         if (other.isPresent()) {
-            unassigned.setAside(
-                    other.get(),
-                    "the log has topic ID " + other.get().topicId() + ", but the topic with its name has ID "
-                            + opening.topicId());
+            planner.displace(other.get(), opening.topicId()).execute(logs.disposal(), true);
         }
         PartitionLog opened = logs.create(topicPartition, opening.topicId(), opening.config());
         opened.updateConfig(opening.config());

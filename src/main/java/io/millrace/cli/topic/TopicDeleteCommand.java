@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.TopicDescription;
 import picocli.CommandLine.Command;
@@ -86,20 +87,18 @@ final class TopicDeleteCommand implements Callable<Integer> {
 
     private void purge(Topics topics) throws InterruptedException, ExecutionException, IOException {
         BrokerHttpClient http = brokerDependents.http(client, topics.admin());
-        if (!topics.admin()
-                .describeCluster()
-                .clusterId()
-                .get()
-                .equals(http.get("/admin/cluster", ClusterOverview.class).clusterId())) {
+        ClusterOverview cluster = http.get("/admin/cluster", ClusterOverview.class);
+        if (!topics.admin().describeCluster().clusterId().get().equals(cluster.clusterId())) {
             throw CommandFailure.failed("The HTTP address belongs to another cluster.");
         }
         Set<String> existing = topics.admin()
                 .listTopics(new ListTopicsOptions().listInternal(true))
                 .names()
                 .get();
+        Set<String> restorable = restorable(http);
         List<String> deleted = names.stream()
                 .distinct()
-                .filter(name -> !existing.contains(name))
+                .filter(name -> !existing.contains(name) || restorable.contains(name))
                 .toList();
         Map<String, TopicDescription> described =
                 topics.describe(names.stream().filter(existing::contains).toList());
@@ -127,10 +126,32 @@ final class TopicDeleteCommand implements Callable<Integer> {
             http.delete("/admin/topics/" + BrokerHttpClient.urlEncode(name) + "?purge=true");
             console.printlnAndFlush("Deleted and purged topic " + name + ".");
         }
+        Set<String> left = restorable(http); // Brokers before version 1.0 purge only the existing topic.
         for (String name : deleted) {
-            http.delete(DELETED + BrokerHttpClient.urlEncode(name));
+            if (left.contains(name) || !existing.contains(name)) {
+                http.delete(DELETED + BrokerHttpClient.urlEncode(name));
+            }
             console.printlnAndFlush("Purged deleted topic " + name + ".");
         }
+        remains(cluster).forEach(console::printErr);
+    }
+
+    private static Set<String> restorable(BrokerHttpClient http) throws InterruptedException, IOException {
+        return http.get("/admin/deleted-topics", DeletedTopics.class).topics().stream()
+                .map(DeletedTopics.Topic::name)
+                .collect(Collectors.toSet());
+    }
+
+    /** States where purged records remain, and until when. */
+    static List<String> remains(ClusterOverview cluster) {
+        List<String> lines = new ArrayList<>(
+                List.of("Running brokers erase the records within seconds, and then delete them from remote storage."));
+        cluster.brokers().stream()
+                .filter(broker -> Set.of("FENCED", "UNREACHABLE").contains(broker.state()))
+                .forEach(broker -> lines.add(
+                        "Broker " + broker.id() + " is down, and keeps its records until it rejoins the cluster."));
+        lines.add("A log directory that is offline or not mounted keeps its records until a broker starts with it.");
+        return lines;
     }
 
     private List<String> plan(Topics topics, Map<String, TopicDescription> described, BrokerDependents.Plan reported)

@@ -1,6 +1,7 @@
 package io.millrace.log.directory;
 
 import io.millrace.common.Invariants;
+import io.millrace.common.TopicId;
 import io.millrace.common.concurrent.Pacer;
 import io.millrace.common.file.FileReplacement;
 import io.millrace.log.LeaderEpochCache;
@@ -76,6 +77,9 @@ public final class FutureReplica {
             throw new IOException(directory + " already exists; remove it", leftover);
         }
         try {
+            if (!log.topicId().equals(TopicId.ZERO)) {
+                PartitionMetadataFile.write(directory, log.topicId()); // A purge must recognize an unfinished copy.
+            }
             writeName(PARTITION_FILE);
         } catch (IOException failed) {
             RecordDestruction.deleteAfterFailure(directory, failed);

@@ -1,6 +1,6 @@
 package io.millrace.log.directory;
 
-import io.millrace.common.PartitionId;
+import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.file.FileReplacement;
 import io.millrace.log.LogEnvironment;
@@ -8,11 +8,15 @@ import io.millrace.log.PartitionLog;
 import io.millrace.log.file.DestructionReason;
 import io.millrace.log.file.PartitionMetadataFile;
 import io.millrace.log.file.RecordDestruction;
+import io.millrace.log.wal.WriteAheadLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -46,21 +50,38 @@ public final class LogDisposal {
         return kept;
     }
 
+    /** Returns the logs in all states. */
     public List<LocalLog> all() {
-        return Stream.concat(logs.keySet().stream(), unreadable.keySet().stream())
+        Stream<LocalLog> named = Stream.concat(logs.keySet().stream(), unreadable.keySet().stream())
                 .distinct()
-                .flatMap(name -> find(name).stream())
+                .flatMap(name -> find(name).stream());
+        return Stream.concat(named, closed(id -> true).stream()).toList();
+    }
+
+    /** Returns the logs of some topics that are kept or set aside. */
+    public List<LocalLog> closed(Predicate<TopicId> topics) {
+        return Stream.concat(
+                        kept.all().stream()
+                                .filter(entry ->
+                                        topics.test(entry.log().partition().topicId()))
+                                .map(KeptLogs.Entry::asLocalLog),
+                        environment.setAside().all().stream()
+                                .filter(log -> topics.test(log.topicId()))
+                                .map(LocalLog::of))
                 .toList();
     }
 
+    /** Returns the log that holds a name. */
     public Optional<LocalLog> find(TopicPartition name) {
         PartitionLog log = logs.get(name);
         if (log != null) {
-            return Optional.of(new LocalLog(name, log.directory(), log.topicId(), log.latestLeaderEpoch()));
+            return Optional.of(new LocalLog(
+                    name, log.directory(), log.topicId(), log.latestLeaderEpoch(), LogLifecycle.State.OPEN));
         }
         return Optional.ofNullable(unreadable.get(name))
                 .map(directory -> directory.path().resolve(name.toString()))
-                .map(path -> new LocalLog(name, path, PartitionMetadataFile.readIfValid(path), -1));
+                .map(path -> new LocalLog(
+                        name, path, PartitionMetadataFile.readIfValid(path), -1, LogLifecycle.State.UNREADABLE));
     }
 
     /**
@@ -69,6 +90,30 @@ public final class LogDisposal {
      * @param delayed whether to wait for {@code file.delete.delay.ms}
      */
     public void delete(LocalLog local, DestructionReason reason, boolean delayed) throws IOException {
+        switch (local.state()) {
+            case OPEN, UNREADABLE -> deleteNamed(local, reason, delayed);
+            case KEPT -> {
+                Optional<KeptLogs.Entry> entry = kept.find(local.partition());
+                if (entry.isPresent()) {
+                    kept.erase(entry.get(), reason);
+                }
+            }
+            case SET_ASIDE, DETACHED -> environment.setAside().erase(local.directory(), reason);
+            case ERASED -> {}
+        }
+    }
+
+    /** Has the write-ahead logs, and the directories of these purged topics that await their deletion, removed without a delay. */
+    public void eraseRemains(Set<TopicId> topics) throws IOException {
+        environment.writeAheadLogs().all().forEach(WriteAheadLog::requestDeletion);
+        LogDirectory.forEach(
+                online,
+                directory -> directory.leftovers().stream()
+                        .filter(marked -> topics.contains(PartitionMetadataFile.readIfValid(marked)))
+                        .forEach(marked -> environment.deletions().add(marked, 0)));
+    }
+
+    private void deleteNamed(LocalLog local, DestructionReason reason, boolean delayed) throws IOException {
         moves.find(local.name()).ifPresent(FutureReplica::cancel);
         Path renamed = local.directory().resolveSibling(LogDirectory.deletedName(local.name(), local.topicId()));
         RecordDestruction.delete(
@@ -92,16 +137,11 @@ public final class LogDisposal {
      * @param intact false if the caller knows that the log may have lost records
      */
     public void keep(LocalLog local, boolean intact) throws IOException {
-        PartitionLog log = logs.get(local.name());
-        if (log == null) {
-            setAside(local, "its topic was deleted, and the log could not be opened");
-            return;
-        }
-        Optional<KeptLogs.Entry> other =
-                kept.find(new PartitionId(local.topicId(), local.name().partition()));
+        PartitionLog log = Objects.requireNonNull(logs.get(local.name()), "only an open log can be kept");
+        Optional<KeptLogs.Entry> other = kept.find(local.partition());
         if (other.isPresent()) {
             if (DuplicateLogs.candidate(other.get()).isPreferredTo(DuplicateLogs.candidate(log))) {
-                setAside(local, KeptLogs.SUPERSEDED);
+                setAsideNamed(local, KeptLogs.SUPERSEDED);
                 return;
             }
             kept.setAside(other.get(), KeptLogs.SUPERSEDED);
@@ -112,11 +152,24 @@ public final class LogDisposal {
     }
 
     /**
-     * Closes a log and durably sets it aside.
+     * Closes a log and durably sets it aside. A log without records is deleted instead.
      *
      * @param reason a clause that follows "because"
      */
     public void setAside(LocalLog local, String reason) throws IOException {
+        if (!local.hasRecords()) {
+            delete(local, DestructionReason.NO_RECORDS, false);
+        } else if (local.holdsName()) {
+            setAsideNamed(local, reason);
+        } else {
+            Optional<KeptLogs.Entry> entry = kept.find(local.partition());
+            if (entry.isPresent()) {
+                kept.setAside(entry.get(), reason);
+            }
+        }
+    }
+
+    private void setAsideNamed(LocalLog local, String reason) throws IOException {
         moves.find(local.name()).ifPresent(FutureReplica::cancel);
         PartitionLog log = logs.get(local.name());
         if (log != null) {

@@ -5,6 +5,7 @@ import io.millrace.common.TopicPartition;
 import io.millrace.common.config.TopicConfig;
 import io.millrace.common.text.FileErrorMessages;
 import io.millrace.log.file.PartitionMetadataFile;
+import io.millrace.log.file.SetAsideLog;
 import io.millrace.log.recovery.LogLoader;
 import io.millrace.log.recovery.LogSurvey;
 import java.io.IOException;
@@ -23,10 +24,15 @@ import java.util.stream.Stream;
  * The logs of a directory, read without locking or modifying it. Immutable.
  *
  * @param unreadable the partitions that cannot be read, each with the reason
+ * @param others the logs that are unreadable, kept or set aside
  * @param checkpointed tests whether a checkpoint file lists a partition
  */
 public record StoredLogs(
-        List<Log> readable, Map<TopicPartition, String> unreadable, Predicate<TopicPartition> checkpointed) {
+        List<Log> readable,
+        Map<TopicPartition, String> unreadable,
+        List<LocalLog> others,
+        List<KeptLogs.Entry> kept,
+        Predicate<TopicPartition> checkpointed) {
     /**
      * One log.
      *
@@ -40,6 +46,10 @@ public record StoredLogs(
         boolean hasWal = scan.hasWal();
         List<Log> readable = new ArrayList<>();
         Map<TopicPartition, String> unreadable = new HashMap<>();
+        List<KeptLogs.Entry> kept = List.of();
+        List<LocalLog> others = new ArrayList<>();
+        kept.forEach(entry -> others.add(entry.asLocalLog()));
+        SetAsideLog.list(scan.path()).forEach(log -> others.add(LocalLog.of(log)));
         List<Path> children;
         try (Stream<Path> files = Files.list(scan.path())) {
             children = files.filter(Files::isDirectory).sorted().toList();
@@ -58,8 +68,10 @@ public record StoredLogs(
                 }
             } catch (IOException failed) {
                 unreadable.put(Objects.requireNonNull(name), FileErrorMessages.describe(failed));
+                others.add(new LocalLog(
+                        name, child, PartitionMetadataFile.readIfValid(child), -1, LogLifecycle.State.UNREADABLE));
             }
         }
-        return new StoredLogs(readable, unreadable, checkpoints::contains);
+        return new StoredLogs(readable, unreadable, others, kept, checkpoints::contains);
     }
 }

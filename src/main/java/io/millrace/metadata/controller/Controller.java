@@ -113,7 +113,7 @@ public final class Controller {
         return deleteTopics(state, selectors, false);
     }
 
-    /** As {@link #deleteTopics(ClusterState, List)}. With {@code purge}, the topics are erased at once and cannot be restored. */
+    /** As {@link #deleteTopics(ClusterState, List)}. With {@code purge}, the topics and the deleted topics with their names are erased at once. */
     public Decision<List<Outcome<TopicRegistration>>> deleteTopics(
             ClusterState state, List<TopicSelector> selectors, boolean purge) {
         BrokerConfig config = EffectiveConfigs.ofBroker(startup, state.image());
@@ -133,6 +133,10 @@ public final class Controller {
                 changes.add(new ViewChanged(done.value().id(), Optional.empty()));
             } else if (outcome instanceof Outcome.Done<TopicRegistration> done) {
                 changes.addAll(SoftDeleteDecisions.softDelete(config, state, done.value(), purge));
+                if (purge) {
+                    changes.addAll(purgeTopics(state, done.value().name(), Optional.empty())
+                            .changes());
+                }
                 changes.add(new TopicDeleted(done.value().id(), holders(state.image(), done.value())));
             }
         }

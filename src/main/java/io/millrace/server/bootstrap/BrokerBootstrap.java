@@ -1,7 +1,7 @@
 package io.millrace.server.bootstrap;
 
 import io.millrace.common.Clock;
-import io.millrace.common.TopicId;
+import io.millrace.common.Outcome;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.TopicConfig;
@@ -9,10 +9,8 @@ import io.millrace.common.memory.HeapBudget;
 import io.millrace.feature.BrokerResources;
 import io.millrace.feature.StartupSteps;
 import io.millrace.kafka.net.memory.NetworkMemory;
-import io.millrace.log.PartitionLog;
 import io.millrace.log.directory.DirectoryScan;
 import io.millrace.log.directory.LogManager;
-import io.millrace.log.directory.RecoveredLogs;
 import io.millrace.log.directory.StorageException;
 import io.millrace.log.wal.WriteAheadLog;
 import io.millrace.metadata.ClusterImage;
@@ -22,7 +20,6 @@ import io.millrace.metadata.RegisteredDirectories;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.controller.rollback.RollbackGaps;
-import io.millrace.metadata.controller.startup.LogAdoption;
 import io.millrace.metadata.log.StandaloneClusterStore;
 import io.millrace.metadata.store.ClusterStore;
 import io.millrace.server.address.ClusterAddress;
@@ -75,7 +72,7 @@ public final class BrokerBootstrap {
         boolean imported = kafka.importMetadata(store);
         ClusterImage before = store.state().image();
         RestoredMetadata.skipLostIds(config, plan.own(), store, Map::of, random);
-        Started started = start(plan, store, new MetadataStartup(config, store, random, imported, newMetadata));
+        Started started = start(plan, store, new MetadataStartup(config, random, imported, newMetadata));
         kafka.writeLeaderEpochs(store, before);
         return new BrokerResources(vertx, store, started.logs(), started.alerts(), Optional.empty());
     }
@@ -90,7 +87,8 @@ public final class BrokerBootstrap {
     public BrokerResources clustered(ClusterLink link, ClusterAddress own) throws IOException {
         DirectoryPlan plan = DirectoryPlan.prepare(config);
         RestoredMetadata.skipLostIds(config, plan.own(), link.store(), link.membership()::members, random);
-        ClusterRegistration registration = new ClusterRegistration(config, random, link, own.name());
+        ClusterRegistration registration = new ClusterRegistration(
+                config, random, link.incarnation(), own.name(), link.membership()::supportedLevels);
         Started started = start(plan, link.store(), registration);
         return new BrokerResources(
                 link.vertx(),
@@ -109,7 +107,7 @@ public final class BrokerBootstrap {
     private record Started(LogManager logs, StorageAlerts alerts) {}
 
     private Started start(DirectoryPlan plan, ClusterStore store, Registration registration) throws IOException {
-        Optional<String> clusterId = registration.admit(plan.own());
+        Optional<String> clusterId = registration.admit(store, plan.own());
         LogManager logs = LogManager.open(
                 config,
                 topic -> topicConfig(config, store.state().image(), topic),
@@ -123,14 +121,18 @@ public final class BrokerBootstrap {
             wal.limitMemoryTo(
                     NetworkMemory.maxDirectBytes() / 8 / logs.writeAheadLogs().size());
         }
-        registration.identify(logs);
         StrayLogs.restoreKept(config, logs, store.state().image());
-        createRecoveredTopics(logs, store);
-        IncompleteReplicas incomplete =
-                new IncompleteReplicas(config, logs, store.state().image(), registration.incarnation(), plan.own());
-        incomplete.logLosses(store.state().image());
-        incomplete.markOutdatedKeptLogs(store.state().image());
-        registration.register(logs, plan.own(), incomplete.losses());
+        ClusterImage image = store.state().image();
+        StartupEvidence evidence =
+                StartupEvidence.weigh(config, registration, image, plan.own(), LocalLogs.of(logs, image));
+        IncompleteReplicas incomplete = new IncompleteReplicas(config.nodeId(), logs, image, evidence);
+        incomplete.logLosses(image);
+        incomplete.markOutdatedKeptLogs(image);
+        StartupPlan startup =
+                require(registration.commit(store, state -> StartupPlan.decide(config.nodeId(), evidence, state)));
+        StrayLogs.execute(startup, logs);
+        registration.complete(store, startup);
+
         List<TopicPartition> withLoss =
                 incomplete.continuingWithLoss(store.state().image());
         incomplete.prepareRepair(store.state().image());
@@ -143,8 +145,7 @@ public final class BrokerBootstrap {
         for (DirectoryScan directory : plan.own().directories()) {
             directory.clearMetadataLoss();
         }
-        LostLogs lost = new LostLogs(
-                store.state().image(), config.nodeId(), incomplete.losses().missingDirectories());
+        LostLogs lost = startup.lost();
         lost.error().ifPresent(log::error);
         logs.avoid(name -> lost.directoriesToAvoid(store.state().image(), name, logs.onlineDirectories()));
         RegisteredDirectories directories = lost.directoriesToRegister(logs);
@@ -155,22 +156,11 @@ public final class BrokerBootstrap {
                 new StorageAlerts(config.nodeId(), logs, () -> store.state().image(), lost, withLoss, clock));
     }
 
-    private void createRecoveredTopics(LogManager logs, ClusterStore store) throws IOException {
-        List<PartitionLog> recovered = logs.logs().stream()
-                .filter(found -> !found.topicId().equals(TopicId.ZERO) && RecoveredLogs.awaitsTopic(found.directory()))
-                .toList();
-        if (recovered.isEmpty()) {
-            return;
+    static <T> T require(Outcome<T> outcome) throws StorageException {
+        if (outcome instanceof Outcome.Refused<T> refused) {
+            throw new StorageException(refused.error().message());
         }
-        List<LogAdoption.FoundLog> found =
-                recovered.stream().map(MetadataStartup::describe).toList();
-        new StartupCommits(store, config.nodeId())
-                .commit(state -> LogAdoption.recover(state, found, config.nodeId()))
-                .forEach(topic ->
-                        log.info("Created topic {} from logs that had been set aside. It retains all records", topic));
-        for (PartitionLog adopted : recovered) {
-            RecoveredLogs.complete(adopted.directory());
-        }
+        return outcome.orElseThrow();
     }
 
     /**

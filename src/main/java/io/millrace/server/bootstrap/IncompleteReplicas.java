@@ -2,14 +2,13 @@ package io.millrace.server.bootstrap;
 
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.common.TopicPartition;
-import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.file.FileReplacement;
 import io.millrace.log.PartitionLog;
 import io.millrace.log.checkpoint.MissingRecordsMarker;
-import io.millrace.log.directory.DirectoryContents;
 import io.millrace.log.directory.DirectoryHistory;
 import io.millrace.log.directory.KeptLogs;
 import io.millrace.log.directory.LocalLog;
+import io.millrace.log.directory.LogLifecycle;
 import io.millrace.log.directory.LogManager;
 import io.millrace.log.recovery.MissingRecords;
 import io.millrace.metadata.ClusterImage;
@@ -22,7 +21,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -43,20 +41,13 @@ final class IncompleteReplicas {
     private final Set<String> outdated;
 
     /**
-     * Inspects the logs, and adds this process to the history of each directory.
-     *
-     * @param contents the directories before the logs were opened
+     * Adds this process to the history of each directory.
      */
-    IncompleteReplicas(
-            BrokerConfig config, LogManager logs, ClusterImage image, UUID incarnation, DirectoryContents contents)
-            throws IOException {
-        this.nodeId = config.nodeId();
+    IncompleteReplicas(int nodeId, LogManager logs, ClusterImage image, StartupEvidence evidence) {
+        this.nodeId = nodeId;
         this.logs = logs;
-        this.found = LocalLogs.of(logs, image);
-        DirectoryContents online = new DirectoryContents(contents.directories().stream()
-                .filter(directory -> logs.onlineDirectories().contains(directory.path()))
-                .toList());
-        this.losses = new ReplicaLosses(config, image, online, found, TopicInventory.read(config), incarnation);
+        this.found = evidence.logs();
+        this.losses = evidence.losses();
         this.outdated = Set.copyOf(losses.among(image).getOrDefault(ReplicaLoss.OUTDATED, List.of()));
         losses.histories().forEach(IncompleteReplicas::write);
     }
@@ -70,10 +61,6 @@ final class IncompleteReplicas {
                     history.directory(),
                     failed.toString());
         }
-    }
-
-    ReplicaLosses losses() {
-        return losses;
     }
 
     /** Logs the replicas that are eligible in this image but may have lost records. */
@@ -92,13 +79,13 @@ final class IncompleteReplicas {
                 logs.disposal().kept().markIncomplete(kept);
             }
         }
-        for (LocalLog local : logs.disposal().all()) {
-            if (image.deletions().keepsLogs(local.topicId())
+        for (LocalLog local : found.all()) {
+            if (local.state() == LogLifecycle.State.OPEN
+                    && image.deletions().keepsLogs(local.topicId())
                     && !losses.isCurrent(FileReplacement.directoryOf(local.directory()))) {
-                logs.disposal().keep(local, false);
+                MissingRecordsMarker.write(local.directory(), MissingRecordsMarker.POSSIBLY_AT_END);
             }
         }
-        logs.disposal().fsync();
     }
 
     /** Prepares logs to fetch their missing records again. Call after the registration is committed. */

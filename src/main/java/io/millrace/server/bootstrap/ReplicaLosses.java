@@ -3,25 +3,27 @@ package io.millrace.server.bootstrap;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.file.FileReplacement;
 import io.millrace.log.checkpoint.MissingRecordsMarker;
 import io.millrace.log.directory.DirectoryContents;
 import io.millrace.log.directory.DirectoryHistory;
 import io.millrace.log.directory.DirectoryScan;
+import io.millrace.log.directory.LocalLog;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.RegisteredDirectories;
+import io.millrace.metadata.SoftDeletedTopic;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.replica.ReplicaLoss;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
 
@@ -38,16 +40,20 @@ public final class ReplicaLosses implements ReplicaLoss.Lookup {
     private final Map<String, String> missingDirectories;
     private final List<DirectoryHistory> histories = new ArrayList<>();
 
-    /** The directories that the last registered process used. */
-    private final Set<Path> current = new HashSet<>();
-
-    /** The directories that the last registered process did not use, and that are not new. */
-    private final Set<Path> returned = new HashSet<>();
-
-    private final Set<Path> crashed = new HashSet<>();
-    private final Set<Path> lostWal = new HashSet<>();
+    private final Map<Path, Directory> directories = new HashMap<>();
     private final boolean inventoryIsCurrent;
     private final boolean crashedWithoutInventory;
+
+    /** How an online directory relates to the last registered process. */
+    private enum Use {
+        /** That process used it. */
+        CURRENT,
+        /** It was not mounted then, or is an older copy. */
+        RETURNED,
+        NEW
+    }
+
+    private record Directory(Use use, boolean crashed, boolean lostWal) {}
 
     /**
      * Weighs the evidence.
@@ -84,15 +90,13 @@ public final class ReplicaLosses implements ReplicaLoss.Lookup {
                             .with(incarnation, !online.stoppedCleanly()));
         }
         // While all recorded directories are present, a new one is an addition, and replaces no disk that had logs.
-        Set<Path> accounted = new HashSet<>(current);
-        online.directories().stream()
-                .filter(directory ->
-                        !recorded.pathsById().isEmpty() && directory.identity().isEmpty())
-                .forEach(added -> accounted.add(added.path()));
         boolean complete = missingDirectories.isEmpty()
                 && config.logDirs().stream()
-                        .allMatch(
-                                path -> accounted.contains(path.toAbsolutePath().normalize()));
+                        .map(path -> directories.get(path.toAbsolutePath().normalize()))
+                        .allMatch(directory -> directory != null
+                                && (directory.use() == Use.CURRENT
+                                        || (directory.use() == Use.NEW
+                                                && !recorded.pathsById().isEmpty())));
         this.inventoryIsCurrent = complete && inventory.isPresent() && !anonymous;
         this.crashedWithoutInventory = complete
                 && anonymous
@@ -103,17 +107,30 @@ public final class ReplicaLosses implements ReplicaLoss.Lookup {
 
     private void add(DirectoryScan directory, DirectoryHistory history) {
         histories.add(history);
-        if (history.contains(registered)) {
-            current.add(directory.path());
-        } else if (directory.identity().isPresent()) {
-            returned.add(directory.path());
-        }
-        if (history.crashed(registered)) {
-            crashed.add(directory.path());
-        }
-        if (directory.lostWal()) {
-            lostWal.add(directory.path());
-        }
+        Use use = history.contains(registered)
+                ? Use.CURRENT
+                : directory.identity().isPresent() ? Use.RETURNED : Use.NEW;
+        directories.put(directory.path(), new Directory(use, history.crashed(registered), directory.lostWal()));
+    }
+
+    private Directory directoryAt(Path path) {
+        return directories.getOrDefault(path, new Directory(Use.NEW, true, false));
+    }
+
+    /** Returns whether the log of a deleted topic has all its records. The registration records losses only for existing topics. */
+    boolean isIntact(LocalLog local, ClusterImage image) {
+        LocalLogs.Log log = logs.readable().get(local.name());
+        SoftDeletedTopic deleted = image.deletions().restorable().get(local.topicId());
+        Directory directory = directoryAt(FileReplacement.directoryOf(local.directory()));
+        return log != null
+                && log.firstMissing().isEmpty()
+                && directory.use() == Use.CURRENT
+                && !directory.lostWal()
+                && (deleted == null || !mayLackUnflushed(directory, deleted.topic()));
+    }
+
+    private boolean mayLackUnflushed(Directory directory, TopicRegistration topic) {
+        return directory.crashed() && (applied(topic).unflushed() || !flushesBeforeAck.test(topic));
     }
 
     /** Returns the history of each directory, with the starting process at its end. */
@@ -123,7 +140,7 @@ public final class ReplicaLosses implements ReplicaLoss.Lookup {
 
     /** Returns whether the last registered process used a log directory. */
     boolean isCurrent(Path directory) {
-        return current.contains(directory);
+        return directoryAt(directory).use() == Use.CURRENT;
     }
 
     /** Returns the last paths of the registered directories that are not online, by ID. */
@@ -155,11 +172,11 @@ public final class ReplicaLosses implements ReplicaLoss.Lookup {
     }
 
     private ReplicaLoss of(TopicRegistration topic, PartitionRegistration partition, LocalLogs.Log log) {
-        Path directory = log.logDirectory();
+        Directory directory = directoryAt(log.logDirectory());
         long missing = log.firstMissing().orElse(Long.MAX_VALUE);
-        boolean unflushed = lostWal.contains(directory)
+        boolean unflushed = directory.lostWal()
                 || (log.firstMissing().isPresent() && missing >= MissingRecordsMarker.NO_SEGMENTS)
-                || (crashed.contains(directory) && (applied(topic).unflushed() || !flushesBeforeAck.test(topic)));
+                || mayLackUnflushed(directory, topic);
         boolean single = partition.replicas().size() == 1;
         boolean awaited = partition.election().lostLogs().contains(nodeId);
         if (single && isWrongLog(partition, log, awaited)) {
@@ -168,7 +185,7 @@ public final class ReplicaLosses implements ReplicaLoss.Lookup {
         if (log.firstMissing().isPresent() && (missing < log.endOffset() || !unflushed)) {
             return ReplicaLoss.PARTIAL;
         }
-        if (!current.contains(directory)) {
+        if (directory.use() != Use.CURRENT) {
             // An empty log may have been created in the mount point, while the disk was not mounted before.
             return log.endOffset() == 0 && !awaited ? ReplicaLoss.MISSING : ReplicaLoss.OUTDATED;
         }
@@ -185,7 +202,7 @@ public final class ReplicaLosses implements ReplicaLoss.Lookup {
         }
         if (!awaited) {
             // The partition has continued elsewhere since this directory was last used.
-            return returned.contains(log.logDirectory()) && !missingDirectories.isEmpty();
+            return directoryAt(log.logDirectory()).use() == Use.RETURNED && !missingDirectories.isEmpty();
         }
         if (log.sizeBytes() > 0) {
             return log.lastRecordEpoch() < partition.uncleanEpoch() && !missingDirectories.isEmpty();
@@ -193,7 +210,7 @@ public final class ReplicaLosses implements ReplicaLoss.Lookup {
         // The empty log may stand in for one on a missing disk. A directory under a disk that has returned was only its
         // mount point.
         return !missingDirectories.values().stream()
-                .allMatch(path -> returned.stream().map(Path::toString).anyMatch(path::equals));
+                .allMatch(path -> directoryAt(Path.of(path)).use() == Use.RETURNED);
     }
 
     private TopicInventory.Entry applied(TopicRegistration topic) {

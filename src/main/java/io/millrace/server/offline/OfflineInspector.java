@@ -81,8 +81,8 @@ public final class OfflineInspector implements Inspection.Inspector {
                         .toList(),
                 setAside,
                 metadataError.isPresent()
-                        ? StartupForecast.refusal(metadataError.get())
-                        : new StartupForecast(config, metadata).of(contents, logs));
+                        ? StartupReport.refusal(metadataError.get())
+                        : new StartupReport(config, metadata).of(contents, logs));
     }
 
     /** Only a broker of a cluster remembers its peers, which decides the advice if the log is corrupt. */

@@ -28,6 +28,7 @@ import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.BrokerDecisions;
 import io.millrace.metadata.controller.RegisterBroker;
 import io.millrace.metadata.controller.replica.ReplicaLoss;
+import io.millrace.partition.lifecycle.LogPlanner;
 import io.millrace.server.member.LogEndReporter;
 import io.millrace.testkit.ManualClock;
 import io.millrace.testkit.TestFiles;
@@ -39,6 +40,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
@@ -221,15 +223,10 @@ class IncompleteReplicasTest {
         Files.createDirectory(epochs);
 
         run(logs -> {
-            StrayLogs.remove(1, logs, state.image(), local -> true);
+            execute(logs, state);
             assertThat(logs.isUnreadable(SECOND)).isTrue();
 
-            StrayLogs.remove(
-                    1,
-                    logs,
-                    state.apply(List.of(new MetadataChange.TopicDeleted(ID, List.of(1))))
-                            .image(),
-                    local -> true);
+            execute(logs, state.apply(List.of(new MetadataChange.TopicDeleted(ID, List.of(1)))));
             assertThat(logs.create(SECOND, new TopicId(3, 4), TopicConfig.defaults())
                             .sizeBytes())
                     .isZero();
@@ -270,16 +267,20 @@ class IncompleteReplicasTest {
         UUID incarnation = new UUID(1, ++starts);
         DirectoryContents contents = DirectoryContents.inspect(config.logDirs(), 1);
         try (LogManager logs = LogManager.open(config, topic -> TopicConfig.defaults(), new ManualClock(1L << 40))) {
-            IncompleteReplicas incomplete = new IncompleteReplicas(config, logs, state.image(), incarnation, contents);
+            Registration registration =
+                    new ClusterRegistration(config, new Random(1), incarnation, "localhost", Map::of);
+            StartupEvidence evidence = StartupEvidence.weigh(
+                    config, registration, state.image(), contents, LocalLogs.of(logs, state.image()));
+            IncompleteReplicas incomplete = new IncompleteReplicas(1, logs, state.image(), evidence);
             List<ReplicaLoss> losses = state.image().topic(ID).stream()
                     .flatMap(topic -> topic.partitions().stream()
-                            .map(partition -> incomplete.losses().of(topic, partition.partition())))
+                            .map(partition -> evidence.losses().of(topic, partition.partition())))
                     .toList();
             if (registers) {
                 RegisterBroker start = new RegisterBroker(
                         1, incarnation, "", List.of(), Optional.empty(), RegisterBroker.PreviousShutdown.CLEAN);
                 state = state.apply(new BrokerDecisions(config)
-                        .register(state, start, incomplete.losses())
+                        .register(state, start, evidence.losses())
                         .changes());
                 incomplete.prepareRepair(state.image());
             }
@@ -298,6 +299,12 @@ class IncompleteReplicasTest {
             commit(change);
             inventory.onImage(MetadataDelta.between(before, state.image())).await();
         }
+    }
+
+    private static void execute(LogManager logs, ClusterState state) throws IOException {
+        new LogPlanner(1, state.image(), logs.disposal()::find)
+                .plan(logs.disposal().all())
+                .execute(logs.disposal(), log -> true);
     }
 
     private void crash() throws IOException {

@@ -8,9 +8,10 @@ import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.TopicConfig;
 import io.millrace.log.directory.DirectoryContents;
 import io.millrace.log.directory.LogManager;
+import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.MetadataChange.TopicDeleted;
-import io.millrace.metadata.controller.replica.ReplicaLoss;
 import io.millrace.metadata.log.StandaloneClusterStore;
+import io.millrace.metadata.store.ClusterStore;
 import io.millrace.testkit.ManualClock;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,18 +29,27 @@ class MetadataStartupTest {
                 LogManager logs = LogManager.open(config, topic -> TopicConfig.defaults(), new ManualClock(0))) {
             logs.create(new TopicPartition("deleted", 0), deleted, TopicConfig.defaults());
             logs.create(new TopicPartition("kept", 0), new TopicId(3, 4), TopicConfig.defaults());
-            MetadataStartup startup = new MetadataStartup(config, store, new Random(1), false, false);
-            DirectoryContents contents = DirectoryContents.scan(config.logDirs());
-            startup.register(logs, contents, (topic, partition) -> ReplicaLoss.NONE);
+            start(config, store, logs);
             store.commit(
                     List.of(new TopicDeleted(deleted, List.of(config.nodeId()))),
                     store.state().image().version());
 
-            startup.register(logs, contents, (topic, partition) -> ReplicaLoss.NONE);
+            start(config, store, logs);
 
             assertThat(directory.resolve("deleted-0")).doesNotExist();
             assertThat(directory.resolve("kept-0")).isDirectory();
             assertThat(store.state().image().topic("deleted")).isEmpty();
         }
+    }
+
+    private static void start(BrokerConfig config, ClusterStore store, LogManager logs) throws IOException {
+        MetadataStartup startup = new MetadataStartup(config, new Random(1), false, false);
+        ClusterImage image = store.state().image();
+        StartupEvidence evidence = StartupEvidence.weigh(
+                config, startup, image, DirectoryContents.scan(config.logDirs()), LocalLogs.of(logs, image));
+        StrayLogs.execute(
+                startup.commit(store, state -> StartupPlan.decide(config.nodeId(), evidence, state))
+                        .orElseThrow(),
+                logs);
     }
 }

@@ -3,6 +3,7 @@ package io.millrace.server.bootstrap;
 import static io.millrace.server.bootstrap.SmallInstallation.TOPIC;
 import static io.millrace.server.bootstrap.SmallInstallation.delete;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.common.TopicId;
@@ -12,12 +13,15 @@ import io.millrace.log.LogFixture;
 import io.millrace.log.file.LogFiles;
 import io.millrace.metadata.controller.rollback.RollbackGaps;
 import io.millrace.metadata.log.MetadataLogOrigin;
+import io.millrace.testkit.Await;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.LogCapture;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -205,6 +209,64 @@ class StandaloneDisksTest {
                 copy.resolve(PrimaryLogDirectory.HISTORY),
                 Files.readAllBytes(broker.a.resolve(PrimaryLogDirectory.HISTORY)));
         return copy;
+    }
+
+    @ParameterizedTest(name = "name used again: {0}")
+    @ValueSource(booleans = {false, true})
+    void erasesAPurgedTopicFromADiskThatWasNotMounted(boolean recreated) throws IOException {
+        Files.move(broker.b, unmounted);
+        broker.start();
+        purge();
+        if (recreated) {
+            broker.http().createTopic(TOPIC, 2);
+        }
+        broker.start(); // Forgets that the deletion is pending.
+
+        remount();
+
+        assertThat(broker.http().get("/topics/" + TOPIC).status()).isEqualTo(recreated ? 200 : 404);
+        awaitNoFileWith("in b");
+    }
+
+    @Test
+    void aPurgeErasesEarlierTopicsOfTheNameAndTheWriteAheadLog() throws IOException {
+        broker.start();
+        assertThat(broker.http().delete("/admin/topics/" + TOPIC).status()).isEqualTo(200);
+        broker.http().createTopic(TOPIC, 1);
+        Await.untilAsserted("the write-ahead log has a record", () -> {
+            broker.produce(TOPIC, 0, "secret");
+            assertThat(filesWith("secret")).anyMatch(file -> file.toString().contains("millrace-wal."));
+        });
+
+        purge();
+
+        assertThat(broker.http().get("/admin/deleted-topics").body()).doesNotContain(TOPIC);
+        awaitNoFileWith("secret");
+        awaitNoFileWith("in b");
+    }
+
+    private void purge() {
+        assertThat(broker.http()
+                        .delete("/admin/topics/" + TOPIC + "?purge=true")
+                        .status())
+                .isEqualTo(200);
+    }
+
+    private void awaitNoFileWith(String text) {
+        Await.untilAsserted(
+                "no file has '" + text + "'", () -> assertThat(filesWith(text)).isEmpty());
+    }
+
+    private List<Path> filesWith(String text) {
+        List<Path> found = new ArrayList<>();
+        assertThatCode(() -> SmallInstallation.contentsOf(home).forEach((file, content) -> {
+                    if (content.contains(text)) {
+                        found.add(file);
+                    }
+                }))
+                .as("no file is deleted during the search")
+                .doesNotThrowAnyException();
+        return found;
     }
 
     @Test

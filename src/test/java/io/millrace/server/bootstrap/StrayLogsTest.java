@@ -8,6 +8,7 @@ import io.millrace.common.TopicPartition;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.TopicConfig;
 import io.millrace.log.PartitionLog;
+import io.millrace.log.directory.DirectoryContents;
 import io.millrace.log.directory.LogManager;
 import io.millrace.log.file.PartitionMetadataFile;
 import io.millrace.log.file.SetAsideLog;
@@ -80,6 +81,30 @@ class StrayLogsTest {
     }
 
     @Test
+    void erasesALogThatReappearsAfterItsTopicWasPurged() throws IOException {
+        start(new MetadataChange.TopicPurged(ID, 1, true));
+
+        assertDeleted();
+    }
+
+    @Test
+    void erasesALogThatWasSetAsideOnceItsTopicIsPurged() throws IOException {
+        start();
+
+        start(new MetadataChange.TopicPurged(ID, 1, true));
+
+        assertDeleted();
+        assertThat(SetAsideLog.list(directory)).isEmpty();
+    }
+
+    @Test
+    void setsAsideALogThatReappearsAfterItsTopicExpired() throws IOException {
+        start(new MetadataChange.TopicPurged(ID, 1, false));
+
+        assertSetAside(ID.toString());
+    }
+
+    @Test
     void deletesAReplicaThatALaterEpochRemoved() throws IOException {
         start(orders(partition(6, 2, 3)));
 
@@ -141,8 +166,16 @@ class StrayLogsTest {
     }
 
     private void start(MetadataChange... changes) throws IOException {
-        StrayLogs.identifyInCluster(config, logs, image(changes));
-        StrayLogs.remove(1, logs, image(changes), local -> true);
+        ClusterState state = ClusterState.empty(2).apply(List.of(changes));
+        StrayLogs.execute(
+                StartupPlan.preview(
+                                config,
+                                true,
+                                state,
+                                DirectoryContents.scan(config.logDirs()),
+                                LocalLogs.of(logs, state.image()))
+                        .orElseThrow(),
+                logs);
     }
 
     private void assertDeleted() {

@@ -133,7 +133,9 @@ public final class LogAdoption {
     }
 
     private static boolean belongsToKnownTopic(ClusterState state, TopicId id, String topic) {
-        return !state.deletedTopics().containsKey(id) && !topic.equals(KAFKA_METADATA_LOG);
+        return !state.deletedTopics().containsKey(id)
+                && !state.image().deletions().isPurgeRequested(id)
+                && !topic.equals(KAFKA_METADATA_LOG);
     }
 
     private static List<MetadataChange> adopt(
