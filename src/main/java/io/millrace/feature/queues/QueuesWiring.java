@@ -134,7 +134,7 @@ final class QueuesWiring implements BrokerFeature {
         new QueueCountsResource(
                         broker.clock(),
                         cluster,
-                        new LeaderCounts(http.peers(), cluster),
+                        new LeaderCounts(http.services().peers(), cluster),
                         http.services().logViews())
                 .addTo(routes);
         new ShareGroupResource(

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -27,7 +28,7 @@ public final class SharePartition {
 
     private final ShareRecords records;
     private ShareLimits limits;
-    private boolean delaysCountAsRuns;
+    private BooleanSupplier delaysCountAsRuns = () -> false;
     private DeliveryLimitListener limitListener = (first, last) -> {};
 
     /** Learns of the records that reach the delivery limit. */
@@ -79,7 +80,7 @@ public final class SharePartition {
     }
 
     /** Sets whether delays count against {@link #MAX_RUNS}, because a snapshot has to list them all. */
-    public void countDelaysAsRuns(boolean counted) {
+    public void countDelaysAsRuns(BooleanSupplier counted) {
         delaysCountAsRuns = counted;
     }
 
@@ -303,7 +304,9 @@ public final class SharePartition {
 
     /** Returns whether the run limit is reached, so that no more gaps may be created. */
     public boolean isFull() {
-        return records.runs().size() + (delaysCountAsRuns ? records.delays().size() : 0) >= MAX_RUNS;
+        return records.runs().size()
+                        + (delaysCountAsRuns.getAsBoolean() ? records.delays().size() : 0)
+                >= MAX_RUNS;
     }
 
     /** Completes an available record without a consumer. Returns false if the record is not available. */

@@ -213,7 +213,7 @@ final class HostedSharePartition {
     }
 
     private void configure(ShareConfig config) {
-        partition.countDelaysAsRuns(!services.pagesDelays());
+
         partition.setLimits(limits(config));
         if (!config.orderedByKey()) {
             partition.stopOrdering();

@@ -135,6 +135,7 @@ final class SharePartitionLoader {
     }
 
     private HostedSharePartition host(SharePartition partition, ShareStateWriter writes) {
+        partition.countDelaysAsRuns(() -> !services.pagesDelays());
         return new HostedSharePartition(
                 host, new PartitionId(key.topicId(), key.partition()), topic, partition, writes);
     }

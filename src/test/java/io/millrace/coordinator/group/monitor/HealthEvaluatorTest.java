@@ -308,6 +308,31 @@ class HealthEvaluatorTest {
                 .doesNotContain("worker", "restart");
     }
 
+    private void delayRecords(int delayed, int waiting, Optional<String> bound) {
+        group.shared = true;
+        group.hung = true;
+        group.produceRate = second -> 0;
+        group.produce(delayed + waiting);
+        group.start = new StartOffset.Shared(0, 0, delayed, Optional.empty(), bound);
+    }
+
+    @RepeatedTest(SEEDS)
+    void delayedRecordsRaiseNoAlert() {
+        delayRecords(1_000_000, 0, Optional.empty());
+
+        assertThat(group.run(600)).isEqualTo(HealthStatus.KEEPING_UP);
+        assertThat(HealthMessages.explain(group.latest())).contains("3,000,000 delayed records");
+        assertThat(group.raised).isEmpty();
+    }
+
+    @RepeatedTest(SEEDS)
+    void isStalledByRecordsThatWaitBesideDelayedOnes() {
+        delayRecords(1_000, 1, Optional.of("A bound is reached."));
+
+        assertThat(group.run(110)).isEqualTo(HealthStatus.STALLED);
+        assertThat(HealthMessages.explain(group.latest())).containsOnlyOnce("A bound is reached.");
+    }
+
     @RepeatedTest(SEEDS)
     void isUnknownWithoutALeader() {
         group.run(30);
