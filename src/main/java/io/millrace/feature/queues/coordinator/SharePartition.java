@@ -1,7 +1,6 @@
 package io.millrace.feature.queues.coordinator;
 
 import io.millrace.common.OperationError;
-import io.millrace.common.OperationError.Reason;
 import io.millrace.common.file.Pages;
 import io.millrace.feature.queues.coordinator.OffsetRuns.Run;
 import java.util.ArrayList;
@@ -165,7 +164,7 @@ public final class SharePartition {
     /** Applies a member's acknowledgments atomically. On error, none is applied. */
     public Optional<OperationError> acknowledge(String memberId, List<Acknowledgement> said, long nowMs) {
         for (Acknowledgement each : said) {
-            Optional<OperationError> refusal = admit(memberId, each);
+            Optional<OperationError> refusal = AcknowledgementValidator.validate(records, memberId, each);
             if (refusal.isPresent()) {
                 return refusal;
             }
@@ -179,40 +178,6 @@ public final class SharePartition {
         }
         records.advance();
         return Optional.empty();
-    }
-
-    private Optional<OperationError> admit(String memberId, Acknowledgement said) {
-        boolean byReceipt = LockOwners.isRequest(memberId);
-        boolean needsLock = said.type() == Acknowledgement.AcknowledgeType.RELEASE
-                || said.type() == Acknowledgement.AcknowledgeType.RENEW;
-        if (byReceipt && needsLock && said.first() < startOffset()) {
-            return notAcquired(said.first(), memberId);
-        }
-        if (said.last() < startOffset()) {
-            return Optional.empty(); // Already completed, by retention or by another consumer.
-        }
-        if (said.last() >= endOffset()) {
-            return Optional.of(new OperationError(
-                    Reason.INVALID_REQUEST,
-                    "Offset " + said.last() + " was never delivered to this group. The share partition's end offset is "
-                            + endOffset() + "."));
-        }
-        for (Run<Delivery> run : records.within(said.first(), said.last())) {
-            RecordState state = run.value().state();
-            // An HTTP client repeats its request if the response is lost.
-            boolean repeated = byReceipt && !needsLock && (state.isTerminal() || state == RecordState.ARCHIVING);
-            if (!repeated && !run.value().belongsTo(memberId)) {
-                return notAcquired(run.first(), memberId);
-            }
-        }
-        return Optional.empty();
-    }
-
-    private static Optional<OperationError> notAcquired(long offset, String memberId) {
-        return Optional.of(new OperationError(
-                Reason.INVALID_RECORD_STATE,
-                "Offset " + offset + " is not acquired by member " + memberId
-                        + ". Its acquisition lock may have expired."));
     }
 
     private void applyAcknowledgement(Run<Delivery> run, Acknowledgement said, long nowMs) {
