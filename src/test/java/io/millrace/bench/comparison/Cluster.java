@@ -6,6 +6,7 @@ import io.millrace.testkit.FatJarCluster;
 import io.millrace.testkit.FreePorts;
 import io.millrace.testkit.ReferenceKafka;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -17,7 +18,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** The running brokers of one column of the table: Kafka, or one build of Millrace. Immutable. */
-record Cluster(String name, String bootstrap, Path home, Map<String, String> topicConfigs, List<ChildProcess> brokers)
+record Cluster(
+        String name,
+        String bootstrap,
+        List<URI> http,
+        Path home,
+        Map<String, String> topicConfigs,
+        List<ChildProcess> brokers)
         implements AutoCloseable {
     /** The options of Kafka's start script. */
     private static final List<String> KAFKA_JVM_OPTIONS = List.of(
@@ -49,7 +56,10 @@ record Cluster(String name, String bootstrap, Path home, Map<String, String> top
         for (ChildProcess broker : brokers) {
             broker.awaitLine(line -> line.contains(" ready in "), Await.PATIENCE);
         }
-        return new Cluster(name, layout.bootstrap(), home, Map.of(), brokers);
+        List<URI> http = IntStream.rangeClosed(1, options.nodes())
+                .mapToObj(nodeId -> URI.create(layout.node(nodeId).http()))
+                .toList();
+        return new Cluster(name, layout.bootstrap(), http, home, Map.of(), brokers);
     }
 
     /** Starts Kafka with its default settings. Each broker is also a controller. */
@@ -79,7 +89,11 @@ record Cluster(String name, String bootstrap, Path home, Map<String, String> top
                             listener,
                             // Otherwise the files of a deleted topic are removed during a later row.
                             "log.segment.delete.delay.ms",
-                            "100"));
+                            "100",
+                            "share.coordinator.state.topic.replication.factor",
+                            Integer.toString(Math.min(3, nodes)),
+                            "share.coordinator.state.topic.min.isr",
+                            "1"));
             broker.launch(jvm);
             brokers.add(broker);
         }
@@ -88,6 +102,7 @@ record Cluster(String name, String bootstrap, Path home, Map<String, String> top
         return new Cluster(
                 "Kafka",
                 bootstrap,
+                List.of(),
                 home,
                 Map.of(),
                 brokers.stream().map(ReferenceKafka::process).toList());
@@ -95,7 +110,7 @@ record Cluster(String name, String bootstrap, Path home, Map<String, String> top
 
     /** Returns the same brokers as a column whose topics Kafka fsyncs before each acknowledgment. */
     Cluster withFsync() {
-        return new Cluster(name + " with fsync", bootstrap, home, Map.of("flush.messages", "1"), brokers);
+        return new Cluster(name + " with fsync", bootstrap, http, home, Map.of("flush.messages", "1"), brokers);
     }
 
     long residentBytes() throws IOException {

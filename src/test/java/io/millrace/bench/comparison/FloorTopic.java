@@ -35,7 +35,7 @@ final class FloorTopic extends Topic {
         ChildProcess server = ChildProcess.start(COLUMN, command, home, Map.of());
         server.awaitLine("listening"::equals, Await.PATIENCE);
         return new FloorTopic(
-                new Cluster(COLUMN, "127.0.0.1:" + port, home, Map.of(), List.of(server)), port, partitions);
+                new Cluster(COLUMN, "127.0.0.1:" + port, List.of(), home, Map.of(), List.of(server)), port, partitions);
     }
 
     @Override

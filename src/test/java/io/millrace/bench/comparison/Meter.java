@@ -10,7 +10,7 @@ import java.util.concurrent.FutureTask;
 import java.util.stream.LongStream;
 
 /**
- * Runs one round of a {@link Load} on its own thread, and measures it after a short ramp-up. Only one thread of the load may call
+ * Runs one round of a {@link Load} on its own thread, and measures it after a short ramp-up. Only one thread of the load at a time may call
  * {@link #completed}.
  */
 final class Meter {

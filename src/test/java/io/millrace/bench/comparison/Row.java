@@ -126,6 +126,16 @@ record Row(String name, String description, int partitions, Load load, List<Figu
                     6,
                     new TailConsumers(20, 500),
                     List.of(P50, P99, CPU_PER_RECORD)),
+            jobs("jobs-1", "16 workers, one job of 200 B at a time, Java client", new QueueWorkers(16, 1, false)),
+            jobs("jobs-100", "4 workers, 100 jobs at a time, Java client", new QueueWorkers(4, 100, false)),
+            jobs(
+                    "http-jobs-1",
+                    "16 workers, one job at a time, HTTP (Kafka: Java client)",
+                    new QueueWorkers(16, 1, true)),
+            jobs(
+                    "http-jobs-100",
+                    "4 workers, 100 jobs at a time, HTTP (Kafka: Java client)",
+                    new QueueWorkers(4, 100, true)),
             // Last, because deleting its topic keeps the brokers busy for several seconds.
             new Row(
                     "partitions-1000",
@@ -133,6 +143,10 @@ record Row(String name, String description, int partitions, Load load, List<Figu
                     1_000,
                     new PrebuiltProducers(1_000, 1, 1),
                     List.of(RECORDS_PER_SECOND, CPU_PER_RECORD)));
+
+    private static Row jobs(String name, String description, Load load) {
+        return new Row(name, description, 6, load, List.of(RECORDS_PER_SECOND, CPU_PER_RECORD));
+    }
 
     static List<Row> possibleWith(int brokers) {
         return ALL.stream().filter(row -> row.load.minBrokers() <= brokers).toList();

@@ -61,6 +61,15 @@ class Topic implements AutoCloseable {
                         && endOffsets().length == partitions);
     }
 
+    /** Lets the share group with this topic's name start at the first record. */
+    void shareFromEarliest() throws InterruptedException, ExecutionException {
+        AlterConfigOp earliest =
+                new AlterConfigOp(new ConfigEntry("share.auto.offset.reset", "earliest"), AlterConfigOp.OpType.SET);
+        admin().incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, name), List.of(earliest)))
+                .all()
+                .get();
+    }
+
     /** Moves the first partition, and waits until that is complete. */
     void reassign(List<Integer> replicas) throws InterruptedException, ExecutionException {
         admin().alterPartitionReassignments(
