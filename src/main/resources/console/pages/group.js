@@ -77,8 +77,8 @@ export default function GroupPage({ params: { group: name } }) {
     <${GroupTrouble} group=${group} />
     ${!shares && html`<${Figures} group=${group} />`}
     <${Tabs} current=${tab} href=${(each) => groupHref(name) + (each === 'lag' || each === 'shares' ? '' : `?tab=${each}`)}
-      tabs=${[shares ? ['shares', 'Records'] : ['lag', 'Lag', count(group.partitions.length)], ...(streams ? [['tasks', 'Tasks']] : []), ['members', 'Members', count(members)], ['history', 'Rebalances', count(group.rebalance_count)], ['settings', 'Configuration']]} />
-    ${tab === 'shares' && html`<${GroupShares} name=${name} group=${group} />`}
+      tabs=${[shares ? ['shares', 'Jobs'] : ['lag', 'Lag', count(group.partitions.length)], ...(streams ? [['tasks', 'Tasks']] : []), ['members', 'Members', count(members)], ['history', 'Rebalances', count(group.rebalance_count)], ['settings', 'Configuration']]} />
+    ${tab === 'shares' && html`<${GroupShares} name=${name} group=${group} points=${points} />`}
     ${tab === 'lag' && html`<${GroupLag} group=${group} points=${points} />`}
     ${tab === 'tasks' && html`<${GroupTasks} name=${name} />`}
     ${tab === 'members' && html`<${GroupMembers} name=${name} group=${group} />`}

@@ -10,6 +10,7 @@ import io.millrace.testkit.ConsoleExtension;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.HttpProbe.Answer;
+import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -122,6 +123,30 @@ class QueuePagesIT {
 
         browser.await(".toast", "Moved offset 0 of loans-0");
         assertThat(http.post(queue + "receive", "").body()).contains("\"offset\":1");
+    }
+
+    @Test
+    void showsTheCountsAndFailedJobsOfAQueue() throws Exception {
+        http.createTopic("emails", 1);
+        http.produceNumbers("emails", 0, 7);
+        String queue = "/api/v1/topics/emails/queues/senders/";
+        List<String> receipts = http.post(queue + "receive?max_records=4", "").json().getJsonArray("records").stream()
+                .map(record -> "{\"receipts\":[\"" + ((JsonObject) record).getString("receipt") + "\"]")
+                .toList();
+        http.post(queue + "accept", receipts.get(0) + "}");
+        http.post(queue + "release", receipts.get(1) + ",\"delay_ms\":3600000}");
+        http.post(queue + "reject", receipts.get(2) + ",\"reason\":\"no <i>address</i>\"}");
+        http.post(queue + "extend", receipts.get(3) + ",\"lock_ms\":3600000}");
+
+        browser.open("/console/groups/senders");
+
+        browser.await("td", "no <i>address</i>");
+        browser.await(".legend li", "unfinished");
+        browser.await(".figure", "0/s added");
+        browser.screenshot("queue");
+        assertThat(browser.obstacles()).isEmpty();
+        browser.press("Redrive");
+        browser.await(".toast", "1 job redriven");
     }
 
     @Test
