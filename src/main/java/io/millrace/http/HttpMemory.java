@@ -60,6 +60,11 @@ public final class HttpMemory {
         return tryReserveOutput(bytes, maxBytes / STREAMS_DIVISOR);
     }
 
+    /** Whether a response that can take much of the limit may be prepared now. */
+    public boolean isMostlyFree() {
+        return usedBytes.get() <= maxBytes / 2;
+    }
+
     /** Whether streams must keep to small reads. */
     public boolean isLowForStreams() {
         return outputBytes.get() > maxBytes / STREAMS_DIVISOR / 4 * 3;

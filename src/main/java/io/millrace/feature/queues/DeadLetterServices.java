@@ -8,12 +8,14 @@ import io.millrace.feature.queues.dlq.DeadLetterTopics;
 import io.millrace.feature.queues.dlq.DeadLetterWriter;
 import io.millrace.feature.queues.partition.AcknowledgementMetrics;
 import io.millrace.feature.queues.partition.DeliveryLimitAlerts;
+import io.millrace.feature.queues.partition.LargeRecordPermit;
 import io.millrace.http.cluster.RoutedAppends;
 
 /** The components of a broker that write DLQ records and count share consumer acknowledgements. Immutable. */
 record DeadLetterServices(
         DeadLetterTopics topics,
         DeadLetterWriter writer,
+        LargeRecordPermit largeRecords,
         DeadLetterMetrics metrics,
         DeliveryLimitAlerts deliveryLimits,
         AcknowledgementMetrics acknowledgements) {
@@ -29,6 +31,7 @@ record DeadLetterServices(
         return new DeadLetterServices(
                 topics,
                 new DeadLetterWriter(topics, appends::append, clock, metrics),
+                new LargeRecordPermit(),
                 metrics,
                 new DeliveryLimitAlerts(clock, services.groupAlerts()),
                 new AcknowledgementMetrics());

@@ -117,7 +117,8 @@ final class QueuesWiring implements BrokerFeature {
                 http.readOnlyError().isPresent() ? new ReadOnlyShareService(shares) : shares,
                 cluster,
                 http.peers(),
-                broker.nodeId());
+                broker.nodeId(),
+                started().deadLetters().largeRecords());
         context.extensions()
                 .provide(
                         ConsumerType.Factory.class,

@@ -146,6 +146,7 @@ final class ShareCoordination {
                 routed,
                 settings,
                 deadLetters.writer(),
+                deadLetters.largeRecords(),
                 core.groupAlerts(),
                 deadLetters.deliveryLimits(),
                 deadLetters.acknowledgements(),

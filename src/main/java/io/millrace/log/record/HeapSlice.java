@@ -7,9 +7,11 @@ import java.util.List;
 /** Record batches that were built in memory. Immutable. */
 public final class HeapSlice implements RecordSlice {
     private final byte[] bytes;
+    private final int start;
     private final int sizeBytes;
 
-    private HeapSlice(byte[] bytes, int sizeBytes) {
+    private HeapSlice(byte[] bytes, int start, int sizeBytes) {
+        this.start = start;
         this.bytes = bytes;
         this.sizeBytes = sizeBytes;
     }
@@ -19,7 +21,12 @@ public final class HeapSlice implements RecordSlice {
         ByteBuffer all = ByteBuffer.allocate(
                 batches.stream().mapToInt(ByteBuffer::remaining).sum());
         batches.forEach(batch -> all.put(batch.duplicate()));
-        return batches.isEmpty() ? RecordSlice.EMPTY : new HeapSlice(all.array(), all.capacity());
+        return batches.isEmpty() ? RecordSlice.EMPTY : new HeapSlice(all.array(), 0, all.capacity());
+    }
+
+    /** Returns a part of an array, which must no longer change. */
+    public static RecordSlice wrap(byte[] bytes, int start, int sizeBytes) {
+        return new HeapSlice(bytes, start, sizeBytes);
     }
 
     @Override
@@ -35,7 +42,7 @@ public final class HeapSlice implements RecordSlice {
     @Override
     public int read(ByteBuffer destination, int sliceOffset) {
         int count = Math.min(destination.remaining(), sizeBytes - sliceOffset);
-        destination.put(bytes, sliceOffset, count);
+        destination.put(bytes, start + sliceOffset, count);
         return count;
     }
 
@@ -56,7 +63,7 @@ public final class HeapSlice implements RecordSlice {
 
     @Override
     public RecordSlice prefix(int prefixBytes) {
-        return new HeapSlice(bytes, Math.min(prefixBytes, sizeBytes));
+        return new HeapSlice(bytes, start, Math.min(prefixBytes, sizeBytes));
     }
 
     @Override

@@ -13,6 +13,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -155,6 +157,36 @@ class FailedJobsTest {
         Await.untilAsserted(
                 "the alert is listed",
                 () -> assertThat(http.get("/admin/alerts").body()).contains("1 record of group lossy", "are dropped"));
+    }
+
+    @Test
+    void queuesTakeTurnsWithALargeRecordAndCanFailIt() throws Exception {
+        http.post(
+                "/admin/topics",
+                "{\"topic_name\":\"large\",\"partitions_count\":1,\"configs\":{\"max.message.bytes\":\"10000000\"}}");
+        String value = "x".repeat(9_000_000);
+        try (var producer = Clients.producer(node.bootstrap(), Map.of("max.request.size", 10_000_000))) {
+            producer.send(new ProducerRecord<>("large", value)).get();
+        }
+        List<String> queues = Stream.of("a", "b", "c")
+                .map(name -> "/api/v1/topics/large/queues/large-" + name + "/")
+                .toList();
+
+        List<JsonObject> jobs = queues.parallelStream()
+                .map(queue ->
+                        records(http.post(queue + "receive?wait_ms=60000", "")).get(0))
+                .toList();
+
+        for (int index = 0; index < jobs.size(); index++) {
+            assertThat(jobs.get(index).getString("value").length()).isEqualTo(value.length());
+            assertThat(jobs.get(index).getInteger("delivery_count")).isOne();
+            http.post(
+                    queues.get(index) + "reject",
+                    JsonObject.of("receipts", List.of(jobs.get(index).getString("receipt")))
+                            .encode());
+        }
+        queues.forEach(queue ->
+                assertThat(awaitFailed(queue, 1).get(0).getString("error")).contains("too large"));
     }
 
     @Test

@@ -19,6 +19,9 @@ import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -245,6 +248,22 @@ class HttpQueueTest {
         assertThat(records)
                 .extracting(record -> record.getInteger("delivery_count"))
                 .containsOnly(1);
+    }
+
+    @Test
+    void deliversNoDeletedRecordFromAnEarlierRead() throws Exception {
+        create("trimmed", 1, 500);
+        for (int offset = 0; offset < 20; offset++) {
+            assertThat(receive("trimmed", 1).get(0).getLong("offset")).isEqualTo(offset);
+        }
+
+        try (Admin admin = Clients.admin(nodes.bootstrap())) {
+            admin.deleteRecords(Map.of(new TopicPartition("trimmed", 0), RecordsToDelete.beforeOffset(400)))
+                    .all()
+                    .get();
+        }
+
+        assertThat(receive("trimmed", 1).get(0).getLong("offset")).isEqualTo(400);
     }
 
     @Test

@@ -82,16 +82,19 @@ final class DeadLetterBatchBuilder implements AutoCloseable {
     private void addLarge(RecordReader record, Compression compression, List<RecordHeader> own)
             throws CorruptRecordException {
         finishBatch();
-        List<RecordHeader> headers = headers(own, record, deadLetterMetadata);
-        ByteBuffer alone = new RecordBatchBuilder(compression, Compression.DEFAULT_LEVEL)
-                .append(nowMs, record.key(), record.value(), headers)
-                .build();
-        if (alone.remaining() <= maxBytes) {
-            done.add(alone);
-            return;
+        long bytes = sizeBytes(record.key()) + sizeBytes(record.value());
+        if (compression != Compression.NONE || bytes <= maxBytes) {
+            ByteBuffer alone = new RecordBatchBuilder(compression, Compression.DEFAULT_LEVEL)
+                    .append(nowMs, record.key(), record.value(), headers(own, record, deadLetterMetadata))
+                    .build();
+            bytes = alone.remaining();
+            if (bytes <= maxBytes) {
+                done.add(alone);
+                return;
+            }
         }
-        String error = "The record is too large for this topic (" + alone.remaining() + " bytes; max.message.bytes is "
-                + maxBytes + "). " + deadLetterMetadata.error();
+        String error = "The record is too large for this topic (" + bytes + " bytes; max.message.bytes is " + maxBytes
+                + "). " + deadLetterMetadata.error();
         append(compression, 0, null, null, headers(List.of(), record, deadLetterMetadata.withError(error.strip())));
     }
 

@@ -176,7 +176,9 @@ final class DelayedShareFetch {
             return Future.succeededFuture(Optional.of(ShareFetchResult.refused(place, refused.error())));
         }
         return share.orElseThrow()
-                .map(known -> known.fetch(memberId, remainingLimits(), host.config()))
+                .map(known -> params.maxWaitMs() <= 0 && found.isEmpty()
+                        ? known.fetchAfterRead(memberId, remainingLimits(), host.config())
+                        : known.fetch(memberId, remainingLimits(), host.config()))
                 .orElseGet(() -> Future.succeededFuture(Optional.empty()));
     }
 

@@ -10,7 +10,6 @@ import io.millrace.common.TopicPartition;
 import io.millrace.common.config.group.ShareConfig;
 import io.millrace.feature.queues.coordinator.Acknowledgement;
 import io.millrace.feature.queues.coordinator.Acknowledgement.AcknowledgeType;
-import io.millrace.feature.queues.coordinator.AcquireRequest;
 import io.millrace.feature.queues.coordinator.AcquiredRun;
 import io.millrace.feature.queues.coordinator.KeyOrderingStats;
 import io.millrace.feature.queues.coordinator.LockOwners;
@@ -18,12 +17,8 @@ import io.millrace.feature.queues.coordinator.ShareCounts;
 import io.millrace.feature.queues.coordinator.ShareLimits;
 import io.millrace.feature.queues.coordinator.SharePartition;
 import io.millrace.feature.queues.coordinator.SharePartitionStats;
-import io.millrace.feature.queues.partition.ReadBatches.PositionedBatch;
 import io.millrace.feature.queues.request.ShareFetchParams;
 import io.millrace.feature.queues.request.ShareFetchResult;
-import io.millrace.log.record.CorruptRecordException;
-import io.millrace.log.record.LogCursor;
-import io.millrace.log.record.RecordSlice;
 import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
 import io.millrace.partition.service.FetchIsolation;
@@ -32,7 +27,6 @@ import io.millrace.partition.service.FetchedPartition;
 import io.millrace.partition.service.OffsetService.OffsetQuery;
 import io.millrace.partition.service.PartitionRef;
 import io.vertx.core.Future;
-import java.io.UncheckedIOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +44,6 @@ import org.slf4j.LoggerFactory;
 final class HostedSharePartition {
     private static final Logger log = LoggerFactory.getLogger(HostedSharePartition.class);
     private static final int ANY_EPOCH = -1;
-    private static final int MIN_READ_BYTES = 256 << 10;
     private static final long UNREADABLE_MS = 500;
 
     private final PartitionId partitionId;
@@ -60,14 +53,14 @@ final class HostedSharePartition {
     private final ShareServices services;
     private final ShareDeadLetterWriter deadLetterWriter;
     private final DeliveryLimitReporter limitReporter;
+    private final UnorderedReader unordered;
     private final HostedShareGroup host;
     /** Null unless the group is ordered by key. */
     private @Nullable KeyOrderedReader ordered;
 
     private boolean abandoned;
     private boolean reading;
-    /** The average record size of the latest read. */
-    private int bytesPerRecord = 1_000;
+    private Future<?> latestFetch = Future.succeededFuture();
 
     HostedSharePartition(
             HostedShareGroup host,
@@ -81,6 +74,7 @@ final class HostedSharePartition {
         this.writes = writes;
         this.services = host.services();
         this.host = host;
+        this.unordered = new UnorderedReader(host, this, partition);
         this.deadLetterWriter = new ShareDeadLetterWriter(host, this, partition, writes);
         this.limitReporter = new DeliveryLimitReporter(host, source(), partition.endOffset());
         partition.setLimitListener(limitReporter);
@@ -130,9 +124,9 @@ final class HostedSharePartition {
         return offset < partition.endOffset() || host.heap().admitsRecords(partition.runCount());
     }
 
-    /** Returns the heap of the delays and the look-ahead. */
+    /** Returns the heap of the delays, the recent read and the look-ahead. */
     long indexBytes() {
-        return partition.delayHeapBytes() + (ordered == null ? 0 : ordered.heapBytes());
+        return partition.delayHeapBytes() + unordered.heapBytes() + (ordered == null ? 0 : ordered.heapBytes());
     }
 
     /** See {@link ShareBounds#reached}. */
@@ -165,7 +159,7 @@ final class HostedSharePartition {
         return partition.runCount();
     }
 
-    private static FetchIsolation isolation(ShareConfig config) {
+    static FetchIsolation isolation(ShareConfig config) {
         return config.readCommitted() ? FetchIsolation.LAST_STABLE_OFFSET : FetchIsolation.HIGH_WATERMARK;
     }
 
@@ -201,15 +195,21 @@ final class HostedSharePartition {
         limitReporter.beforeFetch(partition.endOffset());
         Future<Optional<ShareFetchResult>> result = ordered != null
                 ? ordered.fetch(memberId, params)
-                : readNow(offset, readBytes(params), isolation(config))
-                        .compose(outcome -> outcome instanceof Outcome.Done<FetchedPartition> done
-                                ? Future.succeededFuture(acquire(memberId, params, offset, done.value()))
-                                : onReadError(outcome.error()));
+                : unordered.fetch(memberId, params, offset, isolation(config));
+        latestFetch = result;
         return result.onComplete(done -> {
             reading = false;
             writes.begin();
             host.scheduleCheck(msUntilTimeout()); // The new locks can expire before a delay that the timer is set for.
         });
+    }
+
+    /** Like {@link #fetch}, but first waits for a read in progress, which would otherwise make the partition look empty. */
+    Future<Optional<ShareFetchResult>> fetchAfterRead(String memberId, ShareFetchParams params, ShareConfig config) {
+        return reading
+                ? latestFetch.transform(
+                        ended -> abandoned ? Future.succeededFuture(Optional.empty()) : fetch(memberId, params, config))
+                : fetch(memberId, params, config);
     }
 
     private void configure(ShareConfig config) {
@@ -301,60 +301,6 @@ final class HostedSharePartition {
                         offset,
                         run.first()));
         partition.advanceToLogStart(offset);
-    }
-
-    private Optional<ShareFetchResult> acquire(
-            String memberId, ShareFetchParams params, long offset, FetchedPartition fetched) {
-        RecordSlice records = fetched.records();
-        try (LogCursor cursor = LogCursor.over(records, 0, offset).hiding(fetched.abortedTransactions())) {
-            logStartsAt(fetched.logStartOffset());
-            List<PositionedBatch> batches = ReadBatches.of(cursor, isView(), params);
-            List<AcquiredRun> acquired = partition.acquire(
-                    new AcquireRequest(
-                            memberId,
-                            batches.stream().map(PositionedBatch::batch).toList(),
-                            params.maxRecords(),
-                            params.exact(),
-                            params.batchSize()),
-                    nowMs());
-            if (!acquired.isEmpty()) {
-                RecordSlice wanted = records.prefix(
-                        end(batches, acquired.get(acquired.size() - 1).last()));
-                return Optional.of(new ShareFetchResult(partitionId, Optional.empty(), wanted, acquired));
-            }
-            records.close();
-            return Optional.empty();
-        } catch (UncheckedIOException | CorruptRecordException unreadable) {
-            records.close();
-            return Optional.of(ShareFetchResult.refused(
-                    partitionId,
-                    new OperationError(
-                            Reason.STORAGE_ERROR,
-                            "Failed to read " + topic + "-" + partitionId.partition() + " at offset " + offset + ": "
-                                    + unreadable.getMessage())));
-        }
-    }
-
-    /**
-     * Returns the end position of the batch that contains the offset. Later batches were not acquired and need not be
-     * sent.
-     */
-    private int end(List<PositionedBatch> batches, long offset) {
-        PositionedBatch first = batches.get(0);
-        long records =
-                batches.get(batches.size() - 1).batch().last() - first.batch().first() + 1;
-        bytesPerRecord = (int) Math.max(1, batches.get(batches.size() - 1).endPosition() / records);
-        return batches.stream()
-                .filter(placed -> placed.batch().last() >= offset)
-                .findFirst()
-                .map(PositionedBatch::endPosition)
-                .orElseThrow();
-    }
-
-    /** Sizes the read for the requested number of records, so that its cost does not depend on the backlog. */
-    private int readBytes(ShareFetchParams params) {
-        long likely = 2L * bytesPerRecord * params.maxRecords();
-        return (int) Math.min(params.maxBytes(), Math.max(MIN_READ_BYTES, likely));
     }
 
     Future<Optional<OperationError>> acknowledge(String memberId, List<Acknowledgement> said, ShareConfig config) {

@@ -51,8 +51,7 @@ final class RecordWatch {
 
     /** Ends at once if the log already has one of the offsets, as it does for a released record. */
     private void awaitLog(List<PartitionRead> reads, int maxWaitMs) {
-        FetchIsolation isolation =
-                host.config().readCommitted() ? FetchIsolation.LAST_STABLE_OFFSET : FetchIsolation.HIGH_WATERMARK;
+        FetchIsolation isolation = HostedSharePartition.isolation(host.config());
         host.services()
                 .fetches()
                 .fetch(new FetchCommand(isolation, 1, 1, maxWaitMs, reads, Optional.empty(), FetchPurpose.SHARE_GROUP))

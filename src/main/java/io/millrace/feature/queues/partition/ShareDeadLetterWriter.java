@@ -106,9 +106,31 @@ final class ShareDeadLetterWriter {
         writes.whenPersisted()
                 .compose(lost -> lost.isPresent()
                         ? Future.succeededFuture(new Outcome.Refused<Long>(lost.get()))
-                        : read(run).compose(found -> writeDeadLetters(run, config, found)))
+                        : readAndWrite(run, config))
                 .otherwise(broken -> Outcome.refused(Reason.UNKNOWN_SERVER_ERROR, String.valueOf(broken)))
                 .onSuccess(through -> written(run, through));
+    }
+
+    private Future<Outcome<Long>> readAndWrite(ArchivingRun run, ShareConfig config) {
+        return read(run).compose(found -> {
+            if (!(found instanceof Outcome.Done<FetchedPartition> done)
+                    || done.value().records().sizeBytes() <= LargeRecordPermit.LARGE_BYTES) {
+                return writeDeadLetters(run, config, found);
+            }
+            LargeRecordPermit permit = host.services().largeRecords();
+            if (permit.tryAcquire(this)) {
+                return Future.succeededFuture()
+                        .compose(held -> writeDeadLetters(run, config, found))
+                        .andThen(written -> permit.release());
+            }
+            done.value().records().close();
+            return host.services()
+                    .vertx()
+                    .timer(BACKOFF.initialMs())
+                    .compose(due -> closed
+                            ? Future.succeededFuture(new Outcome.Refused<>(LargeRecordPermit.TAKEN))
+                            : readAndWrite(run, config));
+        });
     }
 
     private Future<Outcome<FetchedPartition>> read(ArchivingRun run) {

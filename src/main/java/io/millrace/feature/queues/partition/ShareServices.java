@@ -31,6 +31,7 @@ public record ShareServices(
         ShareStateStore states,
         ShareSettings settings,
         DeadLetterWriter deadLetterWriter,
+        LargeRecordPermit largeRecords,
         RaisedAlerts alerts,
         DeliveryLimitAlerts deliveryLimits,
         AcknowledgementMetrics acknowledgements,

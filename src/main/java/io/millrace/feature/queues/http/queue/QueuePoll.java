@@ -1,5 +1,6 @@
 package io.millrace.feature.queues.http.queue;
 
+import io.millrace.common.Clock;
 import io.millrace.common.OperationError;
 import io.millrace.common.PartitionId;
 import io.millrace.feature.queues.coordinator.Acknowledgement;
@@ -7,15 +8,14 @@ import io.millrace.feature.queues.coordinator.Acknowledgement.AcknowledgeType;
 import io.millrace.feature.queues.http.queue.QueueMessages.QueueRecord;
 import io.millrace.feature.queues.http.queue.WaitingReceives.Wakeup;
 import io.millrace.feature.queues.http.share.RoutedShares;
+import io.millrace.feature.queues.partition.LargeRecordPermit;
 import io.millrace.feature.queues.request.SessionlessShareRequest;
 import io.millrace.feature.queues.request.ShareFetchParams;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.AsyncLoop;
-import io.millrace.http.HttpMemory;
 import io.millrace.http.PollDeadline;
 import io.millrace.http.Problems;
 import io.millrace.http.app.AppRecordWriter;
-import io.millrace.http.records.OutgoingRecord;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -41,19 +42,18 @@ import org.jspecify.annotations.Nullable;
 final class QueuePoll {
     private static final int FETCH_BYTES = 1 << 20;
 
-    /** Only compressed batches can reach this. */
-    private static final int MAX_RECORD_BYTES = 4 << 20;
+    /** Concurrent requests start at the same partition for this long, so that their acknowledgements share state writes. */
+    private static final int ORDER_INTERVAL_MS = 20;
 
+    private final Clock clock;
     private final Vertx vertx;
     private final WaitingReceives waiting;
     private final RoutedShares shares;
-    private final HttpMemory memory;
+    private final ReceivedJobs jobs;
     private final Receipt.Owner owner;
     private final String client;
     private final int maxRecords;
     private final PollDeadline deadline;
-    private final List<Acquired> acquired = new ArrayList<>();
-    private long recordBytes;
 
     /** A partition's error in the latest round. */
     private Optional<OperationError> error = Optional.empty();
@@ -70,20 +70,20 @@ final class QueuePoll {
     private boolean canceled;
     private Promise<Optional<Wakeup>> wakeup = Promise.promise();
 
-    private record Acquired(OutgoingRecord record, int deliveries, String receipt) {}
-
     QueuePoll(
             Vertx vertx,
+            Clock clock,
             WaitingReceives waiting,
             RoutedShares shares,
-            HttpMemory memory,
+            ReceivedJobs jobs,
             ApiRequest request,
             int maxRecords,
             PollDeadline deadline) {
+        this.clock = clock;
         this.vertx = vertx;
         this.waiting = waiting;
         this.shares = shares;
-        this.memory = memory;
+        this.jobs = jobs;
         this.owner = Receipt.Owner.of(request);
         this.client = Receipt.Owner.clientName(request);
         this.maxRecords = maxRecords;
@@ -103,20 +103,19 @@ final class QueuePoll {
                         ? Future.succeededFuture(false)
                         : next(queue).map(true)))
                 .compose(done -> {
-                    if (acquired.isEmpty()) {
-                        Problems.throwIfPresent(error); // The queue is not known to be empty.
+                    if (jobs.count() == 0) {
+                        Problems.throwIfPresent(
+                                jobs.oversized().or(() -> error)); // The queue is not known to be empty.
                     }
-                    return writer.fetchSchemas(
-                            acquired.stream().map(Acquired::record).toList());
-                })
-                .map(fetched -> acquired.stream()
-                        .map(each -> new QueueRecord(writer.convert(each.record()), each.deliveries(), each.receipt()))
-                        .toList())
-                .andThen(done -> memory.release(recordBytes));
+                    return jobs.convert(writer);
+                });
     }
 
     private boolean isFinished() {
-        return canceled || !acquired.isEmpty() || (deadline.remainingMs() <= 0 && visitedAll && !skippedGaps);
+        return canceled
+                || jobs.count() > 0
+                || jobs.oversized().isPresent()
+                || (deadline.remainingMs() <= 0 && visitedAll && !skippedGaps);
     }
 
     /** Waits for the next round. The one at the deadline visits all leaders, so that an empty response is proven. */
@@ -143,20 +142,19 @@ final class QueuePoll {
     }
 
     private Future<Void> round(QueueId queue, OptionalInt onlyLeader) {
-        // Acquired records cannot be rejected for lack of memory, so it is checked before.
-        memory.reserveOrReject(HttpMemory.SMALL_BYTES);
-        memory.release(HttpMemory.SMALL_BYTES);
+        jobs.requireMemory();
         latest = queue;
         error = Optional.empty();
         skippedGaps = false;
         visitedAll = onlyLeader.isEmpty();
         List<PartitionId> partitions = new ArrayList<>(queue.partitions());
-        Collections.shuffle(partitions, new Random(owner.requestId())); // No backlog may starve another partition.
+        long seed = new SplittableRandom(clock.monotonicMs() / ORDER_INTERVAL_MS).nextLong();
+        Collections.shuffle(partitions, new Random(seed)); // No backlog may starve another partition.
         Map<Integer, List<PartitionId>> leaders = shares.byLeader(partitions);
         onlyLeader.ifPresent(leader -> leaders.keySet().retainAll(Set.of(leader)));
         Iterator<List<PartitionId>> next = leaders.values().iterator();
         return AsyncLoop.whileTrue(
-                () -> canceled || !next.hasNext() || acquired.size() >= maxRecords || recordBytes >= FETCH_BYTES
+                () -> canceled || !next.hasNext() || jobs.count() >= maxRecords || jobs.bytes() >= FETCH_BYTES
                         ? Future.succeededFuture(false)
                         : fetch(queue, next.next()).map(true));
     }
@@ -164,7 +162,7 @@ final class QueuePoll {
     private Future<?> fetch(QueueId queue, List<PartitionId> partitions) {
         return shares.shareFetch(
                         new SessionlessShareRequest(queue.groupId(), owner.id(), client, partitions, Map.of()),
-                        RoutedShares.fetchParams(0, FETCH_BYTES, maxRecords - acquired.size()))
+                        RoutedShares.fetchParams(0, FETCH_BYTES, maxRecords - jobs.count()))
                 .compose(fetched -> {
                     error = error.or(() -> fetched.acknowledged().values().stream()
                             .flatMap(Optional::stream)
@@ -174,26 +172,24 @@ final class QueuePoll {
                             .forEach(partition -> unsent.put(partition.partitionId(), take(queue, partition)));
                     unsent.values().removeIf(List::isEmpty);
                     // If this fails, their locks expire.
-                    return shares.shareFetch(
-                            new SessionlessShareRequest(queue.groupId(), owner.id(), client, List.of(), unsent),
-                            ShareFetchParams.NOTHING);
+                    return unsent.isEmpty()
+                            ? Future.succeededFuture()
+                            : shares.shareFetch(
+                                    new SessionlessShareRequest(queue.groupId(), owner.id(), client, List.of(), unsent),
+                                    ShareFetchParams.NOTHING);
                 });
     }
 
     /** Returns the acknowledgements of the offsets that the client does not get. */
     private List<Acknowledgement> take(QueueId queue, RoutedShares.AcquiredPartition partition) {
         List<Acknowledgement> unsent = new ArrayList<>();
-        Set<Long> gaps = partition.forEachRecord(queue.topic(), (record, deliveries) -> {
-            if (recordBytes >= MAX_RECORD_BYTES) {
-                unsent.add(Acknowledgement.unsent(record.offset(), record.offset()));
-                return;
-            }
-            long bytes = record.sizeBytes();
-            recordBytes += bytes;
-            memory.forceReserve(bytes);
-            acquired.add(new Acquired(
-                    record, deliveries, new Receipt(owner, partition.partitionId(), record.offset()).encode(queue)));
-        });
+        Set<Long> gaps = partition.forEachRecord(
+                queue.topic(),
+                (record, deliveries) -> jobs.add(queue, record, deliveries).ifPresent(unsent::add));
+        skippedGaps |= unsent.stream().anyMatch(returned -> returned.type() == AcknowledgeType.REJECT);
+        if (!unsent.isEmpty()) {
+            error = Optional.of(LargeRecordPermit.TAKEN); // Reported only if the request gets no record.
+        }
         gaps.forEach(offset -> unsent.add(new Acknowledgement(offset, offset, AcknowledgeType.GAP)));
         skippedGaps |= !gaps.isEmpty();
         return unsent;

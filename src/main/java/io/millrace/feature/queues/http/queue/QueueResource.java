@@ -102,7 +102,8 @@ public final class QueueResource {
                 .requestExample("{\"accept\":[\"" + EXAMPLE_RECEIPT + "\"]}")
                 .accepts(Receive.class)
                 .onUndelivered(this::releaseUndelivered)
-                .handle(ReceivedRecords.class, this::receive);
+                .returns(ReceivedRecords.class)
+                .handleRaw(this::receive);
         acknowledgement(routes, "accept", "Completes received records", "", "")
                 .description(
                         "The records are not delivered to this queue again. A completed record stays as it is, so a retry is safe.")
@@ -154,16 +155,24 @@ public final class QueueResource {
                 .returns(ReceiptProblem.class);
     }
 
-    private Future<ReceivedRecords> receive(ApiRequest request) {
+    private Future<ApiReply> receive(ApiRequest request) {
         List<String> accepted = receiptsToAccept(request);
         AppRecordWriter writer = new AppRecordWriter(
                 codec.visibleTo(request.permissions()),
                 AppRecordWriter.Encoding.of(request.queryParameter("encoding")));
+        Receipt.Owner owner = Receipt.Owner.of(request);
+        String groupId = request.pathParameter("group");
+        ReceivedJobs jobs = new ReceivedJobs(
+                http.memory(),
+                shares.largeRecords(),
+                owner,
+                () -> configs.apply(groupId).deadLetters().isEnabled());
         QueuePoll poll = new QueuePoll(
                 vertx,
+                clock,
                 waiting,
                 shares,
-                http.memory(),
+                jobs,
                 request,
                 (int) request.queryNumber("max_records", 1, 1, MAX_RECORDS),
                 new PollDeadline(vertx, clock, request.queryNumber("wait_ms", DEFAULT_WAIT_MS, 0, MAX_WAIT_MS)));
@@ -174,17 +183,17 @@ public final class QueueResource {
                     "This broker has reached its limit of " + maxPolls
                             + " concurrent receive requests (http.consumers.max). Retry later, or on another broker.");
         }
-        Receipt.Owner owner = Receipt.Owner.of(request);
         polls.put(owner, poll);
         return Future.succeededFuture()
                 .compose(registered -> accept(request, accepted))
                 .compose(expired -> poll.run(
                                 () -> Future.succeededFuture(request).compose(this::join), writer)
-                        .map(records -> new ReceivedRecords(
-                                records,
-                                configs.apply(request.pathParameter("group")).lockMs(),
-                                expired)))
-                .andThen(done -> polls.remove(owner));
+                        .map(records -> ApiReply.ok(new ReceivedRecords(
+                                records, configs.apply(groupId).lockMs(), expired))))
+                .andThen(done -> {
+                    polls.remove(owner);
+                    jobs.close();
+                });
     }
 
     private static List<String> receiptsToAccept(ApiRequest request) {
@@ -210,7 +219,7 @@ public final class QueueResource {
         QueueId queue = QueueId.of(request, http.services().cluster());
         Set<Receipt> receipts = decode("accept", texts, queue);
         ReceiptAcknowledger acknowledger = new ReceiptAcknowledger(
-                shares, queue, offset -> new Acknowledgement(offset, offset, AcknowledgeType.ACCEPT));
+                shares, queue, (first, last) -> new Acknowledgement(first, last, AcknowledgeType.ACCEPT));
         return members.join(queue)
                 .compose(joined -> acknowledger.acknowledge(receipts))
                 .map(expired -> encode(expired, queue));
@@ -250,9 +259,9 @@ public final class QueueResource {
         ReceiptAcknowledger acknowledger = new ReceiptAcknowledger(
                 shares,
                 queue,
-                offset -> new Acknowledgement(
-                        offset,
-                        offset,
+                (first, last) -> new Acknowledgement(
+                        first,
+                        last,
                         type,
                         Objects.requireNonNullElse(durationMs, Acknowledgement.AS_CONFIGURED),
                         error));

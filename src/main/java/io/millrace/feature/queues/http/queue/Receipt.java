@@ -10,14 +10,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
 /** Identifies one delivery of a record. It is not a secret: using it requires the same permissions as receiving. Immutable. */
 record Receipt(Owner owner, PartitionId partition, long offset) {
     private static final int FIELD_BYTES = 2 * Integer.BYTES + 4 * Long.BYTES;
     private static final int BYTES = FIELD_BYTES + Integer.BYTES;
-    private static final Pattern TEXT = Pattern.compile("[A-Za-z0-9_-]{" + (4 * BYTES + 2) / 3 + "}");
+    private static final int TEXT_CHARS = (4 * BYTES + 2) / 3;
 
     /** The receive request that holds the lock. */
     record Owner(int clientHash, long requestId) {
@@ -53,10 +52,15 @@ record Receipt(Owner owner, PartitionId partition, long offset) {
 
     /** Returns empty if the text is damaged, or is the receipt of another group or topic name. */
     static Optional<Receipt> decode(String text, QueueId queue) {
-        if (!TEXT.matcher(text).matches()) {
+        ByteBuffer bytes;
+        try {
+            bytes = ByteBuffer.wrap(Base64.getUrlDecoder().decode(text));
+        } catch (IllegalArgumentException notBase64) {
             return Optional.empty();
         }
-        ByteBuffer bytes = ByteBuffer.wrap(Base64.getUrlDecoder().decode(text));
+        if (text.length() != TEXT_CHARS || bytes.remaining() != BYTES) {
+            return Optional.empty();
+        }
         Receipt receipt = new Receipt(
                 new Owner(bytes.getInt(), bytes.getLong()),
                 new PartitionId(new TopicId(bytes.getLong(), bytes.getLong()), bytes.getInt()),

@@ -9,13 +9,13 @@ import io.millrace.feature.queues.request.SessionlessShareRequest;
 import io.millrace.feature.queues.request.ShareFetchParams;
 import io.millrace.http.Problems;
 import io.vertx.core.Future;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 
 /** Passes the acknowledgements of one request to the partition leaders. Confined to the request's event loop. */
@@ -26,13 +26,19 @@ final class ReceiptAcknowledger {
 
     private final RoutedShares shares;
     private final QueueId queue;
-    private final LongFunction<Acknowledgement> ofOffset;
+    private final OfRange ofRange;
     private int lockMs = Integer.MAX_VALUE;
 
-    ReceiptAcknowledger(RoutedShares shares, QueueId queue, LongFunction<Acknowledgement> ofOffset) {
+    /** Creates the acknowledgement of consecutive offsets. */
+    @FunctionalInterface
+    interface OfRange {
+        Acknowledgement create(long first, long last);
+    }
+
+    ReceiptAcknowledger(RoutedShares shares, QueueId queue, OfRange ofRange) {
         this.shares = shares;
         this.queue = queue;
-        this.ofOffset = ofOffset;
+        this.ofRange = ofRange;
     }
 
     /** Returns the shortest lock that a leader has confirmed. One of version 0.4 ignores the requested duration. */
@@ -55,16 +61,28 @@ final class ReceiptAcknowledger {
                         .toList());
     }
 
+    private List<Acknowledgement> ranges(List<Receipt> batch) {
+        long[] offsets = batch.stream().mapToLong(Receipt::offset).sorted().toArray();
+        List<Acknowledgement> ranges = new ArrayList<>();
+        int first = 0;
+        for (int index = 0; index < offsets.length; index++) {
+            if (index == offsets.length - 1 || offsets[index + 1] != offsets[index] + 1) {
+                ranges.add(ofRange.create(offsets[first], offsets[index]));
+                first = index + 1;
+            }
+        }
+        return ranges;
+    }
+
     /** The leader applies a batch atomically, so one with an expired receipt is split. */
     private Future<List<Receipt>> send(List<Receipt> batch) {
         PartitionId partition = batch.get(0).partition();
         if (!partition.topicId().equals(queue.topicId())) {
             return Future.succeededFuture(batch); // The topic was recreated.
         }
-        List<Acknowledgement> acknowledgements =
-                batch.stream().map(receipt -> ofOffset.apply(receipt.offset())).toList();
+
         SessionlessShareRequest request = new SessionlessShareRequest(
-                queue.groupId(), batch.get(0).owner().id(), "", List.of(), Map.of(partition, acknowledgements));
+                queue.groupId(), batch.get(0).owner().id(), "", List.of(), Map.of(partition, ranges(batch)));
         return shares.shareFetch(request, ShareFetchParams.NOTHING).compose(reply -> {
             Optional<OperationError> error =
                     Objects.requireNonNull(reply.acknowledged().get(partition));

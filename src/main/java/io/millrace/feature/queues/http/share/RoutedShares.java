@@ -7,6 +7,7 @@ import io.millrace.common.Outcome;
 import io.millrace.common.PartitionId;
 import io.millrace.feature.queues.coordinator.Acknowledgement;
 import io.millrace.feature.queues.coordinator.AcquiredRun;
+import io.millrace.feature.queues.partition.LargeRecordPermit;
 import io.millrace.feature.queues.partition.SessionlessShareService;
 import io.millrace.feature.queues.request.SessionlessShareRequest;
 import io.millrace.feature.queues.request.ShareFetchParams;
@@ -19,6 +20,7 @@ import io.millrace.http.records.OutgoingRecord;
 import io.millrace.log.record.RecordSlice;
 import io.millrace.metadata.ClusterView;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -43,8 +45,15 @@ public final class RoutedShares {
     private final ClusterView cluster;
     private final PeerCalls peers;
     private final int nodeId;
+    private final LargeRecordPermit largeRecords;
 
-    public RoutedShares(SessionlessShareService local, ClusterView cluster, PeerCalls peers, int nodeId) {
+    public RoutedShares(
+            SessionlessShareService local,
+            ClusterView cluster,
+            PeerCalls peers,
+            int nodeId,
+            LargeRecordPermit largeRecords) {
+        this.largeRecords = largeRecords;
         this.local = local;
         this.cluster = cluster;
         this.peers = peers;
@@ -229,7 +238,44 @@ public final class RoutedShares {
     }
 
     private Future<Visited> shareFetchLocal(SessionlessShareRequest shareFetch, ShareFetchParams fetchParams) {
-        return local.fetchSessionless(shareFetch, fetchParams).map(RoutedShares::inMemory);
+        return local.fetchSessionless(shareFetch, fetchParams).compose(reply -> {
+            long bytes = 0;
+            for (ShareFetchResult result : reply.records()) {
+                bytes += result.records().sizeBytes();
+            }
+            if (bytes <= Math.max(LargeRecordPermit.LARGE_BYTES, 2L * fetchParams.maxBytes())) {
+                return Future.succeededFuture(inMemory(reply));
+            }
+            if (!largeRecords.tryAcquire(shareFetch.memberId())) {
+                return returnUnsent(shareFetch, reply);
+            }
+            // The caller converts or sends the batches before the event loop's next task.
+            Vertx.currentContext().runOnContext(later -> largeRecords.release());
+            return Future.succeededFuture(inMemory(reply));
+        });
+    }
+
+    private Future<Visited> returnUnsent(SessionlessShareRequest request, ShareReply reply) {
+        Map<PartitionId, List<Acknowledgement>> unsent = new HashMap<>();
+        Map<PartitionId, Optional<OperationError>> errors = new LinkedHashMap<>(reply.acknowledged());
+        for (ShareFetchResult result : reply.records()) {
+            result.records().close();
+            errors.putIfAbsent(result.partitionId(), result.error().or(() -> Optional.of(LargeRecordPermit.TAKEN)));
+            unsent.put(
+                    result.partitionId(),
+                    result.acquired().stream()
+                            .map(run -> Acknowledgement.unsent(run.first(), run.last()))
+                            .toList());
+        }
+        // If this fails, their locks expire.
+        return local.fetchSessionless(
+                        new SessionlessShareRequest(request.groupId(), request.memberId(), "", List.of(), unsent),
+                        ShareFetchParams.NOTHING)
+                .map(returned -> new Visited(reply.lockMs(), errors, List.of()));
+    }
+
+    public LargeRecordPermit largeRecords() {
+        return largeRecords;
     }
 
     /** Omits partitions that returned no records, for any reason. The next fetch retries them. */

@@ -1,0 +1,119 @@
+package io.millrace.feature.queues.http.queue;
+
+import io.millrace.common.OperationError;
+import io.millrace.common.PartitionId;
+import io.millrace.feature.queues.coordinator.Acknowledgement;
+import io.millrace.feature.queues.coordinator.Acknowledgement.AcknowledgeType;
+import io.millrace.feature.queues.http.queue.QueueMessages.QueueRecord;
+import io.millrace.feature.queues.partition.LargeRecordPermit;
+import io.millrace.http.HttpMemory;
+import io.millrace.http.app.AppRecordWriter;
+import io.millrace.http.records.OutgoingRecord;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/** The records that one receive request has acquired, and the memory that they hold until it is closed. Confined to the request. */
+final class ReceivedJobs implements AutoCloseable {
+    /** Only compressed batches can reach this. */
+    private static final int MAX_BYTES = 4 << 20;
+
+    /** What writing one record may take. The rest is for the broker's other work. */
+    private static final long MAX_RECORD_HEAP = Runtime.getRuntime().maxMemory() / 3 * 2;
+
+    /** Lets the records behind an oversized one through. */
+    private static final long OVERSIZED_DELAY_MS = 30_000;
+
+    private final HttpMemory memory;
+    private final LargeRecordPermit permit;
+    private final Receipt.Owner owner;
+    private final BooleanSupplier hasDlq;
+    private final List<Job> jobs = new ArrayList<>();
+    private long bytes;
+    private boolean holdsPermit;
+    private Optional<OperationError> oversized = Optional.empty();
+
+    private record Job(OutgoingRecord record, int deliveries, String receipt) {}
+
+    ReceivedJobs(HttpMemory memory, LargeRecordPermit permit, Receipt.Owner owner, BooleanSupplier hasDlq) {
+        this.memory = memory;
+        this.permit = permit;
+        this.owner = owner;
+        this.hasDlq = hasDlq;
+    }
+
+    int count() {
+        return jobs.size();
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    /** Returns why a record stays in the queue although no retry can deliver it, if there is one. */
+    Optional<OperationError> oversized() {
+        return oversized;
+    }
+
+    /** Acquired records cannot be rejected for lack of memory, so it is checked before a fetch. */
+    void requireMemory() {
+        memory.reserveOrReject(HttpMemory.SMALL_BYTES);
+        memory.release(HttpMemory.SMALL_BYTES);
+    }
+
+    /** Adds a record, or returns the acknowledgement that gives it back. */
+    Optional<Acknowledgement> add(QueueId queue, OutgoingRecord record, int deliveries) {
+        long offset = record.offset();
+        long recordBytes = record.sizeBytes();
+        boolean large = recordBytes > LargeRecordPermit.LARGE_BYTES;
+        if (large && AppRecordWriter.heapToWrite(record) > MAX_RECORD_HEAP) {
+            return Optional.of(refuse(record));
+        }
+        if (bytes >= MAX_BYTES || (large && !acquirePermit())) {
+            return Optional.of(Acknowledgement.unsent(offset, offset));
+        }
+        bytes += recordBytes;
+        memory.forceReserve(recordBytes);
+        Receipt receipt = new Receipt(owner, new PartitionId(queue.topicId(), record.partition()), offset);
+        jobs.add(new Job(record, deliveries, receipt.encode(queue)));
+        return Optional.empty();
+    }
+
+    private boolean acquirePermit() {
+        holdsPermit = memory.isMostlyFree() && permit.tryAcquire(owner.id());
+        return holdsPermit;
+    }
+
+    private Acknowledgement refuse(OutgoingRecord record) {
+        String message =
+                "The record at offset " + record.offset() + " of " + record.topic() + "-" + record.partition() + " has "
+                        + record.sizeBytes() + " bytes, which is too large to send over HTTP with this broker's heap."
+                        + " Increase MILLRACE_HEAP, or use a Kafka client.";
+        if (hasDlq.getAsBoolean()) {
+            return new Acknowledgement(
+                    record.offset(), record.offset(), AcknowledgeType.REJECT, Acknowledgement.AS_CONFIGURED, message);
+        }
+        oversized = Optional.of(new OperationError(OperationError.Reason.THROTTLED, message));
+        return Acknowledgement.unsent(record.offset(), record.offset(), OVERSIZED_DELAY_MS);
+    }
+
+    Future<List<QueueRecord>> convert(AppRecordWriter writer) {
+        return writer.fetchSchemas(jobs.stream().map(Job::record).toList()).map(fetched -> {
+            List<QueueRecord> converted = jobs.stream()
+                    .map(job -> new QueueRecord(writer.convert(job.record()), job.deliveries(), job.receipt()))
+                    .toList();
+            jobs.clear(); // Frees their bytes before the response is written.
+            return converted;
+        });
+    }
+
+    @Override
+    public void close() {
+        memory.release(bytes);
+        if (holdsPermit) {
+            permit.release();
+        }
+    }
+}
