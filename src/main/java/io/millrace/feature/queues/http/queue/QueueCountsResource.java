@@ -61,11 +61,13 @@ public record QueueCountsResource(Clock clock, ClusterView cluster, LeaderCounts
         }
     }
 
-    record PartitionJobCounts(int partition, @JsonUnwrapped JobCounts counts) {}
+    record PartitionJobCounts(
+            @Doc("The partition") int partition,
+            @JsonUnwrapped JobCounts counts) {}
 
     record QueueCounts(
-            String topic,
-            String queue,
+            @Doc("The topic") String topic,
+            @Doc("The name of the queue") String queue,
 
             @Doc("Whether a worker has ever received from the queue")
             boolean started,
@@ -81,7 +83,7 @@ public record QueueCountsResource(Clock clock, ClusterView cluster, LeaderCounts
             @Doc("The limits of the broker that hold back waiting jobs")
             List<String> limits,
 
-            List<PartitionJobCounts> partitions) {}
+            @Doc("The counts of each partition") List<PartitionJobCounts> partitions) {}
 
     public void addTo(RouteTable.Builder routes) {
         routes.get(
