@@ -62,7 +62,11 @@ for version in c89690e d49f4ab9 51feb6b2; do
   step "upgrade-$version" 'records acknowledged' "bin/upgrade-test $classes $version"
   uses "${faults[@]}" "${cli[@]}" bin/upgrade-test
 done
-for version in 3ccd9509 fd2b3629; do
+for nodes in 1 3; do
+  step "rollback-$nodes" 'records acknowledged' "bin/upgrade-test $classes 7161c04f $nodes rollback"
+  uses "${faults[@]}" "${cli[@]}" "$main/feature" "$tests/upgrade" bin/upgrade-test
+done
+for version in 3ccd9509 fd2b3629 7161c04f; do
   step "upgrade-$version" 'records acknowledged' "bin/upgrade-test $classes $version 3 rolling"
   uses "${faults[@]}" "${cli[@]}" bin/upgrade-test
 done

@@ -259,7 +259,7 @@ public final class WatchedLoad implements AutoCloseable {
     }
 
     /** Stops, reads all partitions from the start, and judges; to be called once every node is there. */
-    Verdict stopAndJudge() throws InterruptedException {
+    public Verdict stopAndJudge() throws InterruptedException {
         stop();
         Verdict verdict = judge(bootstrap, partitions, histories);
         tellOthers(history -> history.readAgain(histories));

@@ -46,13 +46,17 @@ record Sample(Path home) {
 
     /** The node under test. Its link connects to {@code source}, whatever address the metadata holds. */
     FatJarNode node(String directory, StoreServer store, FatJarNode source) throws IOException {
+        return new FatJarNode(Files.createDirectories(home.resolve(directory)), settings(store, source));
+    }
+
+    Map<String, String> settings(StoreServer store, FatJarNode source) throws IOException {
         Path links = Files.createDirectories(home.resolve("links"));
         Files.writeString(links.resolve(LINK + ".properties"), "bootstrap.servers=" + source.bootstrap() + "\n");
         Map<String, String> settings = withoutExpiration();
         settings.putAll(StoreServer.settings(store.url()));
         settings.put("mirror.settings.dir", links.toString());
         settings.put("remote.orphan.age.ms", CENTURY_MS);
-        return new FatJarNode(Files.createDirectories(home.resolve(directory)), settings);
+        return settings;
     }
 
     /** A node without a bucket or a mirror link. */
@@ -70,6 +74,14 @@ record Sample(Path home) {
                 Integer.toString(Integer.MAX_VALUE),
                 "transaction.remove.expired.transaction.cleanup.interval.ms",
                 CENTURY_MS,
+                "log.retention.check.interval.ms",
+                "300",
+                "deleted.topics.retention.ms",
+                CENTURY_MS,
+                "http.token.max.lifetime.ms",
+                CENTURY_MS,
+                "share.coordinator.state.topic.num.partitions",
+                "2",
                 "offsets.topic.num.partitions",
                 "2",
                 "transaction.state.log.num.partitions",

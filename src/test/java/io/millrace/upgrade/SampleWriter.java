@@ -40,7 +40,7 @@ public final class SampleWriter {
     private final HttpProbe http;
     private final KafkaProducer<String, String> producer;
 
-    private SampleWriter(FatJarNode node, ClientSession session) {
+    SampleWriter(FatJarNode node, ClientSession session) {
         this.session = session;
         this.http = HttpProbe.unvalidated(node.http());
         this.producer = session.producer(Map.of());
@@ -65,7 +65,6 @@ public final class SampleWriter {
             node.set("log.dirs", "data");
             node.set("remote.log.manager.task.interval.ms", "200");
             node.set("remote.backup.interval.ms", "1000");
-            node.set("log.retention.check.interval.ms", "300");
             store.start();
             source.start();
             node.start();
@@ -90,6 +89,7 @@ public final class SampleWriter {
             node.set("log.wal.bytes", "4194304");
             node.set("log.index.size.max.bytes", "4096"); // A crash leaves indexes at their full size.
             node.start();
+            System.out.println("The API token is " + new ApplicationSample(node, "app").write());
             try (ClientSession session = new ClientSession(node)) {
                 SampleWriter writer = new SampleWriter(node, session);
                 writer.compactedTopicWithTable();
@@ -103,7 +103,7 @@ public final class SampleWriter {
         }
     }
 
-    private void view() throws Exception {
+    void view() throws Exception {
         session.create("cards", 1, Map.of());
         for (String region : List.of("eu", "us", "eu")) {
             send("cards", region, "{\"number\":\"4111\"}");
@@ -120,7 +120,7 @@ public final class SampleWriter {
     }
 
     /** One record each that is canceled, delivered, due soon after the crash, and due in 90 years. */
-    private void schedules() throws Exception {
+    void schedules() throws Exception {
         session.create("reminders", 1, Map.of());
         session.create("later", 1, Map.of("schedule.target", "reminders", "schedule.max.delay.ms", Sample.CENTURY_MS));
         schedule("canceled", "20s");
@@ -141,7 +141,7 @@ public final class SampleWriter {
         producer.send(record).get();
     }
 
-    private void smallWrites() throws Exception {
+    void smallWrites() throws Exception {
         session.create("busy", Sample.BUSY_PARTITIONS, Map.of());
         for (int offset = 0; offset < Sample.BUSY_RECORDS; offset++) {
             String value = "busy-" + offset;
@@ -152,7 +152,7 @@ public final class SampleWriter {
         }
     }
 
-    private void tieredTopic() throws Exception {
+    void tieredTopic() throws Exception {
         TopicPartition orders = new TopicPartition("orders", 0);
         session.create(
                 "orders",
@@ -176,7 +176,7 @@ public final class SampleWriter {
     }
 
     /** Three commits, so that the table has delete files for updates and for tombstones. */
-    private void compactedTopicWithTable() throws Exception {
+    void compactedTopicWithTable() throws Exception {
         session.create("stock", 1, Map.of("cleanup.policy", "compact", "table.enable", "true", "table.mode", "latest"));
         for (String key : List.of("a", "b", "c", "d")) {
             send("stock", key, key + 1);
@@ -191,7 +191,7 @@ public final class SampleWriter {
         commitTable("stock");
     }
 
-    private void schemaAndAppendTable() throws Exception {
+    void schemaAndAppendTable() throws Exception {
         String schema = new JsonObject().put("schema", Sample.SCHEMA).encode();
         int id = http.post("/subjects/sales-value/versions", schema).json().getInteger("id");
         session.create("sales", 2, Map.of("table.enable", "true"));
@@ -211,7 +211,7 @@ public final class SampleWriter {
         }
     }
 
-    private void producers() throws Exception {
+    void producers() throws Exception {
         session.create("clicks", 1, Map.of("message.timestamp.after.max.ms", Long.toString(Long.MAX_VALUE)));
         for (int click = 0; click < 3; click++) {
             producer.send(new ProducerRecord<>("clicks", 0, Sample.FAR_FUTURE_MS, "click", "c" + click))
@@ -231,7 +231,7 @@ public final class SampleWriter {
         }
     }
 
-    private void mirror(FatJarNode source) throws Exception {
+    void mirror(FatJarNode source) throws Exception {
         try (ClientSession east = new ClientSession(source)) {
             east.create("events", 1, Map.of());
             KafkaProducer<String, String> events = east.producer(Map.of());
@@ -253,7 +253,7 @@ public final class SampleWriter {
         Await.until("the committed offset is mirrored", () -> committed("auditor", "events") == 2);
     }
 
-    private void streamsGroup(Path home) throws Exception {
+    void streamsGroup(Path home) throws Exception {
         session.create("words", 1, Map.of());
         for (String word : List.of("mill", "race", "mill")) {
             send("words", word, word);

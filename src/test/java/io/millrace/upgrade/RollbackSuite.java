@@ -1,0 +1,233 @@
+package io.millrace.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.millrace.fault.WatchedLoad;
+import io.millrace.fault.history.Verdict;
+import io.millrace.testkit.Await;
+import io.millrace.testkit.ChildProcess;
+import io.millrace.testkit.ClientSession;
+import io.millrace.testkit.FatJarCluster;
+import io.millrace.testkit.FatJarNode;
+import io.millrace.testkit.InProcessCommand;
+import io.millrace.testkit.StoreServer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.NewTopic;
+
+/**
+ * Upgrades from 0.4 under load, uses its features, kills the brokers and returns to 0.4, and then upgrades again and finalizes: {@code
+ * bin/upgrade-test 7161c04f NODES rollback}. A cluster changes its version one broker at a time. Owned by one thread.
+ */
+final class RollbackSuite {
+    private static final String TOPIC = "watched";
+    private static final int PARTITIONS = 5;
+
+    private final Sample sample;
+    private final FatJarCluster nodes;
+    private final FatJarNode source;
+    private final int count;
+    private final Path older;
+    private final Path newer;
+
+    private RollbackSuite(Sample sample, FatJarCluster nodes, FatJarNode source, int count, Path older, Path newer) {
+        this.sample = sample;
+        this.nodes = nodes;
+        this.source = source;
+        this.count = count;
+        this.older = older;
+        this.newer = newer;
+    }
+
+    /** Arguments: the jar of 0.4, this one, an empty directory for the data, and the number of brokers. */
+    public static void main(String[] arguments) throws Exception {
+        Path older = Path.of(arguments[0]).toAbsolutePath();
+        Sample sample = new Sample(Path.of(arguments[2]));
+        int count = Integer.parseInt(arguments[3]);
+        try (StoreServer store = sample.store();
+                FatJarNode source = sample.source();
+                FatJarCluster nodes = new FatJarCluster(sample.home(), count, settings(sample, store, source))) {
+            store.start();
+            source.setJar(older);
+            source.start();
+            try {
+                new RollbackSuite(
+                                sample,
+                                nodes,
+                                source,
+                                count,
+                                older,
+                                Path.of(arguments[1]).toAbsolutePath())
+                        .run();
+            } catch (AssertionError | Exception failed) {
+                System.err.println(nodes.story());
+                throw failed;
+            }
+        }
+    }
+
+    private static Map<String, String> settings(Sample sample, StoreServer store, FatJarNode source)
+            throws IOException {
+        Map<String, String> settings = sample.settings(store, source);
+        settings.put("remote.log.manager.task.interval.ms", "200");
+        settings.put("remote.backup.interval.ms", "1000");
+        return settings;
+    }
+
+    private void run() throws Exception {
+        FatJarNode first = nodes.node(1);
+        ids().forEach(id -> nodes.node(id).setJar(older));
+        nodes.start(ids().toArray());
+        nodes.createTopics(new NewTopic(TOPIC, PARTITIONS, (short) Math.min(count, 3)));
+        try (WatchedLoad load = new WatchedLoad(nodes.bootstrap(), TOPIC, PARTITIONS)) {
+            ApplicationSample beforeUpgrade = new ApplicationSample(first, "before");
+            String tokenBefore = beforeUpgrade.write();
+
+            step("Upgrading");
+            replaceAll(newer, false);
+            assertThat(command(0, "status")).contains("return to version 0.4");
+            writeContent();
+            ApplicationSample upgraded = new ApplicationSample(first, "upgraded");
+            String tokenUpgraded = upgraded.write();
+
+            step("Killing the brokers and returning to 0.4");
+            replaceAll(older, true);
+            assertThat(command(0, "status")).doesNotContain("finalize");
+            checkContent();
+            upgraded.check(tokenUpgraded);
+            ApplicationSample rolledBack = new ApplicationSample(first, "back");
+            String tokenBack = rolledBack.write();
+
+            step("Upgrading again and finalizing");
+            replaceAll(newer, true);
+            assertThat(command(0, "finalize", "--yes")).contains("no way back", "Finalized");
+            assertThat(command(0, "status")).doesNotContain("finalize");
+            for (int id : ids().toArray()) {
+                checkOlderJarRefuses(id);
+            }
+            beforeUpgrade.check(tokenBefore);
+            rolledBack.check(tokenBack);
+
+            Verdict verdict = load.stopAndJudge();
+            System.out.println(verdict.acknowledged() + " records acknowledged; found: " + verdict.examples());
+            assertThat(verdict.acknowledged()).isPositive();
+            assertThat(verdict.examples()).isEmpty();
+        }
+    }
+
+    private void replaceAll(Path jar, boolean kill) throws Exception {
+        for (int id : ids().toArray()) {
+            FatJarNode node = nodes.node(id);
+            if (kill) {
+                node.kill();
+            } else {
+                assertThat(node.terminate(Await.PATIENCE)).isZero();
+            }
+            node.setJar(jar);
+            nodes.start(id);
+            nodes.awaitInSync(TOPIC);
+            if (id < count) {
+                assertThat(command(1, "finalize", "--yes")).contains("older version");
+            }
+        }
+    }
+
+    private void writeContent() throws Exception {
+        try (ClientSession session = new ClientSession(nodes.node(1))) {
+            SampleWriter writer = new SampleWriter(nodes.node(1), session);
+            writer.mirror(source);
+            writer.tieredTopic();
+            writer.compactedTopicWithTable();
+            writer.schemaAndAppendTable();
+            writer.producers();
+            writer.streamsGroup(sample.home());
+            writer.view();
+            writer.schedules();
+            writer.smallWrites();
+        }
+    }
+
+    private void checkContent() throws Exception {
+        FatJarNode node = nodes.node(1);
+        try (ClientSession session = new ClientSession(node)) {
+            SampleChecks.checkTieredTopic(session, Sample.TIERED_RECORDS);
+            SampleChecks.checkBackedUpContent(node, session);
+            SampleChecks.checkIdempotentProducer(leaderOf("clicks", session), session);
+            SampleChecks.checkTransactionalProducer(session, /* idsWereSkipped= */ false);
+            SampleChecks.checkMirror(source, session);
+            SampleChecks.checkTables(node, session);
+            SampleChecks.checkView(session);
+            SampleChecks.checkSchedules(node, Instant.EPOCH);
+            SampleChecks.checkSmallWrites(node);
+        }
+    }
+
+    private FatJarNode leaderOf(String topic, ClientSession session) throws Exception {
+        int port = session.admin()
+                .describeTopics(List.of(topic))
+                .topicNameValues()
+                .get(topic)
+                .get()
+                .partitions()
+                .get(0)
+                .leader()
+                .port();
+        return ids().mapToObj(nodes::node)
+                .filter(node -> node.port() == port)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private void checkOlderJarRefuses(int id) throws Exception {
+        FatJarNode node = nodes.node(id);
+        node.kill();
+        Map<Path, String> before = files(node.logDir());
+
+        node.setJar(older);
+        node.launch();
+
+        assertThat(node.process().awaitExit(Await.PATIENCE)).isEqualTo(1);
+        assertThat(node.process().stdout() + node.process().stderr()).contains("newer version");
+        assertThat(files(node.logDir())).isEqualTo(before);
+        node.setJar(newer);
+        nodes.start(id);
+        nodes.awaitInSync(TOPIC);
+    }
+
+    private static Map<Path, String> files(Path directory) throws IOException {
+        Map<Path, String> files = new TreeMap<>();
+        try (Stream<Path> paths = Files.walk(directory)) {
+            for (Path path : paths.toList()) {
+                files.put(path, Files.getLastModifiedTime(path) + " " + Files.size(path));
+            }
+        }
+        return files;
+    }
+
+    /** Runs a {@code cluster} command of this version, and returns its output. */
+    private String command(int exitCode, String... arguments) throws Exception {
+        String[] line = Stream.of(new String[] {"cluster"}, arguments, new String[] {"-b", nodes.bootstrap()})
+                .flatMap(Arrays::stream)
+                .toArray(String[]::new);
+        try (ChildProcess command = InProcessCommand.run(line)) {
+            assertThat(command.awaitExit(Await.PATIENCE)).as(command::story).isEqualTo(exitCode);
+            return command.stdout() + command.stderr();
+        }
+    }
+
+    private IntStream ids() {
+        return IntStream.rangeClosed(1, count);
+    }
+
+    private static void step(String what) {
+        System.out.println(what + " ...");
+    }
+}
