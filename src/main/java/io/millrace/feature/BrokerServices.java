@@ -26,6 +26,7 @@ import io.millrace.metadata.service.ReadOnlyMetadata;
 import io.millrace.metadata.service.TopicService;
 import io.millrace.monitoring.clients.ClientMetricsStore;
 import io.millrace.partition.disk.DiskSpaceMonitor;
+import io.millrace.partition.disk.TopicSpace;
 import io.millrace.partition.logdir.KeptLogReports;
 import io.millrace.partition.logdir.LogDirService;
 import io.millrace.security.access.AccessPolicy;
@@ -65,6 +66,7 @@ public record BrokerServices(
         QuotaMeters quotas,
         ClientMetricsStore clients,
         DiskSpaceMonitor disks,
+        TopicSpace topicSpace,
         KeptLogReports keptLogs,
         RestoredTransactions restoredTransactions,
         AuditLog auditLog,
@@ -133,6 +135,7 @@ public record BrokerServices(
                 quotas,
                 clients,
                 disks,
+                topicSpace,
                 keptLogs,
                 restoredTransactions,
                 auditLog,

@@ -9,7 +9,6 @@ import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.config.TopicConfig;
 import io.millrace.log.file.DestructionReason;
-import io.millrace.log.file.DiskSpaceReserve;
 import io.millrace.log.file.LogFiles;
 import io.millrace.log.file.PartitionMetadataFile;
 import io.millrace.log.producer.AppendOrigin;
@@ -62,7 +61,7 @@ public final class PartitionLog {
 
     /** Returns whether the disk is low on space or full. Any thread. */
     public boolean isLowOnDiskSpace() {
-        return DiskSpaceReserve.isLowOnSpace(directory());
+        return components.state().diskBudget().isLowOnSpace();
     }
 
     /** Any thread. */

@@ -72,12 +72,18 @@ final class LogCleanup {
 
     /** Deletes the expired segments that are not held. After a failure they remain until the next round. */
     void applyRetention() {
+        applyRetention(0);
+    }
+
+    /** As {@link #applyRetention()}, but the holds that yield to disk space keep nothing before an offset. */
+    void applyRetention(long giveUpBefore) {
         if (state.down()) {
             return;
         }
         Optional<RemoteLogRange> remote = partition.remoteRange();
         try {
-            partitionLog.applyRetention(state.highWatermark(), holds.copiedEndOffset(remote), holds.localHold(remote));
+            partitionLog.applyRetention(
+                    state.highWatermark(), holds.copiedEndOffset(remote), holds.localHold(remote, giveUpBefore));
         } catch (IOException failure) {
             log.warn(
                     "{}: failed to apply retention in {}: {}",

@@ -25,6 +25,14 @@ public final class PartitionMaintenance {
         partition.command(writer -> writer.cleanup().applyRetention());
     }
 
+    /** Applies retention because the disk is short of space. The holds that yield to that keep nothing before an offset. */
+    public Future<Boolean> applyRetention(Context caller, long giveUpBefore) {
+        return partition.call(caller, writer -> {
+            writer.cleanup().applyRetention(giveUpBefore);
+            return true;
+        });
+    }
+
     /** Returns the plan for the next compaction, if one is due. */
     public Future<Optional<CleaningPlan>> planCompaction(Context caller, long nowMs) {
         return partition.call(caller, writer -> writer.cleanup().planCompaction(nowMs));

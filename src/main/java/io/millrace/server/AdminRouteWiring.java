@@ -169,7 +169,8 @@ final class AdminRouteWiring {
                         metrics,
                         use,
                         dependents,
-                        effects)
+                        effects,
+                        services.topicSpace())
                 .addTo(routes);
         new AdminReassignmentResource(services.cluster(), mutatingServices.partitions(), dryRun.partitions())
                 .addTo(routes);

@@ -39,7 +39,9 @@ import io.millrace.monitoring.clients.ClientMetricsStore;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.disk.DeletedTopicPurger;
 import io.millrace.partition.disk.DiskSpaceMonitor;
+import io.millrace.partition.disk.DiskSpaceReclaimer;
 import io.millrace.partition.disk.LowDiskSpaceState;
+import io.millrace.partition.disk.TopicSpace;
 import io.millrace.partition.housekeeping.ReplicaMoves;
 import io.millrace.partition.logdir.HostedLogDirService;
 import io.millrace.partition.logdir.KeptLogReports;
@@ -122,7 +124,10 @@ final class ServiceWiring {
         ProduceValidator validator = extensions.find(ProduceValidator.class).orElse(ProduceValidator.UNAVAILABLE);
         DataApis.Services data = data(fetches, validator, disks.lowSpaceState());
         ReplicaMoves moves = partitions.moves();
-        ConfigService configs = new ConfigService(commands, decisions, cluster, config, views);
+        KeptLogReports keptLogs = keptLogs(peers);
+        TopicSpace topicSpace = reclaimDiskSpace(disks, keptLogs, peers);
+        ConfigService configs =
+                new ConfigService(commands, decisions, cluster, config, views, topicSpace::retentionWarning);
         new AuditLogWiring(broker, auditLog).start(auditAppends(peers), internalTopics);
         GroupService groups = coordinators.groups().service(cluster);
         LogViews logViews = new LogViews(broker.nodeId(), hosted, cluster, coldReads, peers, viewReader);
@@ -162,7 +167,8 @@ final class ServiceWiring {
                 quotas(peers),
                 new ClientMetricsStore(broker.clock()),
                 disks,
-                keptLogs(peers),
+                topicSpace,
+                keptLogs,
                 coordinators.transactions().restored(),
                 auditLog,
                 partitions.staleAclError());
@@ -200,21 +206,24 @@ final class ServiceWiring {
         LogManager logs = broker.resources().logs();
         KeptLogReports reports = new KeptLogReports(logs, cluster, peers, coldReads, broker.clock());
         TimedWait.await("the reports of deleted topics to start", reports.serve());
-        BlockingPool lane = broker.scheduler().lane("The purge of deleted topics", 1);
-        broker.steps().doneAsync("the purge of deleted topics", lane::drain);
-        Runnable end = new DeletedTopicPurger(
-                        broker.nodeId(),
-                        metadata::config,
-                        logs,
-                        reports,
-                        cluster,
-                        cluster,
-                        lane,
-                        broker.clock(),
-                        auditLog)
-                .start(broker.vertx());
-        broker.steps().done("the checks of deleted topics", end::run);
         return reports;
+    }
+
+    private TopicSpace reclaimDiskSpace(DiskSpaceMonitor disks, KeptLogReports reports, EventBusPeerCalls peers) {
+        LogManager logs = broker.resources().logs();
+        BlockingPool lane = broker.scheduler().lane("The reclamation of disk space", 1);
+        broker.steps().doneAsync("the reclamation of disk space", lane::drain);
+        DeletedTopicPurger purger = new DeletedTopicPurger(
+                broker.nodeId(), metadata::config, logs, reports, cluster, cluster, lane, broker.clock(), auditLog);
+        broker.steps().done("the expiry of deleted topics", purger.start(broker.vertx())::run);
+        DiskSpaceReclaimer reclaimer = new DiskSpaceReclaimer(
+                broker.vertx(), broker.nodeId(), disks, logs, hosted, cluster, purger, lane, broker.clock());
+        broker.steps().done("the checks for low disk space", reclaimer.start()::run);
+        TopicSpace space =
+                new TopicSpace(broker.nodeId(), metadata::config, cluster, hosted, disks, reclaimer, coldReads, peers);
+        TimedWait.await("the reports of disk space to start", space.serve());
+        broker.steps().done("the checks of size limits", space.logWarnings(broker.vertx())::run);
+        return space;
     }
 
     private FetchService fetches() {

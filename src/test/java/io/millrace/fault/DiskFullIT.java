@@ -40,7 +40,7 @@ class DiskFullIT {
         disk = SmallDisk.mount(Files.createDirectory(home.resolve("small")), 16);
         Path large = home.resolve("data");
         Path small = disk.root().resolve("data");
-        node = new FatJarNode(home, Map.of("log.dirs", large + "," + small));
+        node = new FatJarNode(home, Map.of("log.dirs", large + "," + small, "disk.min.free.bytes", "0"));
         node.start();
         session = new ClientSession(node);
     }

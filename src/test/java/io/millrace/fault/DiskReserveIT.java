@@ -83,6 +83,42 @@ class DiskReserveIT {
         }
     }
 
+    @Test
+    void byDefaultProducersCannotFillTheDiskAndPlansDoNotPromiseSpace(@TempDir Path home) throws Exception {
+        Path small = Files.createDirectory(home.resolve("small"));
+        try (SmallDisk disk = SmallDisk.mount(small, 64);
+                FatJarNode node = new FatJarNode(
+                        home, Map.of("log.dirs", small.resolve("data").toString()))) {
+            node.start();
+            try (ClientSession session = new ClientSession(node)) {
+                HttpProbe http = new HttpProbe(node.http());
+                String topic = session.topic(1, Map.of("retention.bytes", "10000000"));
+                Await.until(
+                        "the limit is questioned",
+                        () -> node.story().contains("before retention.bytes limits topic " + topic));
+                assertThat(http.delete("/admin/topics/" + topic + "?dry_run=true")
+                                .json()
+                                .containsKey("restorable"))
+                        .isTrue();
+                KafkaProducer<String, String> producer =
+                        session.producer(Map.of("retries", 0, "enable.idempotence", false));
+                ProducerRecord<String, String> large = new ProducerRecord<>(topic, "x".repeat(500_000));
+
+                Await.until("producers are rejected", () -> {
+                    while (Await.completed(producer.send(large)) instanceof RecordMetadata) {
+                        assertThat(disk.root().toFile().getUsableSpace()).isPositive();
+                    }
+                    return state(http).equals("refused");
+                });
+
+                assertThat(disk.root().toFile().getUsableSpace()).isBetween(MB / 4, 2 * MB);
+                assertThat(http.delete("/admin/topics/" + topic).json().containsKey("restorable"))
+                        .isFalse();
+                Await.until("the topic is purged", () -> disk.root().toFile().getUsableSpace() > 50 * MB);
+            }
+        }
+    }
+
     private static ProducerRecord<String, String> record(TopicPartition partition) {
         return new ProducerRecord<>(partition.topic(), partition.partition(), "key", "value");
     }

@@ -43,6 +43,7 @@ class FullNodeIT {
                 SmallDisk disk = SmallDisk.mount(Files.createDirectory(home.resolve("disk-" + node)), 64);
                 disks.add(disk);
                 cluster.node(node).set("log.dirs", disk.root().resolve("data").toString());
+                cluster.node(node).set("disk.min.free.bytes", "0");
             }
             cluster.start(1, 2, 3);
             cluster.createTopics(new NewTopic("orders", PARTITIONS, (short) 3));
@@ -78,6 +79,7 @@ class FullNodeIT {
         SmallDisk disk = SmallDisk.mount(Files.createDirectory(home.resolve("small")), 64);
         try (FatJarCluster cluster = new FatJarCluster(home, 3, Map.of("min.insync.replicas", "2"))) {
             cluster.node(3).set("log.dirs", disk.root().resolve("data").toString());
+            cluster.node(3).set("disk.min.free.bytes", "0");
             cluster.start(1, 2, 3);
             cluster.createTopics(new NewTopic("orders", PARTITIONS, (short) 3));
             cluster.awaitInSync("orders");

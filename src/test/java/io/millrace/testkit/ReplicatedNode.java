@@ -37,6 +37,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
@@ -132,7 +133,7 @@ public final class ReplicatedNode {
                 holds);
         disks = new DiskSpaceMonitor(
                 id,
-                minFreeBytes::get,
+                () -> OptionalLong.of(minFreeBytes.get()),
                 logs,
                 directory,
                 view,

@@ -1,15 +1,18 @@
 package io.millrace.cli.topic;
 
 import io.millrace.cli.client.Topics;
+import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.common.config.topic.ScheduleSettings;
 import io.millrace.metadata.ScheduleTopics;
 import io.millrace.metadata.ViewRegistration;
+import io.millrace.metadata.service.RetentionCapacity;
 import io.millrace.metadata.service.ViewWarnings;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
@@ -19,11 +22,12 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.errors.AuthorizationException;
 
-/** Prints the warnings about views, masks and schedule topics, which Kafka's admin responses cannot carry. Confined to one command. */
+/** Prints the warnings about views, masks, schedule topics and size limits, which Kafka's admin responses cannot carry. Confined to one command. */
 record TopicWarningPrinter(Console console, Topics topics) {
     void afterCreation(String name, int partitions, Map<String, String> configs)
             throws InterruptedException, ExecutionException {
         print(ofView(name, configs));
+        printRetentionWarning(name, Map.of(), configs);
         if (ScheduleSettings.isEnabled(configs)) {
             for (TopicDescription target : describeIfAllowed(ScheduleSettings.targetOf(configs))) {
                 ScheduleTopics.partitioningWarning(
@@ -49,10 +53,25 @@ record TopicWarningPrinter(Console console, Topics topics) {
         print(ofView(name, after).stream()
                 .filter(warning -> !known.contains(warning))
                 .toList());
+        printRetentionWarning(name, before, after);
         print(ViewWarnings.ofTopicMask(name, before, after));
         Optional<String> mask = ViewWarnings.unconfirmedMask(name, ViewWarnings.addedMaskFields(before, after));
         if (mask.isPresent() && isEmpty(name)) {
             print(mask.get());
+        }
+    }
+
+    private void printRetentionWarning(String name, Map<String, String> before, Map<String, String> after)
+            throws InterruptedException {
+        if (RetentionCapacity.KEYS.stream().allMatch(key -> Objects.equals(before.get(key), after.get(key)))) {
+            return;
+        }
+        try {
+            RetentionSpaceCheck.warning(topics, name, after).ifPresent(this::print);
+        } catch (ExecutionException | CommandFailure unknown) {
+            // The change has succeeded, and the caller may lack the permission to describe disks.
+            console.printErr("Whether the disks can hold " + name
+                    + " up to its size limit was not checked. The brokers log a warning if they cannot.");
         }
     }
 

@@ -80,8 +80,18 @@ public final class BackgroundBudget implements MetricsSource {
     /** The budget of one log directory. */
     public final class Disk {
         private final TimeBudget time = new TimeBudget(DISK_SHARE, clock.nowNanos());
+        private volatile boolean lowOnSpace;
 
         private Disk() {}
+
+        /** Set by the owner of disk space. While it is set, freeing space matters more than latency, and optional files are not kept. */
+        public void setLowOnSpace(boolean low) {
+            lowOnSpace = low;
+        }
+
+        public boolean isLowOnSpace() {
+            return lowOnSpace;
+        }
 
         /** Records that a log in this directory was flushed. */
         public void onFlushed(long nowNanos) {
@@ -89,9 +99,9 @@ public final class BackgroundBudget implements MetricsSource {
             cpu.onForeground(nowNanos);
         }
 
-        /** Starts to measure a task on the calling thread. */
+        /** Starts to measure a task on the calling thread. It does not pause if the disk is low on space. */
         public Pacer pacer() {
-            return new MeasuredPacer(time);
+            return lowOnSpace ? Pacer.NONE : new MeasuredPacer(time);
         }
     }
 

@@ -16,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -372,9 +373,9 @@ public final class BrokerConfig {
         return values.text("quota.scope").filter("cluster"::equals).isPresent();
     }
 
-    /** The disk space that produce requests must leave free on each disk; 0 for none. */
-    public long diskMinFreeBytes() {
-        return values.number("disk.min.free.bytes");
+    /** The disk space that produce requests must leave free on each disk; 0 for none, and empty if it depends on the disk. */
+    public OptionalLong diskMinFreeBytes() {
+        return values.optionalNumber("disk.min.free.bytes");
     }
 
     /** Returns 0 if the write-ahead log is disabled. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
@@ -39,6 +40,11 @@ final class ConfigValues {
     /** For a key without a default. */
     OptionalInt optionalInteger(String name) {
         return parsed(name).map(value -> OptionalInt.of((Integer) value)).orElseGet(OptionalInt::empty);
+    }
+
+    /** For a key without a default. */
+    OptionalLong optionalNumber(String name) {
+        return parsed(name).map(value -> OptionalLong.of((Long) value)).orElseGet(OptionalLong::empty);
     }
 
     /** Returns the value of an enumerated config. */

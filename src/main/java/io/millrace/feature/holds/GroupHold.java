@@ -33,7 +33,7 @@ final class GroupHold implements PartitionHold {
     private final HeldSegments local = new HeldSegments();
     private final HeldSegments remote = new HeldSegments();
     private volatile Offsets offsets = Offsets.NONE;
-    private volatile double freeSpaceRatio = Double.POSITIVE_INFINITY;
+    private volatile boolean diskFilling;
     private volatile Optional<Loss> loss = Optional.empty();
 
     private record Offsets(Map<String, Long> byGroup, long readMs) {
@@ -63,41 +63,46 @@ final class GroupHold implements PartitionHold {
         long uploadedEnd = range.filter(known -> partitionLog.config().tier().enabled() && !known.isTieringDisabled())
                 .map(RemoteLogRange::endOffset)
                 .orElse(0L);
-        return release(local, expired, Math.max(partitionLog.logStartOffset(), uploadedEnd), isDiskLow());
+        return release(local, expired, Math.max(partitionLog.logStartOffset(), uploadedEnd));
+    }
+
+    @Override
+    public boolean yieldsToDiskSpace() {
+        return true;
+    }
+
+    @Override
+    public void onGivenUp(long endOffset) {
+        reportLoss(endOffset, "the disk is low on space");
     }
 
     @Override
     public RetentionHold newRemoteHold() {
-        return (expired, nowMs) -> release(remote, expired, 0, false);
+        return (expired, nowMs) -> release(remote, expired, 0);
     }
 
-    private int release(HeldSegments tier, List<OffsetRange> expired, long freeBelow, boolean diskLow) {
+    private int release(HeldSegments tier, List<OffsetRange> expired, long freeBelow) {
         long nowMs = clock.monotonicMs();
         HoldSettings settings = settings();
         long finished = Math.max(freeBelow, finishedOffset(nowMs));
-        HeldSegments.Released released = tier.release(expired, finished, settings.maxBytes(), diskLow, nowMs);
+        HeldSegments.Released released = tier.release(expired, finished, settings.maxBytes(), nowMs);
         List<OffsetRange> unfinished = released.unfinished();
         if (!unfinished.isEmpty()) {
-            reportLoss(unfinished.get(unfinished.size() - 1).endOffset(), diskLow, nowMs);
+            reportLoss(
+                    unfinished.get(unfinished.size() - 1).endOffset(),
+                    "they exceeded " + HoldSettings.MAX_BYTES_KEY + " (" + Amounts.bytes(settings.maxBytes()) + ")");
         }
         return released.count();
     }
 
-    private void reportLoss(long endOffset, boolean diskLow, long nowMs) {
+    private void reportLoss(long endOffset, String reason) {
         if (settings().groups().stream().allMatch(group -> offsetOf(group) >= endOffset)) {
             return;
         }
         String description = "Retention deleted the records of %s before offset %d without waiting for %s, because %s."
-                .formatted(
-                        partitionLog.topicPartition(),
-                        endOffset,
-                        HoldSettings.GROUPS_KEY,
-                        diskLow
-                                ? "the disk is low on space"
-                                : "they exceeded " + HoldSettings.MAX_BYTES_KEY + " ("
-                                        + Amounts.bytes(settings().maxBytes()) + ")");
+                .formatted(partitionLog.topicPartition(), endOffset, HoldSettings.GROUPS_KEY, reason);
         log.warn("{}", description);
-        loss = Optional.of(new Loss(description, nowMs));
+        loss = Optional.of(new Loss(description, clock.monotonicMs()));
     }
 
     /** Returns the offset before which all groups have provably finished. It is unlimited without groups. */
@@ -127,22 +132,16 @@ final class GroupHold implements PartitionHold {
     boolean canRelease(long nowMs) {
         long keptBytes = localBytes();
         return keptBytes > 0
-                && (isDiskLow()
-                        || local.bytesAfter(Math.max(partitionLog.logStartOffset(), finishedOffset(nowMs)))
-                                < keptBytes);
+                && local.bytesAfter(Math.max(partitionLog.logStartOffset(), finishedOffset(nowMs))) < keptBytes;
     }
 
-    /** See {@code DiskSpaceMonitor.freeSpaceRatio}. */
-    void setFreeSpaceRatio(double ratio) {
-        freeSpaceRatio = ratio;
+    /** See {@code DiskSpaceMonitor.isNearHoldLimit}. */
+    void setDiskFilling(boolean filling) {
+        diskFilling = filling;
     }
 
-    double freeSpaceRatio() {
-        return freeSpaceRatio;
-    }
-
-    private boolean isDiskLow() {
-        return freeSpaceRatio < 1;
+    boolean isDiskFilling() {
+        return diskFilling;
     }
 
     /** Returns the size of the local segments that the last round of retention kept. */

@@ -28,21 +28,14 @@ final class HeldSegments {
         return heldBytes >= maxBytes * NEAR_LIMIT;
     }
 
-    /**
-     * Releases the segments that end at or before {@code finishedOffset}, and then the oldest others until the rest fit.
-     *
-     * @param diskLow releases half of the held data in each round, so that a small shortage does not cost all of it
-     */
-    Released release(List<OffsetRange> expired, long finishedOffset, long maxBytes, boolean diskLow, long nowMs) {
+    /** Releases the segments that end at or before {@code finishedOffset}, and then the oldest others until the rest fit. */
+    Released release(List<OffsetRange> expired, long finishedOffset, long maxBytes, long nowMs) {
         int finished = (int) expired.stream()
                 .takeWhile(segment -> segment.endOffset() <= finishedOffset)
                 .count();
         long heldBytes = bytesAfter(expired, finishedOffset);
         nearLimitSinceMs = isNearLimit(heldBytes, maxBytes) ? Math.min(nearLimitSinceMs, nowMs) : NEVER;
         long limitBytes = nearLimitSinceMs <= nowMs - GRACE_MS ? maxBytes : Long.MAX_VALUE;
-        if (diskLow) {
-            limitBytes = Math.min(limitBytes, heldBytes / 2);
-        }
         int count = finished;
         while (heldBytes > limitBytes) {
             heldBytes -= expired.get(count++).sizeBytes();

@@ -23,9 +23,6 @@ import java.util.concurrent.TimeUnit;
 final class HoldMonitor implements MetricsSource, AlertSource {
     private static final long LOSS_ALERT_MS = TimeUnit.HOURS.toMillis(1);
 
-    /** The alert begins at this multiple of the free space at which holds give way. */
-    private static final double WARNING_FREE_SPACE_RATIO = 4;
-
     private final ConfiguredPartitions partitions;
     private final Clock clock;
 
@@ -73,7 +70,7 @@ final class HoldMonitor implements MetricsSource, AlertSource {
             return Optional.of(describe(hosted, heldBytes) + " The oldest are deleted beyond " + Amounts.bytes(maxBytes)
                     + ". Let the groups catch up, or raise " + HoldSettings.MAX_BYTES_KEY + ".");
         }
-        return hold.localBytes() > 0 && hold.freeSpaceRatio() < WARNING_FREE_SPACE_RATIO
+        return hold.localBytes() > 0 && hold.isDiskFilling()
                 ? Optional.of(
                         describe(hosted, hold.localBytes())
                                 + " Its disk is filling up, and they are deleted before producers lack space. Let the groups catch up, or free disk space.")

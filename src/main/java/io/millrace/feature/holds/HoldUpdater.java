@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Supplies each {@link GroupHold} with the state of its disk and, while it keeps segments on a leader, with the offsets of its
- * groups. It applies retention as soon as either releases something. Confined to the context of its timer.
+ * groups. It applies retention as soon as they release something. Confined to the context of its timer.
  */
 final class HoldUpdater {
     private static final Logger log = LoggerFactory.getLogger(HoldUpdater.class);
@@ -57,7 +57,7 @@ final class HoldUpdater {
 
     private void releaseIfPossible(HostedPartition hosted) {
         GroupHold hold = GroupHold.of(hosted);
-        hold.setFreeSpaceRatio(disks.freeSpaceRatio(hosted));
+        hold.setDiskFilling(disks.isNearHoldLimit(hosted));
         if (hold.canRelease(clock.monotonicMs())) {
             hosted.maintenance().applyRetention();
         }

@@ -86,7 +86,6 @@ final class IcebergWiring implements BrokerFeature {
                         context.controller(),
                         context.partitions(),
                         deletedTopics,
-                        core.disks()::isLowOnSpace,
                         shards,
                         core.peers(),
                         broker.nodeId())

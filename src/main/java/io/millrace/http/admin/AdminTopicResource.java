@@ -44,9 +44,11 @@ import io.millrace.metadata.controller.AddPartitions;
 import io.millrace.metadata.controller.AlterConfig;
 import io.millrace.metadata.controller.SoftDeleteDecisions.Restorable;
 import io.millrace.metadata.controller.TopicSelector;
+import io.millrace.metadata.runtime.RequestScope;
 import io.millrace.metadata.service.ConfigService;
 import io.millrace.metadata.service.TopicService;
 import io.millrace.monitoring.QuorumStatus;
+import io.millrace.partition.disk.TopicSpace;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -128,6 +130,7 @@ public final class AdminTopicResource {
     private final TopicUsage topicUsage;
     private final TopicDependents dependents;
     private final RetentionEffects effects;
+    private final TopicSpace space;
 
     /**
      * Creates the resource.
@@ -143,7 +146,9 @@ public final class AdminTopicResource {
             TopicStats topicStats,
             TopicUsage topicUsage,
             TopicDependents dependents,
-            RetentionEffects effects) {
+            RetentionEffects effects,
+            TopicSpace space) {
+        this.space = space;
         this.topicStats = topicStats;
         this.topicUsage = topicUsage;
         this.dependents = dependents;
@@ -315,9 +320,10 @@ public final class AdminTopicResource {
                 .filter(request.permissions()::canSeeTopic)
                 .toList();
         boolean purge = request.queryFlag("purge");
-        Optional<Restorable> restorable = purge ? Optional.empty() : topics.restorable(cluster, topic);
-        return (dryRun ? dryRunTopics : topics)
-                .delete(List.of(new TopicSelector.ById(topic.id())), purge)
+        Future<Optional<Restorable>> restorable = purge ? Future.succeededFuture(Optional.empty()) : restorable(topic);
+        return restorable
+                .compose(RequestScope.carry(known ->
+                        (dryRun ? dryRunTopics : topics).delete(List.of(new TopicSelector.ById(topic.id())), purge)))
                 .compose(outcomes -> {
                     TopicRegistration deleted = Problems.valueOf(outcomes.get(0));
                     Future<TopicUse> usage =
@@ -334,7 +340,7 @@ public final class AdminTopicResource {
                                     itsSchedules,
                                     usage.result(),
                                     affected.result(),
-                                    restorable.orElse(null)));
+                                    restorable.result().orElse(null)));
                 });
     }
 
@@ -342,10 +348,12 @@ public final class AdminTopicResource {
         TopicRegistration topic = views.topic(request);
         return dependents
                 .of(List.of(topic), request.permissions())
-                .map(found -> new TopicDependentList(
-                        topic.id().toString(),
-                        found,
-                        topics.restorable(cluster, topic).orElse(null)));
+                .compose(found -> restorable(topic)
+                        .map(kept -> new TopicDependentList(topic.id().toString(), found, kept.orElse(null))));
+    }
+
+    private Future<Optional<Restorable>> restorable(TopicRegistration topic) {
+        return space.restorable(topic, topics.restorable(cluster, topic));
     }
 
     private record PartitionEntry(String topic, PartitionRegistration partition) {}

@@ -96,7 +96,12 @@ public final class LocalAlertDetector {
                     .toList();
             reported.stream().filter(alert -> !alert.isFailure()).forEach(alert -> found.add(alert.toJson()));
             for (int index = 0; index < directories.size(); index++) {
-                diskAlert(directories.get(index), index).ifPresent(found::add);
+                LogDirDescription directory = directories.get(index);
+                diskAlert(directory, index).ifPresent(found::add);
+                reserve.of(directory.path())
+                        .map(low ->
+                                diskSpaceAlert(low).put("path", directory.path().toString()))
+                        .ifPresent(found::add);
             }
             for (HealthCheck check : health.get()) {
                 String kind = WARNINGS.get(check.name());
@@ -187,7 +192,6 @@ public final class LocalAlertDetector {
 
     private Optional<JsonObject> diskAlert(LogDirDescription directory, int index) {
         String place = "Log directory " + directory.path() + " on broker " + nodeId;
-        Optional<DiskHeadroom> little = reserve.of(directory.path());
         boolean full = directory.usableBytes() >= 0 && directory.usableBytes() < MB;
         List<String> unwritable = replicas.unwritable(directory.path(), full);
         Optional<JsonObject> found;
@@ -196,8 +200,6 @@ public final class LocalAlertDetector {
                     "log_dir_offline",
                     Alerts.CRITICAL,
                     place + " is offline: " + directory.offlineReason().get()));
-        } else if (little.isPresent()) {
-            found = Optional.of(diskSpaceAlert(little.get()));
         } else if (directory.usableBytes() < directory.totalBytes() * LITTLE_LEFT) {
             found = Optional.of(Alerts.of(
                     "disk_nearly_full",

@@ -5,7 +5,6 @@ import io.millrace.common.concurrent.Pacer;
 import io.millrace.log.CleanableSegment;
 import io.millrace.log.CleanedSegment;
 import io.millrace.log.PartitionLog;
-import io.millrace.log.file.DiskSpaceReserve;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordReader;
@@ -50,11 +49,8 @@ public final class LogCleaner {
         }
     }
 
-    /** On a disk that is filling up, freeing space matters more than latency. */
     private static Pacer pacerOf(PartitionLog log) {
-        return DiskSpaceReserve.isLowOnSpace(log.directory())
-                ? Pacer.NONE
-                : log.components().state().diskBudget().pacer();
+        return log.components().state().diskBudget().pacer();
     }
 
     private void failIfStopping() throws AbortedException {

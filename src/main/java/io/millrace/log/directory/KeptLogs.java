@@ -351,11 +351,6 @@ public final class KeptLogs {
         environment.deletions().add(marked, 0);
     }
 
-    /** Returns whether files are due for deletion, so that their disk space is about to be free. */
-    public boolean isErasing() {
-        return environment.deletions().isBusy();
-    }
-
     /** Sets a kept log aside. The reason is a clause that follows "because". */
     public void setAside(Entry entry, String reason) throws IOException {
         fsyncAndRelease(entry.log().partition());

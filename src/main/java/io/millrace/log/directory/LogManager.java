@@ -34,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Holds all logs of this broker across its log directories, and creates new ones. {@link LoadedDirectories} loads them,
@@ -383,6 +384,16 @@ public final class LogManager implements AutoCloseable {
         if (environment.backlog().isLarge()) {
             checkpoint();
         }
+    }
+
+    /** Ends the delay of the matching files that await deletion. */
+    public void expediteDeletions(Predicate<Path> matches) {
+        environment.deletions().expedite(matches);
+    }
+
+    /** Returns the files and directories that await deletion. */
+    public Set<Path> pendingDeletions() {
+        return environment.deletions().pending();
     }
 
     /** Removes renamed segments and directories whose delay has passed; called by a timer. */

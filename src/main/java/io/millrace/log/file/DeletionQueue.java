@@ -2,18 +2,22 @@ package io.millrace.log.file;
 
 import io.millrace.common.Clock;
 import io.millrace.common.concurrent.Pacer;
-import io.millrace.common.file.FileReplacement;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.PriorityBlockingQueue;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Renamed files and directories that are deleted after {@code file.delete.delay.ms}, or immediately if the disk is low
+ * Renamed files and directories that are deleted after {@code file.delete.delay.ms}, or earlier if the disk is low
  * on space. Bounded by the number of files on disk.
  *
  * <p>Thread-safe because the queue is concurrent: owners add, and timers drain.
@@ -27,7 +31,7 @@ public final class DeletionQueue {
     private final PriorityBlockingQueue<Entry> entries =
             new PriorityBlockingQueue<>(16, Comparator.comparingLong(Entry::dueMs));
     private final Clock clock;
-    private final AtomicInteger draining = new AtomicInteger();
+    private final Set<Path> deleting = ConcurrentHashMap.newKeySet();
 
     public DeletionQueue(Clock clock) {
         this.clock = clock;
@@ -40,10 +44,6 @@ public final class DeletionQueue {
 
     public void add(Path path, long delayMs, DestructionReason reason) {
         long nowMs = clock.monotonicMs();
-        if (delayMs > 0 && DiskSpaceReserve.isLowOnSpace(FileReplacement.directoryOf(path))) {
-            entries.add(new Entry(path, nowMs, reason));
-            return;
-        }
         long dueMs = delayMs > Long.MAX_VALUE - nowMs ? Long.MAX_VALUE : nowMs + delayMs;
         entries.add(new Entry(path, dueMs, reason));
     }
@@ -53,32 +53,33 @@ public final class DeletionQueue {
         entries.removeIf(entry -> entry.path().startsWith(directory));
     }
 
+    /** Makes the matching entries due now. */
+    public void expedite(Predicate<Path> matches) {
+        long nowMs = clock.monotonicMs();
+        List<Entry> early = new ArrayList<>();
+        entries.removeIf(entry -> entry.dueMs() > nowMs && matches.test(entry.path()) && early.add(entry));
+        early.forEach(entry -> entries.add(new Entry(entry.path(), nowMs, entry.reason())));
+    }
+
+    /** Returns the files and directories that are queued or being deleted. */
+    public Set<Path> pending() {
+        Set<Path> paths = new HashSet<>();
+        entries.forEach(entry -> paths.add(entry.path()));
+        paths.addAll(deleting);
+        return paths;
+    }
+
     /** Deletes the entries that are due. A failure is logged, and the file is left for the next startup. */
     public void drain(Function<Path, Pacer> pacers) {
-        draining.incrementAndGet();
-        try {
-            deleteDue(pacers);
-        } finally {
-            draining.decrementAndGet();
-        }
-    }
-
-    /** Returns whether entries are due or being deleted. */
-    public boolean isBusy() {
-        Entry first = entries.peek();
-        return (first != null && first.dueMs() <= clock.monotonicMs()) || draining.get() > 0;
-    }
-
-    private void deleteDue(Function<Path, Pacer> pacers) {
         long nowMs = clock.monotonicMs();
         for (Entry entry = entries.poll(); entry != null; entry = entries.poll()) {
             if (entry.dueMs() > nowMs) {
                 entries.add(entry);
                 return;
             }
+            deleting.add(entry.path());
             try {
-                boolean urgent = clock.monotonicMs() - entry.dueMs() > MAX_OVERDUE_MS
-                        || DiskSpaceReserve.isLowOnSpace(FileReplacement.directoryOf(entry.path()));
+                boolean urgent = clock.monotonicMs() - entry.dueMs() > MAX_OVERDUE_MS;
                 RecordDestruction.delete(
                         entry.path(), entry.reason(), urgent ? Pacer.NONE : pacers.apply(entry.path()));
             } catch (IOException failed) {
@@ -86,6 +87,8 @@ public final class DeletionQueue {
                         "Cannot delete {}: {}. The deletion is retried at the next startup. Check the file permissions.",
                         entry.path(),
                         failed.toString());
+            } finally {
+                deleting.remove(entry.path());
             }
         }
     }

@@ -35,7 +35,7 @@ public final class DiskSpaceReserve {
         void run() throws IOException;
     }
 
-    /** Returns whether a disk is low on space or full. */
+    /** Returns whether a disk may lack the space to recover logs, which happens before disk space has an owner. */
     public static boolean isLowOnSpace(Path directory) {
         File place = directory.toFile();
         long usableBytes = place.getUsableSpace();

@@ -4,7 +4,6 @@ import io.millrace.common.Clock;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.concurrent.BackgroundBudget;
 import io.millrace.common.concurrent.Pacer;
-import io.millrace.log.file.DiskSpaceReserve;
 import io.millrace.log.file.FileOpener;
 import io.millrace.log.segment.TailMemory;
 import java.io.IOException;
@@ -78,6 +77,15 @@ public final class WriteAheadLog {
         this.checkpointer = new WalCheckpointer(directory, fileBytes, opener, clock, marker, writer);
         this.tails = new TailMemory(sizeBytes / 4, clock);
         this.pausedUntilMs = clock.monotonicMs();
+    }
+
+    public Path directory() {
+        return directory;
+    }
+
+    /** Returns the size of the files. */
+    public long sizeBytes() {
+        return (long) fileBytes * checkpointer.fileCount();
     }
 
     /** Returns how many bytes of entries will probably fit. Some space is held back for padding and for revoking entries. */
@@ -231,7 +239,7 @@ public final class WriteAheadLog {
 
     private void runMaintenance() throws IOException {
         boolean active = checkpointer.fileCount() > 0 || needsFiles();
-        if (writer.isStopped() || (active && DiskSpaceReserve.isLowOnSpace(directory))) {
+        if (writer.isStopped() || (active && budget.isLowOnSpace())) {
             checkpointer.deleteAll();
             pause();
         } else if (deletionRequested.getAndSet(false) || checkpointer.hasFileOlderThan(MAX_FILE_AGE_MS)) {

@@ -63,7 +63,7 @@ public final class SoftDeleteDecisions {
         return hasRemoteRecords(image, topic) ? config.remoteDeletedTopicsMs() : config.deletedTopicsRetentionMs();
     }
 
-    private static boolean hasRemoteRecords(ClusterImage image, TopicRegistration topic) {
+    public static boolean hasRemoteRecords(ClusterImage image, TopicRegistration topic) {
         return topic.partitions().stream()
                 .anyMatch(partition -> image.remoteLogRange(topic.id(), partition.partition())
                         .filter(range -> !range.isEmpty())

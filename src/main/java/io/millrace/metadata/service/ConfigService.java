@@ -62,6 +62,12 @@ public final class ConfigService {
     private final ClusterView cluster;
     private final BrokerConfig startup;
     private final ViewValidator views;
+    private final SpaceCheck space;
+
+    /** Finds the size limit that a disk cannot honor, among the configs that a topic gets. */
+    public interface SpaceCheck {
+        Future<Optional<String>> warning(Map<String, String> overridesBefore, TopicRegistration after);
+    }
 
     /**
      * Creates the service.
@@ -69,7 +75,13 @@ public final class ConfigService {
      * @param startup this broker's static config
      */
     public ConfigService(MetadataCommands metadata, Controller controller, ClusterView cluster, BrokerConfig startup) {
-        this(metadata, controller, cluster, startup, ViewValidator.UNAVAILABLE);
+        this(
+                metadata,
+                controller,
+                cluster,
+                startup,
+                ViewValidator.UNAVAILABLE,
+                (before, after) -> Future.succeededFuture(Optional.empty()));
     }
 
     /** Creates a service that can also alter views. */
@@ -78,7 +90,9 @@ public final class ConfigService {
             Controller controller,
             ClusterView cluster,
             BrokerConfig startup,
-            ViewValidator views) {
+            ViewValidator views,
+            SpaceCheck space) {
+        this.space = space;
         this.views = views;
         this.metadata = metadata;
         this.controller = controller;
@@ -88,7 +102,7 @@ public final class ConfigService {
 
     /** Returns this service with another destination for its commands. */
     public ConfigService with(MetadataCommands other) {
-        return new ConfigService(other, controller, cluster, startup, views);
+        return new ConfigService(other, controller, cluster, startup, views, space);
     }
 
     /** Effective config of a topic in the current image. */
@@ -219,23 +233,26 @@ public final class ConfigService {
                         created.partitions().size(),
                         target.partitions().size()))
                 .ifPresent(warnings::add);
-        return withMaskWarning(warnings, Map.of(), created);
+        return withCheckedWarnings(warnings, Map.of(), created);
     }
 
     /** Returns what the caller should know about a change to a topic or view. */
     public Future<List<String>> warnings(TopicRegistration before, MetadataChange change) {
         return definitionAfter(change)
-                .map(after -> withMaskWarning(
+                .map(after -> withCheckedWarnings(
                         ViewWarnings.ofChange(startup, cluster.image(), before, after.overrides()),
                         before.overrides(),
                         after))
                 .orElse(Future.succeededFuture(List.of()));
     }
 
-    private Future<List<String>> withMaskWarning(
+    private Future<List<String>> withCheckedWarnings(
             List<String> others, Map<String, String> before, TopicRegistration after) {
+        Future<Optional<String>> size = space.warning(before, after);
         return views.maskWarning(before, after)
-                .map(warning -> Stream.concat(others.stream(), warning.stream()).toList());
+                .compose(mask -> size.map(limit -> Stream.of(others.stream(), mask.stream(), limit.stream())
+                        .flatMap(each -> each)
+                        .toList()));
     }
 
     private static boolean setsFilterOrMask(AlterConfig command) {
@@ -246,7 +263,8 @@ public final class ConfigService {
         if (change instanceof MetadataChange.TopicConfigChanged changed) {
             return cluster.image()
                     .topic(changed.topicId())
-                    .map(topic -> new TopicRegistration(topic.id(), topic.name(), changed.overrides(), List.of()));
+                    .map(topic ->
+                            new TopicRegistration(topic.id(), topic.name(), changed.overrides(), topic.partitions()));
         }
         return change instanceof MetadataChange.ViewChanged changed
                 ? changed.view().map(view -> new TopicRegistration(view.id(), view.name(), view.overrides(), List.of()))

@@ -16,6 +16,7 @@ import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.disk.LowDiskSpaceRpc.LogDirReport;
 import io.millrace.partition.disk.LowDiskSpaceRpc.LowSpaceReport;
+import io.millrace.partition.disk.LowDiskSpaceState.Allowance;
 import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -25,32 +26,39 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.LongSupplier;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks free disk space every second, publishes it in the {@link LowDiskSpaceState}, and notifies the leaders of follower
- * replicas that are low on space. Checks run on a worker, one at a time; reports from other brokers are kept in a
+ * Checks free disk space, publishes it in the {@link LowDiskSpaceState} and to the {@link DiskSpaceReclaimer}, and notifies the leaders
+ * of follower replicas that are low on space. Checks run on a worker, one at a time; reports from other brokers are kept in a
  * concurrent map.
  */
 public final class DiskSpaceMonitor implements MetricsSource {
     private static final Logger log = LoggerFactory.getLogger(DiskSpaceMonitor.class);
 
     private static final long INTERVAL_MS = 1_000;
-    /** The free fraction at which a disk counts as nearly full. */
-    private static final double NEARLY_FULL = 0.05;
 
-    /** Below the margin of {@link DeletedTopicPurger}, so that deleted topics go before any records of live ones. */
-    private static final double MAX_LAST_RESORT_BYTES = 2L << 30;
+    /** The interval while a disk has less than {@link #TIGHT_BYTES} above its minimum, which producers could use up within a second. */
+    private static final long TIGHT_INTERVAL_MS = 250;
+
+    private static final long TIGHT_BYTES = 4L << 30;
+
+    /** Holds warn at this multiple of the free space at which they yield. */
+    private static final int HOLD_WARNING_FACTOR = 4;
 
     /** A broker's report expires after this time: it has free space again or is down. */
     private static final long REPORT_TTL_MS = 4_000;
 
     private final int nodeId;
-    private final LongSupplier minFreeBytes;
+    private final Supplier<OptionalLong> minFreeBytes;
+    private final DiskMeter meter;
     private final LowDiskSpaceState lowSpaceState = new LowDiskSpaceState();
     private final LogManager logs;
     private final HostedPartitions partitions;
@@ -62,17 +70,21 @@ public final class DiskSpaceMonitor implements MetricsSource {
     private final AtomicBoolean checking = new AtomicBoolean();
 
     private volatile List<LogDirState> directories = List.of();
+    private volatile List<DiskUsage> disks = List.of();
+    private volatile Consumer<List<DiskUsage>> listener = checked -> {};
+    private volatile Map<Path, DiskHeadroom> logged = Map.of();
+    private volatile long checkedMs;
 
     private record PeerReport(LowSpaceReport shortage, long atMs) {}
 
     /**
      * Creates the monitor without starting it.
      *
-     * @param minFreeBytes supplies the current minimum free space; 0 for none
+     * @param minFreeBytes supplies {@code disk.min.free.bytes}, if it is set
      */
     public DiskSpaceMonitor(
             int nodeId,
-            LongSupplier minFreeBytes,
+            Supplier<OptionalLong> minFreeBytes,
             LogManager logs,
             HostedPartitions partitions,
             ClusterView cluster,
@@ -82,6 +94,7 @@ public final class DiskSpaceMonitor implements MetricsSource {
         this.nodeId = nodeId;
         this.minFreeBytes = minFreeBytes;
         this.logs = logs;
+        this.meter = new DiskMeter(logs, clock);
         this.partitions = partitions;
         this.cluster = cluster;
         this.workers = workers;
@@ -101,7 +114,11 @@ public final class DiskSpaceMonitor implements MetricsSource {
         });
         directories = logs.directories();
         check();
-        long timer = vertx.setPeriodic(INTERVAL_MS, tick -> check());
+        long timer = vertx.setPeriodic(TIGHT_INTERVAL_MS, tick -> {
+            if (clock.monotonicMs() - checkedMs > INTERVAL_MS - TIGHT_INTERVAL_MS || isAnyTight()) {
+                check();
+            }
+        });
         return () -> vertx.cancelTimer(timer);
     }
 
@@ -110,44 +127,50 @@ public final class DiskSpaceMonitor implements MetricsSource {
         return lowSpaceState;
     }
 
-    /**
-     * Returns whether a partition's disk is nearly full or its producers are throttled for space, in which case nothing
-     * optional is kept there.
-     */
-    public boolean isLowOnSpace(HostedPartition partition) {
-        return directoryOf(partition)
-                .filter(directory -> directory.usableBytes() < directory.totalBytes() * NEARLY_FULL
-                        || DiskHeadroom.isLow(directory.usableBytes(), minFreeBytes.getAsLong()))
-                .isPresent();
+    /** Returns whether a partition's disk is approaching the limit at which holds yield. */
+    public boolean isNearHoldLimit(HostedPartition partition) {
+        return disks.stream()
+                .filter(disk -> disk.contains(partition.log().directory()))
+                .anyMatch(disk -> disk.usableBytes() / HOLD_WARNING_FACTOR
+                        < policyOf(disk, 0).holdBytes());
     }
 
-    /**
-     * Returns the free space of a partition's disk as a multiple of the free space at which producers are throttled, or at
-     * which the disk is nearly full if they never are. Infinite if it is unknown.
-     */
-    public double freeSpaceRatio(HostedPartition partition) {
-        double throttledBytes = (double) minFreeBytes.getAsLong() * DiskHeadroom.THROTTLE_FACTOR;
-        return directoryOf(partition)
-                .filter(directory -> directory.offlineReason().isEmpty() && directory.totalBytes() > 0)
-                .map(directory -> directory.usableBytes()
-                        / (throttledBytes > 0
-                                ? throttledBytes
-                                : Math.min(directory.totalBytes() * NEARLY_FULL, MAX_LAST_RESORT_BYTES)))
-                .orElse(Double.POSITIVE_INFINITY);
+    /** Sets the only listener, which runs after each check. */
+    void onChecked(Consumer<List<DiskUsage>> listener) {
+        this.listener = listener;
     }
 
-    private Optional<LogDirState> directoryOf(HostedPartition partition) {
-        Path path = partition.log().directory().getParent();
-        return directories.stream()
-                .filter(directory -> directory.path().equals(path))
-                .findAny();
+    DiskMeter meter() {
+        return meter;
+    }
+
+    DiskSpacePolicy policyOf(DiskUsage disk, long writtenBytesPerSecond) {
+        return DiskSpacePolicy.of(disk, minFreeBytes.get(), writtenBytesPerSecond);
+    }
+
+    /** Returns the space that producers may still use on all disks, as of the last check. */
+    long writableBytes() {
+        return disks.stream()
+                .mapToLong(disk ->
+                        Math.max(0, disk.usableBytes() - policyOf(disk, 0).minFreeBytes()))
+                .sum();
+    }
+
+    private boolean isAnyTight() {
+        return disks.stream().anyMatch(this::isTight);
+    }
+
+    private boolean isTight(DiskUsage disk) {
+        return disk.usableBytes() - TIGHT_BYTES < policyOf(disk, 0).minFreeBytes();
     }
 
     private void check() {
         if (!checking.compareAndSet(false, true)) {
             return; // A disk is hung; keep the last result.
         }
+        checkedMs = clock.monotonicMs();
         workers.run(this::checkDisks)
+                .onSuccess(shortages -> listener.accept(disks))
                 .onSuccess(shortages -> shortages.forEach((leader, parts) ->
                         peers.call(leader, LowDiskSpaceRpc.KIND, new LowSpaceReport(nodeId, parts), INTERVAL_MS)))
                 .onFailure(failure -> log.debug("Failed to check free disk space", failure))
@@ -157,25 +180,28 @@ public final class DiskSpaceMonitor implements MetricsSource {
     /** Checks the disks and returns the reports to send, by leader. */
     private Map<Integer, List<LogDirReport>> checkDisks() {
         directories = logs.directories();
-        Map<Path, DiskHeadroom> here = new HashMap<>();
-        long kept = minFreeBytes.getAsLong();
-        for (LogDirState directory : directories) {
-            if (directory.offlineReason().isEmpty() && DiskHeadroom.isLow(directory.usableBytes(), kept)) {
-                String place = "Log directory " + directory.path() + " on broker " + nodeId;
-                here.put(directory.path(), new DiskHeadroom(place, directory.usableBytes(), kept));
+        disks = meter.disksOf(directories);
+        Map<Path, Allowance> allowances = new HashMap<>();
+        for (DiskUsage disk : disks) {
+            long minimum = policyOf(disk, 0).minFreeBytes();
+            if (minimum > 0 && (isTight(disk) || DiskHeadroom.isLow(disk.usableBytes(), minimum))) {
+                AtomicLong usableBytes = new AtomicLong(disk.usableBytes());
+                disk.directories()
+                        .forEach(path -> allowances.put(
+                                path,
+                                new Allowance("Log directory " + path + " on broker " + nodeId, usableBytes, minimum)));
             }
         }
-        here.forEach((path, room) -> logChange(path, Optional.of(room)));
-        directories.stream()
-                .map(LogDirState::path)
-                .filter(path -> !here.containsKey(path))
-                .forEach(path -> logChange(path, Optional.empty()));
-        lowSpaceState.publish(here, followerHeadroom());
+        Map<Path, DiskHeadroom> here = new HashMap<>();
+        allowances.forEach((path, allowance) -> allowance.ifLow().ifPresent(low -> here.put(path, low)));
+        directories.forEach(directory -> logChange(directory.path(), Optional.ofNullable(here.get(directory.path()))));
+        logged = here;
+        lowSpaceState.publish(allowances, followerHeadroom());
         return here.isEmpty() ? Map.of() : reportsByLeader(here);
     }
 
     private void logChange(Path path, Optional<DiskHeadroom> now) {
-        Optional<DiskHeadroom> before = lowSpaceState.of(path);
+        Optional<DiskHeadroom> before = Optional.ofNullable(logged.get(path));
         if (!before.map(DiskHeadroom::rejectsWrites).equals(now.map(DiskHeadroom::rejectsWrites))) {
             now.ifPresentOrElse(
                     room -> log.warn("{}", room.describe()),
@@ -243,7 +269,10 @@ public final class DiskSpaceMonitor implements MetricsSource {
             }
         }
         out.gauge("millrace_disk_min_free_bytes", "Disk space that producers cannot use (disk.min.free.bytes)")
-                .sample(minFreeBytes.getAsLong());
+                .sample(disks.stream()
+                        .mapToLong(disk -> policyOf(disk, 0).minFreeBytes())
+                        .max()
+                        .orElse(0));
         out.gauge(
                 "millrace_disk_producers_slowed",
                 "Whether producers are throttled (1) or rejected (2) because of low disk space");

@@ -1,6 +1,6 @@
 /**
- * Monitors free disk space against {@code disk.min.free.bytes}, locally and on followers, to throttle or reject
- * producers.
+ * Owns the space on the disks of the log directories. {@code DiskSpacePolicy} decides what yields, {@code DiskSpaceMonitor} throttles and
+ * rejects producers, and {@code DiskSpaceReclaimer} frees space.
  */
 @NullMarked
 package io.millrace.partition.disk;

@@ -38,6 +38,14 @@ public interface PartitionHold {
      */
     int deletableCount(List<OffsetRange> expired, Optional<RemoteLogRange> remote, long nowMs);
 
+    /** Returns whether the broker may delete the local segments that this hold keeps, if it needs their space. Any thread. */
+    default boolean yieldsToDiskSpace() {
+        return false;
+    }
+
+    /** Called when the broker deletes the local segments before an offset for their space, without asking this hold. */
+    default void onGivenUp(long endOffset) {}
+
     /** Returns why DeleteRecords may not remove the records before an offset; normally empty. */
     default Optional<String> deletionError(long beforeOffset) {
         return Optional.empty();

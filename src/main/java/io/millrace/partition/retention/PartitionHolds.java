@@ -23,6 +23,7 @@ public final class PartitionHolds {
     private final PartitionLog partitionLog;
     private final List<PartitionHold> holds;
     private final AtomicBoolean warned = new AtomicBoolean();
+    private volatile List<OffsetRange> yieldable = List.of();
 
     public PartitionHolds(PartitionLog partitionLog, List<PartitionHold.Factory> factories) {
         this.partitionLog = partitionLog;
@@ -48,15 +49,37 @@ public final class PartitionHolds {
                 .orElse(Long.MAX_VALUE);
     }
 
-    /** Returns the combined hold on local segments for one round of retention. */
-    public RetentionHold localHold(Optional<RemoteLogRange> remote) {
+    /**
+     * Returns the combined hold on local segments for one round of retention.
+     *
+     * @param giveUpBefore the offset before which the holds that yield to disk space keep nothing; normally 0
+     */
+    public RetentionHold localHold(Optional<RemoteLogRange> remote, long giveUpBefore) {
         return (expired, nowMs) -> {
-            int count = isHoldMissing() ? countBelowLogStart(expired) : expired.size();
+            int allowed = isHoldMissing() ? countBefore(expired, partitionLog.logStartOffset()) : expired.size();
             for (PartitionHold hold : holds) {
-                count = hold.deletableCount(expired.subList(0, count), remote, nowMs);
+                if (!hold.yieldsToDiskSpace()) {
+                    allowed = hold.deletableCount(expired.subList(0, allowed), remote, nowMs);
+                }
             }
+            int givenUp = countBefore(expired.subList(0, allowed), giveUpBefore);
+            int count = allowed;
+            for (PartitionHold hold : holds) {
+                if (hold.yieldsToDiskSpace()) {
+                    if (givenUp > 0) {
+                        hold.onGivenUp(expired.get(givenUp - 1).endOffset());
+                    }
+                    count = givenUp + hold.deletableCount(expired.subList(givenUp, count), remote, nowMs);
+                }
+            }
+            yieldable = List.copyOf(expired.subList(count, allowed));
             return count;
         };
+    }
+
+    /** Returns the segments that the last round of retention kept only for holds that yield to disk space, oldest first. Any thread. */
+    public List<OffsetRange> yieldableSegments() {
+        return yieldable;
     }
 
     /** Creates the combined hold on remote segments, which is confined to the caller. */
@@ -88,10 +111,9 @@ public final class PartitionHolds {
         return holds.stream().flatMap(hold -> hold.liveRecords().stream()).findFirst();
     }
 
-    private int countBelowLogStart(List<OffsetRange> expired) {
-        long logStartOffset = partitionLog.logStartOffset();
+    private static int countBefore(List<OffsetRange> expired, long offset) {
         return (int) expired.stream()
-                .takeWhile(segment -> segment.endOffset() <= logStartOffset)
+                .takeWhile(segment -> segment.endOffset() <= offset)
                 .count();
     }
 

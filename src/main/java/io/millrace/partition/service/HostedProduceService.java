@@ -118,8 +118,8 @@ public final class HostedProduceService implements ProduceService {
                             earlierBatchError(hosted.get().topicPartition()));
         } else if (doubted.isPresent()) {
             hosted.get().reject(batch, slot, command.records(), doubted.get());
-        } else if (lowSpaceState.isAnyLow() && !hasDiskSpace(hosted.get())) {
-            lowSpaceState.recordRejected();
+        } else if (lowSpaceState.mayBeLow()
+                && !lowSpaceState.admit(hosted.get(), command.records().remaining())) {
             hosted.get().reject(batch, slot, command.records(), diskFullError(hosted.get()));
         } else if (hosted.get().log().config().validatesRecords()) {
             validateAndAppend(caller, batch, slot, hosted.get(), command);
@@ -140,10 +140,6 @@ public final class HostedProduceService implements ProduceService {
         });
     }
 
-    private boolean hasDiskSpace(HostedPartition partition) {
-        return lowSpaceState.of(partition).filter(DiskHeadroom::rejectsWrites).isEmpty();
-    }
-
     /** Kafka clients treat this as a storage error and retry. */
     private OperationError diskFullError(HostedPartition partition) {
         String why =
@@ -162,7 +158,7 @@ public final class HostedProduceService implements ProduceService {
     @Override
     public long throttleTimeMs(List<AppendCommand> commands) {
         long longest = 0;
-        if (lowSpaceState.isAnyLow()) {
+        if (lowSpaceState.mayBeLow()) {
             for (AppendCommand command : commands) {
                 Optional<DiskHeadroom> room = lookup.hosted(command.topicId(), command.topic(), command.partition())
                         .flatMap(lowSpaceState::of);

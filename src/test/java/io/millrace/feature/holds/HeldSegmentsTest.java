@@ -19,7 +19,7 @@ class HeldSegmentsTest {
     @ParameterizedTest
     @CsvSource({"0, 0", "9, 0", "10, 1", "39, 3", "40, 4"})
     void releasesOnlySegmentsThatAreFinishedEntirely(long finishedOffset, int count) {
-        HeldSegments.Released released = held.release(EXPIRED, finishedOffset, 1_000, false, 0);
+        HeldSegments.Released released = held.release(EXPIRED, finishedOffset, 1_000, 0);
 
         assertThat(released).isEqualTo(new HeldSegments.Released(count, List.of()));
         assertThat(held.bytesAfter(0)).isEqualTo(400 - 100L * count);
@@ -27,29 +27,20 @@ class HeldSegmentsTest {
 
     @Test
     void givesUpTheOldestSegmentsOnlyAfterTheGracePeriod() {
-        assertThat(held.release(EXPIRED, 10, 200, false, 0).count()).isOne();
-        assertThat(held.release(EXPIRED, 10, 200, false, HeldSegments.GRACE_MS - 1)
-                        .count())
+        assertThat(held.release(EXPIRED, 10, 200, 0).count()).isOne();
+        assertThat(held.release(EXPIRED, 10, 200, HeldSegments.GRACE_MS - 1).count())
                 .isOne();
 
-        HeldSegments.Released released = held.release(EXPIRED, 10, 200, false, HeldSegments.GRACE_MS);
+        HeldSegments.Released released = held.release(EXPIRED, 10, 200, HeldSegments.GRACE_MS);
 
         assertThat(released).isEqualTo(new HeldSegments.Released(2, List.of(EXPIRED.get(1))));
     }
 
     @Test
     void startsAnotherGracePeriodAfterTheGroupsCaughtUp() {
-        held.release(EXPIRED, 0, 200, false, 0);
-        held.release(EXPIRED, 40, 200, false, 1);
+        held.release(EXPIRED, 0, 200, 0);
+        held.release(EXPIRED, 40, 200, 1);
 
-        assertThat(held.release(EXPIRED, 0, 200, false, HeldSegments.GRACE_MS).count())
-                .isZero();
-    }
-
-    @Test
-    void halvesTheHeldDataAtOnceWhileTheDiskIsLow() {
-        assertThat(held.release(EXPIRED, 0, 1_000, true, 0).count()).isEqualTo(2);
-        assertThat(held.release(EXPIRED.subList(3, 4), 0, 1_000, true, 0).count())
-                .isOne();
+        assertThat(held.release(EXPIRED, 0, 200, HeldSegments.GRACE_MS).count()).isZero();
     }
 }

@@ -76,7 +76,7 @@ class RetentionHoldIT {
     void alertsAndThenGivesWayAtItsSizeLimitAndOnAFullDisk(@TempDir Path home) throws Exception {
         try (SmallDisk disk = SmallDisk.mount(Files.createDirectory(home.resolve("small")), 200);
                 FatJarNode node = node(
-                        home, Map.of("log.dirs", disk.root().resolve("data").toString()));
+                        home, Map.of("log.dirs", disk.root().resolve("data").toString(), "disk.min.free.bytes", "0"));
                 Admin admin = Clients.admin(node.bootstrap())) {
             node.start();
             admin.createTopics(List.of(HeldTopic.definition(
@@ -97,6 +97,46 @@ class RetentionHoldIT {
                 assertThat(topic.startOffset()).isEqualTo(6);
             });
             topic.awaitAlert("before offset 6", "the disk is low on space");
+        }
+    }
+
+    /** The delay of file deletion must not hide the space that the first segments have freed. */
+    @Test
+    void givesUpOnlyWhatTheDiskLacksAfterDeletedTopics(@TempDir Path home) throws Exception {
+        long limitBytes = 60 << 20;
+        try (SmallDisk disk = SmallDisk.mount(Files.createDirectory(home.resolve("small")), 120);
+                FatJarNode node = node(
+                        home,
+                        Map.of(
+                                "log.dirs", disk.root().resolve("data").toString(),
+                                "log.wal.bytes", "0",
+                                "disk.min.free.bytes", Long.toString(limitBytes / 2)));
+                Admin admin = Clients.admin(node.bootstrap())) {
+            node.start();
+            admin.createTopics(List.of(
+                            HeldTopic.definition("orders", 1, "billing", Map.of("file.delete.delay.ms", "600000")),
+                            new NewTopic("deleted", 1, (short) 1)))
+                    .all()
+                    .get();
+            HttpProbe http = new HttpProbe(node.http());
+            HeldTopic topic = new HeldTopic(admin, http, "orders");
+            topic.produce(node.bootstrap(), 20);
+            new HeldTopic(admin, http, "deleted").produce(node.bootstrap(), 3);
+            topic.awaitState(0, 20L);
+            long freedByTopicBytes = 3 * HeldTopic.RECORD_BYTES;
+            long fillerBytes = disk.root().toFile().getUsableSpace()
+                    - limitBytes
+                    + freedByTopicBytes
+                    + 3 * HeldTopic.RECORD_BYTES / 2;
+            admin.deleteTopics(List.of("deleted")).all().get();
+
+            Files.write(disk.root().resolve("other"), new byte[(int) fillerBytes]);
+
+            topic.awaitAlert("the disk is low on space");
+            Await.until("the space is free", () -> disk.root().toFile().getUsableSpace() >= limitBytes);
+            topic.awaitState(2, 18L);
+            assertThat(http.get("/admin/deleted-topics").json().getJsonArray("topics"))
+                    .isEmpty();
         }
     }
 

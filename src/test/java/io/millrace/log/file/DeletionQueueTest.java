@@ -51,6 +51,20 @@ class DeletionQueueTest {
         assertThat(clock.nowMs()).isBetween(3_000L, 3_000 + PAUSE_MS);
     }
 
+    @Test
+    void deletesOnlyTheExpeditedFilesEarly(@TempDir Path dir) throws IOException {
+        Path needed = Files.createFile(dir.resolve("0.log.deleted"));
+        Path other = Files.createFile(dir.resolve("1.log.deleted"));
+        queue.add(needed, 60_000);
+        queue.add(other, 60_000);
+
+        queue.expedite(needed::equals);
+        queue.drain(path -> slow);
+
+        assertThat(needed).doesNotExist();
+        assertThat(queue.pending()).containsExactly(other);
+    }
+
     private void addFiles(Path dir, int count) throws IOException {
         for (int i = 0; i < count; i++) {
             queue.add(Files.createFile(dir.resolve(i + ".log.deleted")), 0);

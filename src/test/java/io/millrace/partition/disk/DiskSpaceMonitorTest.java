@@ -17,18 +17,18 @@ class DiskSpaceMonitorTest {
             LowDiskSpaceState leader = nodes.node(1).disks.lowSpaceState();
             Runnable endOfLeader = nodes.node(1).disks.start(nodes.vertx);
             Runnable endOfFollower = nodes.node(2).disks.start(nodes.vertx);
-            assertThat(leader.isAnyLow()).isFalse();
+            assertThat(leader.mayBeLow()).isFalse();
 
             nodes.node(2).minFreeBytes.set(Long.MAX_VALUE);
 
-            Await.until("the leader knows", leader::isAnyLow);
+            Await.until("the leader knows", leader::mayBeLow);
             Optional<DiskHeadroom> room = leader.of(nodes.node(1).partition(nodes.topicId, 0));
             assertThat(room.map(DiskHeadroom::rejectsWrites)).contains(true);
             assertThat(room.map(DiskHeadroom::location).orElseThrow()).endsWith("on broker 2");
 
             nodes.node(2).minFreeBytes.set(0);
 
-            Await.until("what was told is forgotten", () -> !leader.isAnyLow());
+            Await.until("what was told is forgotten", () -> !leader.mayBeLow());
             endOfFollower.run();
             endOfLeader.run();
         }

@@ -45,6 +45,19 @@ class PartitionHoldsTest {
         }
     }
 
+    /** Keeps everything, unless the disk needs the space. */
+    private record YieldingHold(String configKey) implements PartitionHold {
+        @Override
+        public int deletableCount(List<OffsetRange> expired, Optional<RemoteLogRange> remote, long nowMs) {
+            return 0;
+        }
+
+        @Override
+        public boolean yieldsToDiskSpace() {
+            return true;
+        }
+    }
+
     PartitionHoldsTest(@TempDir Path dir) throws IOException {
         BrokerConfig config = BrokerConfig.defaults().with("log.dirs", dir.toString());
         logs = LogManager.open(config, topic -> TopicConfig.defaults(), SystemClock.INSTANCE, FileOpener.SYSTEM);
@@ -65,7 +78,8 @@ class PartitionHoldsTest {
     }
 
     private static void assertReleases(PartitionHolds holds, int count) {
-        assertThat(holds.localHold(Optional.empty()).deletableCount(EXPIRED, 0)).isEqualTo(count);
+        assertThat(holds.localHold(Optional.empty(), 0).deletableCount(EXPIRED, 0))
+                .isEqualTo(count);
         assertThat(holds.newRemoteHold().deletableCount(EXPIRED, 0)).isEqualTo(count);
     }
 
@@ -74,6 +88,17 @@ class PartitionHoldsTest {
         assertReleases(holds(), 3);
         assertReleases(holds(new FixedHold("a", 2), new FixedHold("b", 1)), 1);
         assertReleases(holds(new FixedHold("a", 1), new FixedHold("b", 2)), 1);
+    }
+
+    @Test
+    void givesUpForDiskSpaceOnlyWhatNoOtherHoldNeeds() {
+        PartitionHolds holds = holds(new YieldingHold("a"), new FixedHold("b", 2));
+
+        assertThat(holds.localHold(Optional.empty(), 10).deletableCount(EXPIRED, 0))
+                .isOne();
+        assertThat(holds.yieldableSegments()).containsExactly(EXPIRED.get(1));
+        assertThat(holds.localHold(Optional.empty(), 30).deletableCount(EXPIRED, 0))
+                .isEqualTo(2);
     }
 
     @Test
@@ -103,7 +128,7 @@ class PartitionHoldsTest {
         log.updateConfig(TopicConfig.defaults().with(TableSettings.ENABLE_KEY, "true"));
         log.truncateFullyAndStartAt(25, TestFiles.BY_LEADER);
 
-        assertThat(holds().localHold(Optional.empty()).deletableCount(EXPIRED, 0))
+        assertThat(holds().localHold(Optional.empty(), 0).deletableCount(EXPIRED, 0))
                 .isEqualTo(2);
     }
 }

@@ -102,7 +102,8 @@ final class LogKeys {
                                 atLeast(0),
                                 "The free space to reserve on the disk of each log directory for writes other than produce"
                                         + " requests. Producers are throttled below twice this value, and rejected below this value. If"
-                                        + " 0, producers can fill the disk.")
+                                        + " 0, producers can fill the disk. The default is 2 % of the broker's data on the disk plus its free space, at most 1 GiB.")
+                        .withoutDefault()
                         .dynamic(),
                 broker(
                         "log.scrub.interval.ms",

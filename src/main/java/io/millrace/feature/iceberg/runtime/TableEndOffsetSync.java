@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -47,7 +46,6 @@ public final class TableEndOffsetSync {
     private final ClusterView cluster;
     private final ConfiguredPartitions withTables;
     private final DeletedTopics deleted;
-    private final Predicate<HostedPartition> isLowOnDisk;
     private final TableShards shards;
     private final PeerCalls peers;
     private final int nodeId;
@@ -55,13 +53,11 @@ public final class TableEndOffsetSync {
     private int round;
     private boolean isBusy;
 
-    /** @param isLowOnDisk whether a partition's disk is so low on space that retention does not wait for tables */
     public TableEndOffsetSync(
             Vertx vertx,
             ClusterView cluster,
             HostedPartitions partitions,
             DeletedTopics deleted,
-            Predicate<HostedPartition> isLowOnDisk,
             TableShards shards,
             PeerCalls peers,
             int nodeId) {
@@ -71,7 +67,6 @@ public final class TableEndOffsetSync {
         this.withTables = new ConfiguredPartitions(
                 cluster, partitions, config -> config.table().enabled());
         this.deleted = deleted;
-        this.isLowOnDisk = isLowOnDisk;
         this.shards = shards;
         this.peers = peers;
         this.nodeId = nodeId;
@@ -158,10 +153,12 @@ public final class TableEndOffsetSync {
     /** The last known end offset stays valid until a new one arrives or the table is known to be gone. */
     private void applyEndOffset(HostedPartition hosted, @Nullable Map<Integer, Long> endOffsets, boolean isAllHeard) {
         TablePartitionHold hold = TablePartitionHold.of(hosted);
-        long end = endOffsets != null
-                ? endOffsets.getOrDefault(hosted.topicPartition().partition(), 0L)
-                : isAllHeard ? 0 : hold.watermark().endOffset();
-        hold.watermark(new TableWatermark(end, isLowOnDisk.test(hosted)));
+        if (endOffsets != null) {
+            hold.setTableEndOffset(
+                    endOffsets.getOrDefault(hosted.topicPartition().partition(), 0L));
+        } else if (isAllHeard) {
+            hold.setTableEndOffset(0);
+        }
     }
 
     // ---- deleted topics

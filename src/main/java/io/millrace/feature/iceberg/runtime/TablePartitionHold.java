@@ -12,12 +12,12 @@ import java.util.Optional;
 
 /**
  * Keeps a partition's expired segments, local and remote, until the topic's table has their records. Thread-safe
- * because only the watermark is shared, and {@link TableEndOffsetSync} is its only writer.
+ * because only the table's end offset is shared, and {@link TableEndOffsetSync} is its only writer.
  */
 public final class TablePartitionHold implements PartitionHold {
     private final PartitionLog log;
     private final TableRetentionHold localSegments = new TableRetentionHold();
-    private volatile TableWatermark watermark = TableWatermark.UNKNOWN;
+    private volatile long tableEndOffset;
 
     public TablePartitionHold(PartitionLog log) {
         this.log = log;
@@ -27,12 +27,9 @@ public final class TablePartitionHold implements PartitionHold {
         return hosted.holds().get(TablePartitionHold.class);
     }
 
-    TableWatermark watermark() {
-        return watermark;
-    }
-
-    void watermark(TableWatermark latest) {
-        watermark = latest;
+    /** Sets the offset before which the table has all records. */
+    void setTableEndOffset(long offset) {
+        tableEndOffset = offset;
     }
 
     @Override
@@ -43,16 +40,20 @@ public final class TablePartitionHold implements PartitionHold {
     /** A local segment is not held if the table can still read its records from remote storage. */
     @Override
     public int deletableCount(List<OffsetRange> expired, Optional<RemoteLogRange> remote, long nowMs) {
-        TableWatermark table = watermark;
         long remoteEnd = remote.map(RemoteLogRange::endOffset).orElse(0L);
-        long freeBelow = Math.max(log.logStartOffset(), Math.max(remoteEnd, table.endOffset()));
-        return localSegments.deletableCount(expired, freeBelow, table.isLowOnSpace() ? 0 : holdMs(), nowMs);
+        long freeBelow = Math.max(log.logStartOffset(), Math.max(remoteEnd, tableEndOffset));
+        return localSegments.deletableCount(expired, freeBelow, holdMs(), nowMs);
+    }
+
+    @Override
+    public boolean yieldsToDiskSpace() {
+        return true;
     }
 
     @Override
     public RetentionHold newRemoteHold() {
         TableRetentionHold remoteSegments = new TableRetentionHold();
-        return (expired, nowMs) -> remoteSegments.deletableCount(expired, watermark.endOffset(), holdMs(), nowMs);
+        return (expired, nowMs) -> remoteSegments.deletableCount(expired, tableEndOffset, holdMs(), nowMs);
     }
 
     private long holdMs() {
