@@ -87,6 +87,10 @@ final class HostedShareGroup {
     }
 
     void open(String memberId, String client, ShareSession session) {
+        if (sessions.isEmpty()) {
+            // Delays and requests for counts keep partitions loaded while an empty group is reset.
+            partitions.served().forEach(share -> share.checkCurrent().onSuccess(checked -> wake()));
+        }
         deadLetterState.remember(memberId, client);
         sessions.put(memberId, session);
         cancelFetches(memberId);
