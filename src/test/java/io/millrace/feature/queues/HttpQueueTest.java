@@ -135,6 +135,52 @@ class HttpQueueTest {
     }
 
     @Test
+    void countsEachJobOnce() {
+        create("counted", 3, 15);
+        String counts = "/api/v1/topics/counted/queues/counted";
+        JsonObject unused = Await.until(
+                "the jobs are counted",
+                Await.PATIENCE,
+                () -> http().get(counts).json(),
+                body -> body.getLong("waiting", 0L) == 15);
+        List<JsonObject> jobs = receive("counted", 10);
+
+        send("counted", "accept", jobs.subList(0, 4));
+        send("counted", "reject", jobs.subList(4, 5));
+        http().post(
+                        path("counted") + "release",
+                        receipts(jobs.subList(5, 7)).put("delay_ms", 3_600_000).encode());
+
+        assertThat(unused.getBoolean("started")).isFalse();
+        JsonObject used = http().get(counts).json();
+        assertThat(used.getMap())
+                .containsAllEntriesOf(
+                        Map.of("started", true, "waiting", 5, "locked", 3, "delayed", 2, "done", 4, "failed", 1));
+        assertThat(used.getLong("oldest_job_age_ms"))
+                .isPositive()
+                .isGreaterThanOrEqualTo(used.getLong("oldest_waiting_age_ms"));
+    }
+
+    @Test
+    void namesTheBoundThatHoldsBackJobs() {
+        create("bounded", 1, 100);
+        configure("bounded", Map.of("share.partition.max.record.locks", "100"));
+        receive("bounded", 100);
+        assertThat(receiveOnce("bounded", 1, 0)).isEmpty();
+        http().produceNumbers("bounded", 100, 101);
+
+        Answer answer = http().post(path("bounded") + "receive?wait_ms=100", "");
+
+        assertThat(answer.status()).isEqualTo(429);
+        assertThat(answer.body()).contains("share.partition.max.record.locks");
+        for (String route : List.of("/api/v1/topics/bounded/queues/bounded", "/admin/groups/bounded/watch")) {
+            Await.untilAsserted(
+                    route + " names the bound",
+                    () -> assertThat(http().get(route).body()).contains("share.partition.max.record.locks"));
+        }
+    }
+
+    @Test
     void aReceiptIsValidForOneDelivery() {
         create("stale", 1, 2);
         List<JsonObject> first = receive("stale", 2);
