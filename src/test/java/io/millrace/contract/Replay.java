@@ -109,7 +109,9 @@ final class Replay {
     private Map<String, Map<String, List<Expectation>>> recordings() throws IOException {
         List<Path> releases;
         try (Stream<Path> entries = Files.list(DIRECTORY)) {
-            releases = entries.filter(Files::isDirectory).sorted().toList();
+            releases = entries.filter(release -> Files.exists(release.resolve(file)))
+                    .sorted()
+                    .toList();
         }
         Map<String, Map<String, List<Expectation>>> calls = new TreeMap<>();
         for (Path release : releases) {

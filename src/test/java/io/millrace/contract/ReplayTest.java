@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ReplayTest {
     private static final List<String> FILES =
-            List.of("topics", "groups", "schemas", "security", "commands", "mirror", "cluster");
+            List.of("topics", "groups", "schemas", "security", "commands", "mirror", "cluster", "application");
 
     private interface Visitor {
         void visit(Replay replay, HttpProbe http) throws IOException;
