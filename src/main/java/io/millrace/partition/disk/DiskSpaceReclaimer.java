@@ -161,7 +161,10 @@ public final class DiskSpaceReclaimer {
             logs.expediteDeletions(disk::contains);
         }
         if (disk.usableBytes() >= policy.purgeBytes()) {
-            history.shortSinceMs = NEVER;
+            // A disk that hovers around the limit must not restart the delay of holds each time.
+            if (nowMs - history.retentionMs > IDLE_RETENTION_MS) {
+                history.shortSinceMs = NEVER;
+            }
             return Future.succeededFuture();
         }
         history.shortSinceMs = Math.min(history.shortSinceMs, nowMs);
