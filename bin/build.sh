@@ -5,8 +5,15 @@ is_stale() {
   [ ! -f "$jar" ] || [ -n "$(find "$home/pom.xml" "$home/src/main" -newer "$jar" -print -quit 2>/dev/null)" ]
 }
 
+# Prints the JDK of a java or javac binary. The launchers of macOS and the shims of version managers are not inside it.
 home_of() {
-  dirname "$(dirname "$(readlink -f "$1")")"
+  local real
+  real=$(readlink -f "$1")
+  if [ -r "${real%/*/*}/release" ]; then
+    echo "${real%/*/*}"
+  else
+    java_property "${1%/*}/java" java.home
+  fi
 }
 
 build() {
@@ -16,6 +23,7 @@ build() {
   for javac in "${JAVA_HOME:+$JAVA_HOME/bin/javac}" "$(command -v javac || true)" "$(home_of "$java")/bin/javac"; do
     if [ -z "$jdk" ] && [ -x "$javac" ]; then
       jdk=$(home_of "$javac")
+      [ -x "$jdk/bin/javac" ] || jdk=''
     fi
   done
   [ -n "$jdk" ] || fail "cannot build the jar: $java is not part of a JDK." \
