@@ -3,6 +3,7 @@ package io.millrace.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.testkit.Await;
+import io.millrace.testkit.ClientSession;
 import io.millrace.testkit.Clients;
 import io.millrace.testkit.EventStream;
 import io.millrace.testkit.EventStream.Event;
@@ -14,9 +15,13 @@ import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -95,6 +100,26 @@ class AppStreamsTest {
                     .containsExactlyInAnyOrderElementsOf(values(sent.subList(8, 20)));
         }
         assertThat(http().get("/admin/groups/bills/lag").json().getLong("lag")).isEqualTo(12);
+    }
+
+    @Test
+    void doesNotMoveTheGroupOfAKafkaConsumer() {
+        nodes.createTopic("shared", 1, 1);
+        http().produceNumbers("shared", 0, 5);
+        TopicPartition partition = new TopicPartition("shared", 0);
+        try (KafkaConsumer<String, String> consumer = Clients.consumer(
+                nodes.bootstrap(),
+                Map.of("group.id", "shared", "enable.auto.commit", false, "auto.offset.reset", "earliest"))) {
+            consumer.subscribe(List.of("shared"));
+            ClientSession.poll(consumer, 5);
+            consumer.commitSync(Map.of(partition, new OffsetAndMetadata(1)));
+
+            Answer committed = commit("shared", "shared", startId("shared", "from=latest"));
+
+            assertThat(committed.status()).isBetween(400, 499);
+            assertThat(committed.body()).contains("Kafka consumers");
+            assertThat(consumer.committed(Set.of(partition))).containsEntry(partition, new OffsetAndMetadata(1));
+        }
     }
 
     @Test

@@ -58,7 +58,7 @@ final class GroupMembership {
         this.cluster = cluster;
         this.groupId = groupId;
         this.memberId = memberId;
-        this.client = new ClientIdentity(name, "/http");
+        this.client = ClientIdentity.ofHttp(name);
     }
 
     String memberId() {

@@ -153,7 +153,8 @@ public final class StreamOffsets {
                             .filter(partition -> !committed.containsKey(partition))
                             .boxed()
                             .toList();
-                    return find(topic, missing, query).compose(found -> store(groupId, topic, found, true));
+                    return find(topic, missing, query)
+                            .compose(found -> store(groupId, topic, found, SkipRecords.Cause.STREAM_START));
                 })
                 .map(ApiReply::ok);
     }
@@ -183,7 +184,7 @@ public final class StreamOffsets {
                                         + partition + ".");
                             }
                         });
-                        return store(groupId, topic, advanced, false);
+                        return store(groupId, topic, advanced, SkipRecords.Cause.STREAM_COMMIT);
                     });
         });
     }
@@ -221,7 +222,7 @@ public final class StreamOffsets {
     }
 
     private Future<GroupOffsets> store(
-            String groupId, TopicRegistration topic, Map<Integer, Long> positions, boolean onlyIfAbsent) {
+            String groupId, TopicRegistration topic, Map<Integer, Long> positions, SkipRecords.Cause cause) {
         return forEach(
                         positions.entrySet(),
                         position -> groups.submit(
@@ -231,7 +232,7 @@ public final class StreamOffsets {
                                                 topic.id(),
                                                 new TopicPartition(topic.name(), position.getKey()),
                                                 position.getValue(),
-                                                onlyIfAbsent))
+                                                cause))
                                 .map(Problems::valueOf))
                 .compose(stored -> fetch(groupId, topic))
                 .map(GroupOffsets::of);

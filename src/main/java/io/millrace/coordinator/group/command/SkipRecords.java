@@ -11,10 +11,17 @@ import io.millrace.coordinator.group.event.GroupEvent;
  * partition starts there; the current owner continues from its position. Immutable.
  *
  * @param offset the next record to consume; never before the current committed offset
- * @param onlyIfAbsent whether an existing committed offset stays as it is
  */
-public record SkipRecords(String groupId, TopicId topicId, TopicPartition partition, long offset, boolean onlyIfAbsent)
+public record SkipRecords(String groupId, TopicId topicId, TopicPartition partition, long offset, Cause cause)
         implements GroupCommand<SkipRecords.Reply> {
+    /** Why the offset advances. A stream must not move a group that has Kafka consumers, which would then skip records. */
+    public enum Cause {
+        OPERATOR,
+        /** A stream sets its first position. An existing committed offset stays as it is. */
+        STREAM_START,
+        STREAM_COMMIT
+    }
+
     /** The resulting committed offset. */
     public record Reply(long offset) {}
 

@@ -56,6 +56,11 @@ public interface Group {
         return !isAbandoned();
     }
 
+    /** Returns whether a member uses the Kafka protocol rather than HTTP. */
+    default boolean hasKafkaMembers() {
+        return hasMembers();
+    }
+
     /** Returns the estimated heap size, without offsets, in constant time. */
     long heapBytes();
 

@@ -324,6 +324,12 @@ public final class ConsumerGroup implements Group {
     }
 
     @Override
+    public boolean hasKafkaMembers() {
+        return members.values().stream()
+                .anyMatch(member -> !member.spec().client().isHttp());
+    }
+
+    @Override
     public boolean isAbandoned() {
         return members.isEmpty();
     }

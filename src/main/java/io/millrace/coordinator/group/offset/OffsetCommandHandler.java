@@ -131,7 +131,18 @@ public final class OffsetCommandHandler {
         long now = ParkedOffsets.find(offsets, topics, skip.groupId(), skip.partition())
                 .map(CommittedOffset::offset)
                 .orElse(OffsetFetch.NO_OFFSET);
-        boolean advances = skip.offset() > now && (now < 0 || !skip.onlyIfAbsent());
+        boolean advances = skip.offset() > now && (now < 0 || skip.cause() != SkipRecords.Cause.STREAM_START);
+        if (advances
+                && skip.cause() != SkipRecords.Cause.OPERATOR
+                && groups.byId(skip.groupId()).filter(Group::hasKafkaMembers).isPresent()) {
+            decisionBuilder.reject(
+                    replyTo,
+                    new OperationError(
+                            Reason.INVALID_REQUEST,
+                            "Group '" + skip.groupId()
+                                    + "' has Kafka consumers, so a stream cannot move its offsets. Give the stream a group of its own."));
+            return;
+        }
         if (advances) {
             CommittedOffset committed = new CommittedOffset(
                     skip.topicId(), skip.offset(), -1, "", decisionBuilder.nowMs(), Optional.empty());

@@ -252,8 +252,8 @@ final class GroupDeadLetterResource {
         long first =
                 now < 0 ? target.offsets().first() : Math.max(now, target.span().first());
         return offsetAfter(target, first).compose(next -> {
-            SkipRecords skip =
-                    new SkipRecords(target.groupId(), target.topic().id(), target.topicPartition(), next, false);
+            SkipRecords skip = new SkipRecords(
+                    target.groupId(), target.topic().id(), target.topicPartition(), next, SkipRecords.Cause.OPERATOR);
             return (dryRun || next <= now
                             ? Future.<Void>succeededFuture()
                             : groups.submit(target.groupId(), skip)
