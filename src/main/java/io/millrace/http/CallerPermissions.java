@@ -102,6 +102,12 @@ public final class CallerPermissions {
 
     /** Rejects the request unless the caller may create this topic or any topic. */
     public void requireCreation(String topic) {
+        if (caller.scope().isPresent()) {
+            throw new RequestRejectedException(
+                    ProblemCode.TOPIC_NOT_FOUND,
+                    "Topic '" + topic
+                            + "' does not exist, and an API token cannot create topics. Create it with: millrace topic create");
+        }
         if (!access.allowsOnCluster(Operation.CREATE)) {
             rejectIfMissing(RoutePermission.onTopic(
                     Operation.CREATE, topic)); // The permission is no longer needed once the topic exists.

@@ -106,6 +106,16 @@ class ApplicationAccessTest {
     }
 
     @Test
+    void aTokenLearnsThatItsTopicDoesNotExist() {
+        String token = token(root, Map.of("topics", List.of("absent")));
+
+        Answer answer = send(token, "POST", "/api/v1/topics/absent/records", "1");
+
+        assertThat(answer.status()).isEqualTo(404);
+        assertThat(answer.body()).contains("does not exist", "topic create");
+    }
+
+    @Test
     void noOtherRouteAcceptsATokenOrAnotherOrigin() throws IOException {
         String token = token(root, Map.of("topics", List.of("*"), "operations", List.of("read", "write")));
 
