@@ -3,6 +3,7 @@ package io.millrace.http;
 import io.millrace.http.spec.RouteSpec;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Map;
 import java.util.Objects;
@@ -44,6 +45,14 @@ public record StreamRoute(
     /** Returns the caller's permissions. */
     public static CallerPermissions permissions(RoutingContext context) {
         return Objects.requireNonNull(context.get(PERMISSIONS), "the request was not routed through ApiDispatch");
+    }
+
+    /** Sets the headers of a response that is sent as it arises. Without the last one, nginx would hold it back until a buffer is full. */
+    public static void begin(HttpServerResponse response, String mediaType) {
+        response.setChunked(true)
+                .putHeader("Content-Type", mediaType)
+                .putHeader("Cache-Control", "no-store")
+                .putHeader("X-Accel-Buffering", "no");
     }
 
     /** A browser cannot set headers on an {@code EventSource} or a WebSocket. */

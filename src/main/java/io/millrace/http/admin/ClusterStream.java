@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.millrace.http.MediaTypes;
 import io.millrace.http.RouteTable;
 import io.millrace.http.ServerSentEvent;
+import io.millrace.http.StreamRoute;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
@@ -71,9 +72,7 @@ public final class ClusterStream {
 
     private void open(RoutingContext context) {
         HttpServerResponse response = context.response();
-        response.setChunked(true)
-                .putHeader("Content-Type", MediaTypes.EVENT_STREAM)
-                .putHeader("Cache-Control", "no-store");
+        StreamRoute.begin(response, MediaTypes.EVENT_STREAM);
         send(response);
         long timer = vertx.setPeriodic(INTERVAL_MS, tick -> send(response));
         response.endHandler(end -> vertx.cancelTimer(timer));

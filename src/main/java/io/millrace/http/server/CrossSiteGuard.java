@@ -43,12 +43,14 @@ final class CrossSiteGuard {
         return "websocket".equalsIgnoreCase(request.getHeader("Upgrade")) ? originRejection(request) : Optional.empty();
     }
 
+    /** A page cannot set {@code Sec-Fetch-Site}, so it decides if it is present. The Host header may be that of a proxy. */
     static boolean isCrossOrigin(HttpServerRequest request) {
         String fetchSite = request.getHeader("Sec-Fetch-Site");
         String origin = request.getHeader("Origin");
         return "cross-site".equals(fetchSite)
                 || "same-site".equals(fetchSite)
                 || (origin != null
+                        && !"same-origin".equals(fetchSite)
                         && !isOriginOf(origin, request.getHeader("Host"))
                         && !isOriginOf(origin, Objects.toString(request.authority(), null)));
     }
@@ -65,10 +67,11 @@ final class CrossSiteGuard {
     static Optional<Problem> originRejection(HttpServerRequest request) {
         if (isCrossOrigin(request) && !CorsPolicy.hasAllowed(request)) {
             String origin = request.getHeader("Origin");
-            return Optional.of(new Problem(
-                    ProblemCode.CROSS_SITE,
-                    "Rejected a cross-site request from " + (origin == null ? "another site" : origin)
-                            + ". Only pages served by this broker can make changes."));
+            return Optional.of(
+                    new Problem(
+                            ProblemCode.CROSS_SITE,
+                            "Rejected a cross-site request from " + (origin == null ? "another site" : origin)
+                                    + ". Only pages served by this broker can make changes. If a proxy serves them under that address, let it pass on the Host header."));
         }
         return Optional.empty();
     }

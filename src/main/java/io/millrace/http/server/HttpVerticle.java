@@ -210,6 +210,9 @@ public final class HttpVerticle extends VerticleBase {
                 ProblemCode.NOT_READY,
                 "The broker is not ready: " + serverState.health().get(0).detail()
                         + ". Poll /ready to check its readiness.");
+        if (Replies.askToReconnect(context, problem)) {
+            return;
+        }
         context.response()
                 .setStatusCode(problem.code().status())
                 .putHeader("Content-Type", Problem.MEDIA_TYPE)

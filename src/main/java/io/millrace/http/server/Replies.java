@@ -7,6 +7,7 @@ import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Route;
 import io.millrace.http.RouteTable;
+import io.millrace.http.ServerSentEvent;
 import io.millrace.http.StreamRoute;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpClosedException;
@@ -19,6 +20,8 @@ import java.util.TreeSet;
 
 /** Writes responses, including the errors for unknown routes. Stateless. */
 final class Replies {
+    private static final Set<Integer> TEMPORARY_STATUSES = Set.of(429, 503);
+
     private Replies() {}
 
     /** Completes when the response has been written, and fails if the client has disconnected. */
@@ -39,7 +42,31 @@ final class Replies {
 
     /** Responds without waiting for the rest of the request body. */
     static void rejectEarly(RoutingContext context, Problem problem, ErrorFormat errorFormat) {
-        write(ClosingResponse.mark(context.response()), problem.toReply(errorFormat));
+        if (!askToReconnect(context, problem)) {
+            write(ClosingResponse.mark(context.response()), problem.toReply(errorFormat));
+        }
+    }
+
+    /**
+     * Reports a temporary error to an {@code EventSource} of the application API as a stream that ends at once. A browser then reconnects,
+     * whereas any status but 200 closes it permanently.
+     *
+     * @return false if the request or the error is of another kind, and nothing was written
+     */
+    static boolean askToReconnect(RoutingContext context, Problem problem) {
+        HttpServerRequest request = context.request();
+        if (!TEMPORARY_STATUSES.contains(problem.code().status())
+                || !request.method().equals(HttpMethod.GET)
+                || !MediaTypes.EVENT_STREAM.equals(request.getHeader("Accept"))
+                || !context.normalizedPath().startsWith("/api/v1/")
+                || context.response().headWritten()) {
+            return false;
+        }
+        StreamRoute.begin(ClosingResponse.mark(context.response()), MediaTypes.EVENT_STREAM);
+        context.response()
+                .end(ServerSentEvent.named("error", new ServerSentEvent.Failure(problem.detail()))
+                        .toBuffer());
+        return true;
     }
 
     static void methodNotAllowed(RoutingContext context, String path, RouteTable table) {

@@ -8,6 +8,7 @@ import io.millrace.http.MediaTypes;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
+import io.millrace.http.StreamRoute;
 import io.millrace.http.records.EmbeddedFormat;
 import io.millrace.http.records.RecordParser;
 import io.millrace.http.records.RecordProducer;
@@ -70,7 +71,7 @@ final class BulkProduce {
 
     /** Starts handling the request. The reserved memory is released when the stream ends. */
     void begin(int reservedBytes) {
-        response.setChunked(true).putHeader("Content-Type", MediaTypes.NDJSON).putHeader("Cache-Control", "no-store");
+        StreamRoute.begin(response, MediaTypes.NDJSON);
         response.drainHandler(drained -> applyBackpressure());
         response.exceptionHandler(broken -> closed = true);
         request.exceptionHandler(broken -> closed = true);

@@ -2,6 +2,7 @@ package io.millrace.http.stream;
 
 import io.millrace.http.MediaTypes;
 import io.millrace.http.ServerSentEvent;
+import io.millrace.http.StreamRoute;
 import io.millrace.http.json.ApiJson;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -16,9 +17,7 @@ final class EventSink implements StreamSink {
 
     EventSink(HttpServerResponse response) {
         this.response = response;
-        response.setChunked(true)
-                .putHeader("Content-Type", MediaTypes.EVENT_STREAM)
-                .putHeader("Cache-Control", "no-store");
+        StreamRoute.begin(response, MediaTypes.EVENT_STREAM);
         response.write(": the records of the topic\n\n");
     }
 

@@ -121,6 +121,34 @@ class HttpVerticleTest {
     }
 
     @Test
+    void anEventSourceOfAStartingBrokerGetsAStreamThatEndsSoThatItReconnects() {
+        gate.close("the logs are read");
+        String path = "/api/v1/topics/orders/stream";
+
+        Answer stream = http.send("GET", path, "", "", "Accept", "text/event-stream");
+
+        assertThat(stream.status()).isEqualTo(200);
+        assertThat(stream.body()).startsWith("event: error").contains("the logs are read");
+        assertThat(stream.response().headers().firstValue("X-Accel-Buffering")).contains("no");
+        assertThat(http.get(path).status()).isEqualTo(503);
+    }
+
+    @Test
+    void acceptsItsOwnPageBehindAProxyThatReplacesTheHostHeader() {
+        open();
+        String origin = "https://broker.example.org";
+        String body = "{\"name\":\"x\"}";
+
+        Answer marked = http.send(
+                "POST", "/things", "application/json", body, "Origin", origin, "Sec-Fetch-Site", "same-origin");
+        Answer unmarked = http.send("POST", "/things", "application/json", body, "Origin", origin);
+
+        assertThat(marked.status()).isLessThan(300);
+        assertThat(unmarked.status()).isEqualTo(403);
+        assertThat(unmarked.body()).contains("Host header");
+    }
+
+    @Test
     void anAllowedPageCanReadThatTheBrokerIsNotReady() {
         String origin = "https://shop.example.org";
         String path = "/api/v1/topics/orders/records";

@@ -1,5 +1,6 @@
 package io.millrace.feature.search.query;
 
+import io.millrace.http.StreamRoute;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
 
@@ -13,7 +14,7 @@ abstract class ResponseSink implements SearchSink {
 
     ResponseSink(HttpServerResponse response, String mediaType) {
         this.response = response;
-        response.setChunked(true).putHeader("Content-Type", mediaType).putHeader("Cache-Control", "no-store");
+        StreamRoute.begin(response, mediaType);
     }
 
     final Buffer pending() {
