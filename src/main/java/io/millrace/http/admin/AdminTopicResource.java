@@ -38,6 +38,7 @@ import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.ScheduleTopics;
+import io.millrace.metadata.SoftDeletedTopic;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.ViewRegistration;
 import io.millrace.metadata.controller.AddPartitions;
@@ -118,7 +119,10 @@ public final class AdminTopicResource {
             @Doc("How long the topic can be restored. Absent if the deletion is permanent")
             @JsonInclude(NON_NULL)
             @Nullable
-            Restorable restorable) {}
+            Restorable restorable,
+
+            @Doc("IDs of the deleted topics with the same name, which a purge erases too") @JsonInclude(NON_EMPTY)
+            List<String> purgedTopicIds) {}
 
     private final ClusterView cluster;
     private final Supplier<QuorumStatus> quorum;
@@ -172,8 +176,10 @@ public final class AdminTopicResource {
         routes.get("/admin/topics/{topic}", onTopic(DESCRIBE), "Describes a topic and the state of its partitions")
                 .handleSync(TopicDetails.class, this::describe);
         routes.delete("/admin/topics/{topic}", onTopic(DELETE), "Deletes a topic and its records")
-                .query(Param.flag(
-                        "purge", "Whether to erase the records at once, so that the topic cannot be restored"))
+                .query(
+                        Param.flag(
+                                "purge",
+                                "Whether to erase the records at once, so that neither the topic nor a deleted one with its name can be restored"))
                 .destructive()
                 .handle(TopicDeletion.class, this::delete);
         routes.get(
@@ -320,6 +326,12 @@ public final class AdminTopicResource {
                 .filter(request.permissions()::canSeeTopic)
                 .toList();
         boolean purge = request.queryFlag("purge");
+        List<String> earlier = cluster.image().deletions().restorable().values().stream()
+                .map(SoftDeletedTopic::topic)
+                .filter(deleted -> purge && !topic.isView() && deleted.name().equals(topic.name()))
+                .map(deleted -> deleted.id().toString())
+                .sorted()
+                .toList();
         Future<Optional<Restorable>> restorable = purge ? Future.succeededFuture(Optional.empty()) : restorable(topic);
         return restorable
                 .compose(RequestScope.carry(known ->
@@ -340,7 +352,8 @@ public final class AdminTopicResource {
                                     itsSchedules,
                                     usage.result(),
                                     affected.result(),
-                                    restorable.result().orElse(null)));
+                                    restorable.result().orElse(null),
+                                    earlier));
                 });
     }
 

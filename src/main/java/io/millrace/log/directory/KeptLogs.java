@@ -60,7 +60,7 @@ public final class KeptLogs {
             String name = directory.getFileName().toString();
             TopicPartition former =
                     LogDirectory.parse(name.substring(0, name.lastIndexOf('.'))).orElseThrow();
-            return new LocalLog(former, directory, log.partition().topicId(), log.lastEpoch());
+            return new LocalLog(former, directory, log.partition().topicId(), log.lastEpoch(), LogLifecycle.State.KEPT);
         }
     }
 
@@ -69,7 +69,7 @@ public final class KeptLogs {
     }
 
     /** Returns the kept logs in a log directory. Changes nothing. */
-    private static List<Entry> list(Path logDirectory) throws IOException {
+    static List<Entry> list(Path logDirectory) throws IOException {
         List<Entry> found = new ArrayList<>();
         try (DirectoryStream<Path> children = Files.newDirectoryStream(logDirectory, "*" + SUFFIX)) {
             for (Path child : children) {

@@ -18,10 +18,6 @@ import java.nio.file.Path;
  */
 public record LocalLog(
         TopicPartition name, Path directory, TopicId topicId, int latestEpoch, LogLifecycle.State state) {
-    LocalLog(TopicPartition name, Path directory, TopicId topicId, int latestEpoch) {
-        this(name, directory, topicId, latestEpoch, LogLifecycle.State.KEPT);
-    }
-
     static LocalLog of(SetAsideLog log) {
         return new LocalLog(
                 log.topicPartition(),

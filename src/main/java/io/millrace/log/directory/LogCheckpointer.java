@@ -1,39 +1,30 @@
 package io.millrace.log.directory;
 
-import io.millrace.common.TopicPartition;
 import io.millrace.common.text.FileErrorMessages;
 import io.millrace.log.LogEnvironment;
 import io.millrace.log.PartitionLog;
 import io.millrace.log.file.DiskSpaceReserve;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes the checkpoint files of the log directories from the live maps of a {@link LogManager}. Thread-safe. */
+/** Writes the checkpoint files of the log directories from the logs of a {@link LogManager}. Thread-safe. */
 final class LogCheckpointer {
     private static final Logger LOG = LoggerFactory.getLogger(LogCheckpointer.class);
 
     private final LogEnvironment environment;
     private final List<LogDirectory> online;
-    private final Map<TopicPartition, PartitionLog> logs;
-    private final Map<TopicPartition, LogDirectory> unreadable;
+    private final NamedLogs logs;
     private final LogMoves moves;
     /** Serializes checkpoints by the timer, log creation and close. They are rare and take milliseconds. */
     private final ReentrantLock checkpointLock = new ReentrantLock();
 
-    LogCheckpointer(
-            LogEnvironment environment,
-            List<LogDirectory> online,
-            Map<TopicPartition, PartitionLog> logs,
-            Map<TopicPartition, LogDirectory> unreadable,
-            LogMoves moves) {
+    LogCheckpointer(LogEnvironment environment, List<LogDirectory> online, NamedLogs logs, LogMoves moves) {
         this.environment = environment;
         this.online = online;
         this.logs = logs;
-        this.unreadable = unreadable;
         this.moves = moves;
     }
 
@@ -109,11 +100,7 @@ final class LogCheckpointer {
         moves.all().stream()
                 .filter(move -> move.isComplete() && move.targetDirectory() == directory)
                 .forEach(move -> marks.add(move.log()));
-        unreadable.forEach((partition, of) -> {
-            if (of == directory) {
-                marks.copyFrom(partition, directory.initialCheckpoints());
-            }
-        });
+        logs.unreadableIn(directory).forEach(partition -> marks.copyFrom(partition, directory.initialCheckpoints()));
         directory.checkpoint(marks, held, environment.mounts());
     }
 
@@ -123,6 +110,6 @@ final class LogCheckpointer {
     }
 
     private List<PartitionLog> logsIn(LogDirectory directory) {
-        return logs.values().stream().filter(directory::contains).toList();
+        return logs.open().stream().filter(directory::contains).toList();
     }
 }

@@ -12,7 +12,6 @@ import io.millrace.log.wal.WriteAheadLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -27,21 +26,14 @@ import org.jspecify.annotations.Nullable;
 public final class LogDisposal {
     private final LogEnvironment environment;
     private final List<LogDirectory> online;
-    private final Map<TopicPartition, PartitionLog> logs;
-    private final Map<TopicPartition, LogDirectory> unreadable;
+    private final NamedLogs logs;
     private final LogMoves moves;
     private final KeptLogs kept;
 
-    LogDisposal(
-            LogEnvironment environment,
-            List<LogDirectory> online,
-            Map<TopicPartition, PartitionLog> logs,
-            Map<TopicPartition, LogDirectory> unreadable,
-            LogMoves moves) {
+    LogDisposal(LogEnvironment environment, List<LogDirectory> online, NamedLogs logs, LogMoves moves) {
         this.environment = environment;
         this.online = online;
         this.logs = logs;
-        this.unreadable = unreadable;
         this.moves = moves;
         this.kept = new KeptLogs(environment);
     }
@@ -52,10 +44,7 @@ public final class LogDisposal {
 
     /** Returns the logs in all states. */
     public List<LocalLog> all() {
-        Stream<LocalLog> named = Stream.concat(logs.keySet().stream(), unreadable.keySet().stream())
-                .distinct()
-                .flatMap(name -> find(name).stream());
-        return Stream.concat(named, closed(id -> true).stream()).toList();
+        return Stream.concat(logs.all(), closed(id -> true).stream()).toList();
     }
 
     /** Returns the logs of some topics that are kept or set aside. */
@@ -73,15 +62,7 @@ public final class LogDisposal {
 
     /** Returns the log that holds a name. */
     public Optional<LocalLog> find(TopicPartition name) {
-        PartitionLog log = logs.get(name);
-        if (log != null) {
-            return Optional.of(new LocalLog(
-                    name, log.directory(), log.topicId(), log.latestLeaderEpoch(), LogLifecycle.State.OPEN));
-        }
-        return Optional.ofNullable(unreadable.get(name))
-                .map(directory -> directory.path().resolve(name.toString()))
-                .map(path -> new LocalLog(
-                        name, path, PartitionMetadataFile.readIfValid(path), -1, LogLifecycle.State.UNREADABLE));
+        return logs.find(name);
     }
 
     /**
@@ -137,7 +118,7 @@ public final class LogDisposal {
      * @param intact false if the caller knows that the log may have lost records
      */
     public void keep(LocalLog local, boolean intact) throws IOException {
-        PartitionLog log = Objects.requireNonNull(logs.get(local.name()), "only an open log can be kept");
+        PartitionLog log = Objects.requireNonNull(logs.open(local.name()), "only an open log can be kept");
         Optional<KeptLogs.Entry> other = kept.find(local.partition());
         if (other.isPresent()) {
             if (DuplicateLogs.candidate(other.get()).isPreferredTo(DuplicateLogs.candidate(log))) {
@@ -171,7 +152,7 @@ public final class LogDisposal {
 
     private void setAsideNamed(LocalLog local, String reason) throws IOException {
         moves.find(local.name()).ifPresent(FutureReplica::cancel);
-        PartitionLog log = logs.get(local.name());
+        PartitionLog log = logs.open(local.name());
         if (log != null) {
             log.components().writeTail(); // If this fails, the log must stay open for the next attempt.
             log.components().closeForRename();
@@ -189,9 +170,7 @@ public final class LogDisposal {
                 .filter(candidate -> candidate.path().equals(FileReplacement.directoryOf(local.directory())))
                 .findFirst()
                 .orElseThrow();
-        if (log == null) {
-            unreadable.remove(local.name());
-        } else {
+        if (log != null) {
             directory.partitionCount().decrementAndGet();
         }
         directory.onDeleted(local.name());

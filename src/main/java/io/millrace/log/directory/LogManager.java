@@ -27,7 +27,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -49,15 +48,11 @@ public final class LogManager implements AutoCloseable {
     private final List<LogDirectory> online;
     private final List<LogDirState> offline;
     private final List<Path> configured;
-    private final Map<TopicPartition, PartitionLog> logs;
-    /** Logs that could not be opened. Their checkpoint entries are kept until they can be. */
-    private final Map<TopicPartition, LogDirectory> unreadable;
-
+    private final NamedLogs logs;
     private final LogMoves moves;
     private final LogCheckpointer checkpointer;
     private final LogPlacement placement;
     private final LogDisposal disposal;
-    private final PostponedLoads postponed;
 
     private LogManager(LogEnvironment environment, OpenedLogDirectories directories, LoadedDirectories loaded) {
         this.environment = environment;
@@ -65,14 +60,11 @@ public final class LogManager implements AutoCloseable {
         this.online = directories.online();
         this.offline = directories.offline();
         this.configured = directories.configured();
-        this.logs = loaded.logs();
-        this.unreadable = loaded.unreadable();
+        this.logs = new NamedLogs(environment, loaded);
         this.placement = new LogPlacement(online, environment.mounts());
         this.moves = new LogMoves(environment, online, placement, loaded.interruptedMoves());
-        this.checkpointer = new LogCheckpointer(environment, online, logs, unreadable, moves);
-        this.postponed = new PostponedLoads(environment, loaded);
-
-        this.disposal = new LogDisposal(environment, online, logs, unreadable, moves);
+        this.checkpointer = new LogCheckpointer(environment, online, logs, moves);
+        this.disposal = new LogDisposal(environment, online, logs, moves);
     }
 
     /**
@@ -160,12 +152,12 @@ public final class LogManager implements AutoCloseable {
 
     /** Returns whether the partition has a directory that could not be opened. */
     public boolean isUnreadable(TopicPartition topicPartition) {
-        return unreadable.containsKey(topicPartition);
+        return logs.unreadable().contains(topicPartition);
     }
 
     /** Returns the partitions that are {@link #isUnreadable}. */
     public Set<TopicPartition> unreadable() {
-        return Set.copyOf(unreadable.keySet());
+        return Set.copyOf(logs.unreadable());
     }
 
     public LogDisposal disposal() {
@@ -205,11 +197,11 @@ public final class LogManager implements AutoCloseable {
     }
 
     public Collection<PartitionLog> logs() {
-        return Collections.unmodifiableCollection(logs.values());
+        return logs.open();
     }
 
     public Optional<PartitionLog> log(TopicPartition topicPartition) {
-        return Optional.ofNullable(logs.get(topicPartition));
+        return Optional.ofNullable(logs.open(topicPartition));
     }
 
     /** Cache files of tiered storage, which share the limit on open files with the logs. */
@@ -250,18 +242,11 @@ public final class LogManager implements AutoCloseable {
      * fewest partitions. See {@link #completeRestores}.
      */
     public PartitionLog create(TopicPartition topicPartition, TopicId topicId, TopicConfig config) throws IOException {
-        postponed.loadIfPostponed(topicPartition, config);
-        PartitionLog present = logs.get(topicPartition);
+        PartitionLog present = logs.load(topicPartition, config);
         if (present != null) {
             assignTopicId(present, topicId);
             present.updateConfig(config);
             return present;
-        }
-        if (unreadable.containsKey(topicPartition)) {
-            throw new StorageException("The log of " + topicPartition + " in "
-                    + unreadable.get(topicPartition).path()
-                    + " could not be opened at startup. See the broker log for the cause, then repair the partition"
-                    + " and restart the broker.");
         }
         LogDirectory.forEach(online, former -> former.fsyncDeletionOf(topicPartition));
         Optional<KeptLogs.Entry> kept = disposal.kept().find(new PartitionId(topicId, topicPartition.partition()));
@@ -293,7 +278,7 @@ public final class LogManager implements AutoCloseable {
             PartitionLog created = kept.isPresent()
                     ? disposal.kept().restore(kept.get(), topicPartition, config)
                     : LogLoader.create(environment, topicPartition, topicId, path, config);
-            logs.put(topicPartition, created);
+            logs.add(created);
             environment.checkpoints().markStale();
             return created;
         } catch (IOException | RuntimeException failed) {
@@ -406,7 +391,7 @@ public final class LogManager implements AutoCloseable {
     @Override
     public void close() throws IOException {
         try {
-            new LogShutdown(environment, online, checkpointer).close(logs.values(), unreadable.values());
+            new LogShutdown(environment, online, checkpointer).close(logs);
         } finally {
             disposal.kept().releaseAll();
         }

@@ -6,7 +6,6 @@ import io.millrace.log.wal.WriteAheadLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -19,9 +18,11 @@ record LogShutdown(LogEnvironment environment, List<LogDirectory> online, LogChe
     private static final Logger LOG = LoggerFactory.getLogger(LogShutdown.class);
 
     /** A log that fails to close does not affect the others. The directories are unlocked in any case. */
-    void close(Collection<PartitionLog> logs, Collection<LogDirectory> withUnreadableLogs) throws IOException {
-        Set<LogDirectory> unclean = new HashSet<>(withUnreadableLogs);
-        unclean.removeIf(LogDirectory::stoppedCleanly); // A log whose recovery has failed still needs it.
+    void close(NamedLogs logs) throws IOException {
+        Set<LogDirectory> unclean = new HashSet<>(online);
+        // A log whose recovery has failed still needs it.
+        unclean.removeIf(directory ->
+                directory.stoppedCleanly() || logs.unreadableIn(directory).isEmpty());
         List<Path> withWal = new ArrayList<>();
         for (LogDirectory directory : online) {
             if (!closeWriteAheadLog(directory)) {
@@ -29,7 +30,7 @@ record LogShutdown(LogEnvironment environment, List<LogDirectory> online, LogChe
                 unclean.add(directory);
             }
         }
-        for (PartitionLog log : logs) {
+        for (PartitionLog log : logs.open()) {
             try {
                 log.close();
             } catch (IOException | RuntimeException failed) {

@@ -8,6 +8,7 @@ import io.millrace.log.file.CheckpointFile;
 import io.millrace.log.file.OffsetGapMarker;
 import io.millrace.log.file.PartitionMetadataFile;
 import io.millrace.log.file.SetAsideLog;
+import io.millrace.log.wal.DetachedEntries;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,6 +50,7 @@ public final class RecoveredLogs {
     /** Call once the topic is committed. */
     public static void complete(Path partition) throws IOException {
         Files.deleteIfExists(partition.resolve(SetAsideLog.NOTE_FILE));
+        DetachedEntries.forgetPositions(partition);
         Files.deleteIfExists(partition.resolve(MARKER));
         FileReplacement.fsync(partition);
     }

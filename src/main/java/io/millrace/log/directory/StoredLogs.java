@@ -46,7 +46,7 @@ public record StoredLogs(
         boolean hasWal = scan.hasWal();
         List<Log> readable = new ArrayList<>();
         Map<TopicPartition, String> unreadable = new HashMap<>();
-        List<KeptLogs.Entry> kept = List.of();
+        List<KeptLogs.Entry> kept = KeptLogs.list(scan.path());
         List<LocalLog> others = new ArrayList<>();
         kept.forEach(entry -> others.add(entry.asLocalLog()));
         SetAsideLog.list(scan.path()).forEach(log -> others.add(LocalLog.of(log)));

@@ -1,8 +1,10 @@
 package io.millrace.log.wal;
 
 import io.millrace.common.file.FileReplacement;
+import io.millrace.log.file.DestructionReason;
 import io.millrace.log.file.FileOpener;
 import io.millrace.log.file.LogFiles;
+import io.millrace.log.file.RecordDestruction;
 import io.millrace.log.file.SetAsideLog;
 import io.millrace.log.file.SetAsideLogs;
 import io.millrace.log.segment.BatchCursor;
@@ -68,11 +70,18 @@ public final class DetachedEntries {
 
     /** Returns whether a log that was set aside consists of such entries. */
     public static boolean areIn(SetAsideLog log) {
-        return !runsIn(log).isEmpty();
+        return !runsIn(log.directory()).isEmpty();
     }
 
-    private static List<Matcher> runsIn(SetAsideLog log) {
-        return Stream.ofNullable(log.directory().toFile().list())
+    /** Turns entries that an operator has recovered into an ordinary log. */
+    public static void forgetPositions(Path directory) throws IOException {
+        for (Matcher run : runsIn(directory)) {
+            RecordDestruction.delete(directory.resolve(run.group()), DestructionReason.NO_RECORDS);
+        }
+    }
+
+    private static List<Matcher> runsIn(Path directory) {
+        return Stream.ofNullable(directory.toFile().list())
                 .flatMap(Stream::of)
                 .map(RUN::matcher)
                 .filter(Matcher::matches)
@@ -84,7 +93,7 @@ public final class DetachedEntries {
     static boolean read(SetAsideLog log, WalReader.AppendConsumer consumer) throws IOException {
         ByteBuffer window = ByteBuffer.allocate(BatchCursor.SCAN_WINDOW_BYTES);
         long readBytes = 0;
-        for (Matcher run : runsIn(log)) {
+        for (Matcher run : runsIn(log.directory())) {
             Path path = LogFiles.of(log.directory(), Long.parseLong(run.group(1)), LogFiles.RECORDS);
             SegmentFile file =
                     new SegmentFile(FileOpener.SYSTEM, path, (int) path.toFile().length());

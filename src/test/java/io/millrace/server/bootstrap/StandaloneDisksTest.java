@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.millrace.cli.storage.Inspection;
 import io.millrace.common.TopicId;
 import io.millrace.common.file.PrimaryLogDirectory;
 import io.millrace.log.LeaderEpochCache;
@@ -13,9 +14,11 @@ import io.millrace.log.LogFixture;
 import io.millrace.log.file.LogFiles;
 import io.millrace.metadata.controller.rollback.RollbackGaps;
 import io.millrace.metadata.log.MetadataLogOrigin;
+import io.millrace.server.offline.OfflineInspector;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.LogCapture;
+import io.millrace.testkit.TestFiles;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -238,11 +241,29 @@ class StandaloneDisksTest {
             assertThat(filesWith("secret")).anyMatch(file -> file.toString().contains("millrace-wal."));
         });
 
-        purge();
+        assertThat(broker.http()
+                        .delete("/admin/topics/" + TOPIC + "?purge=true")
+                        .body())
+                .contains("purged_topic_ids");
 
         assertThat(broker.http().get("/admin/deleted-topics").body()).doesNotContain(TOPIC);
         awaitNoFileWith("secret");
         awaitNoFileWith("in b");
+    }
+
+    @Test
+    void inspectPredictsThatAPurgedLogIsDeleted() throws IOException {
+        Files.move(broker.b, unmounted);
+        broker.start();
+        purge();
+        broker.close();
+        TestFiles.removeTree(broker.b);
+        Files.move(unmounted, broker.b);
+
+        Inspection inspection = new OfflineInspector().inspect(List.of(broker.a, broker.b));
+
+        assertThat(inspection.startup().steps())
+                .contains(broker.b.resolve(TOPIC + "-" + inB) + " is deleted, because its topic was purged.");
     }
 
     private void purge() {

@@ -1,6 +1,7 @@
 package io.millrace.feature.tiering.runtime;
 
 import io.millrace.common.Clock;
+import io.millrace.common.TopicId;
 import io.millrace.log.remote.CachedRemoteChunk;
 import java.io.IOException;
 import java.util.List;
@@ -8,6 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,6 +62,18 @@ final class ReadCache {
         }
         if (bytes.addAndGet(chunk.sizeBytes()) > maxBytes) {
             evict();
+        }
+    }
+
+    /** Removes the chunks of some topics, whose IDs are part of the object keys. Blocks while they are deleted. */
+    void removeTopics(Predicate<TopicId> topics) {
+        for (Entry entry : List.copyOf(entries.values())) {
+            if (Stream.of(entry.key().object().split("/", -1))
+                            .flatMap(part -> TopicId.parse(part).stream())
+                            .anyMatch(topics)
+                    && entries.remove(entry.key(), entry)) {
+                drop(entry);
+            }
         }
     }
 

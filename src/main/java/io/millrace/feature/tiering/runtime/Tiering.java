@@ -15,6 +15,7 @@ import io.millrace.log.file.DestructionReason;
 import io.millrace.log.file.RecordDestruction;
 import io.millrace.log.remote.ChunkFiles;
 import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.DeletionImage;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.runtime.MetadataCommands;
 import io.millrace.partition.HostedPartitions;
@@ -82,6 +83,7 @@ public final class Tiering {
     private final Context control;
     private final TieredReads reads;
     private final ReadCache cache;
+    private Future<Void> uncaching = Future.succeededFuture();
     private final RemoteTrafficMetrics traffic = new RemoteTrafficMetrics();
     private final RequestRate requests;
     private final Supplier<RemoteStoreConfig> activeConfig;
@@ -210,11 +212,23 @@ public final class Tiering {
         return directory;
     }
 
+    /** Repeats, because a download that began before a purge can end after it. */
+    private void uncachePurgedTopics() {
+        DeletionImage deletions = dependencies.cluster().image().deletions();
+        if (cache.sizeBytes() > 0 && !deletions.purged().isEmpty() && uncaching.isComplete()) {
+            uncaching = files.run(() -> {
+                cache.removeTopics(deletions::isPurgeRequested);
+                return null;
+            });
+        }
+    }
+
     public void start() {
         check();
         checkTimer = dependencies.vertx().setPeriodic(CHECK_MS, ignored -> {
             requests.sample();
             credentials.maintain();
+            uncachePurgedTopics();
             if (health.outage().isPresent()) {
                 check();
             } else {
