@@ -1,6 +1,7 @@
 package io.millrace.server.bootstrap;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.millrace.testkit.Await;
 import io.millrace.testkit.ChildProcess;
@@ -38,16 +39,22 @@ final class SmallInstallation implements AutoCloseable {
     static final String TOPIC = "orders";
 
     /** No log in these tests starts later. */
-    private static final int MAX_START_OFFSET = 16;
+    private static final int MAX_START_OFFSET = 32;
 
     final Path a;
     final Path b;
+    private long cleanerBackoffMs = 15_000;
     private @Nullable HttpNode node;
     private @Nullable WireClient wire;
 
     SmallInstallation(Path home) {
         a = home.resolve("a");
         b = home.resolve("b");
+    }
+
+    /** Makes the cleaner run without delay from the next start on. */
+    void compactEagerly() {
+        cleanerBackoffMs = 20;
     }
 
     /** Starts the broker on both directories, after stopping it if it runs. */
@@ -67,6 +74,8 @@ final class SmallInstallation implements AutoCloseable {
                 "4096",
                 "log.wal.bytes",
                 "1048576",
+                "log.cleaner.backoff.ms",
+                Long.toString(cleanerBackoffMs),
                 "num.network.threads",
                 "1",
                 "partition.instances",
@@ -80,6 +89,10 @@ final class SmallInstallation implements AutoCloseable {
         return HttpProbe.unvalidated(Objects.requireNonNull(node).http().uri().toString());
     }
 
+    String bootstrap() {
+        return Objects.requireNonNull(node).bootstrap();
+    }
+
     /** Returns the directory of a partition, in whichever log directory has it. */
     Path directoryOf(String partition) {
         return Files.exists(a.resolve(partition)) ? a.resolve(partition) : b.resolve(partition);
@@ -87,6 +100,10 @@ final class SmallInstallation implements AutoCloseable {
 
     /** Returns the offset of the acknowledged record, or empty if it was rejected. */
     OptionalLong produce(String topic, int partition, String value) {
+        return produce(topic, partition, null, value);
+    }
+
+    OptionalLong produce(String topic, int partition, @Nullable String key, String value) {
         ProduceRequestData request =
                 new ProduceRequestData().setAcks((short) -1).setTimeoutMs(60_000);
         request.topicData()
@@ -98,6 +115,7 @@ final class SmallInstallation implements AutoCloseable {
                                         Compression.NONE,
                                         new SimpleRecord(
                                                 System.currentTimeMillis(),
+                                                key == null ? null : key.getBytes(StandardCharsets.UTF_8),
                                                 value.getBytes(StandardCharsets.UTF_8)))))));
         ProduceResponseData response =
                 (ProduceResponseData) Objects.requireNonNull(wire).ask(ApiKeys.PRODUCE, 9, request);
@@ -145,14 +163,7 @@ final class SmallInstallation implements AutoCloseable {
 
     /** Runs {@code partition elect --unclean}. */
     void acceptLoss() throws IOException, InterruptedException {
-        run(
-                0,
-                "partition",
-                "elect",
-                "--unclean",
-                "--yes",
-                "-b",
-                Objects.requireNonNull(node).bootstrap());
+        run(0, "partition", "elect", "--unclean", "--yes", "-b", bootstrap());
     }
 
     /** Runs a command, checks its exit code, and returns all that it printed. */
@@ -170,6 +181,22 @@ final class SmallInstallation implements AutoCloseable {
                 Files.copy(file, to.resolve(from.relativize(file)));
             }
         }
+    }
+
+    /** Copies the files of a running broker as they were at one moment, which is what a kill leaves. */
+    static void copyAtOnce(Path from, Path to) {
+        Await.untilAsserted(
+                "no file changes during the copy",
+                () -> assertThatCode(() -> {
+                            if (Files.exists(to)) {
+                                delete(to);
+                            }
+                            copy(from, to);
+                            assertThat(List.copyOf(contentsOf(to).values())
+                                            .equals(List.copyOf(contentsOf(from).values())))
+                                    .isTrue();
+                        })
+                        .doesNotThrowAnyException());
     }
 
     /** Returns the content of every file, one character per byte. */
