@@ -95,8 +95,10 @@ public final class FeatureLevelDecisions {
 
     /** Describes an upgrade that is not finalized, for operators. */
     public static String describeUnfinalized(int level, int highest) {
-        return "The upgrade is not finalized (feature level " + level + " of " + highest
-                + "), so you can still return to version " + ChangeKind.ROLLBACK_VERSION
+        return "The upgrade is not finalized (feature level " + level + " of " + highest + ")"
+                + (level > ChangeKind.LAST_AUTOMATIC
+                        ? ""
+                        : ", so you can still return to version " + ChangeKind.ROLLBACK_VERSION)
                 + ". To enable the new formats, upgrade all brokers and run 'millrace cluster finalize'.";
     }
 

@@ -110,6 +110,14 @@ class FeatureLevelDecisionsTest {
     }
 
     @Test
+    void promisesTheWayBackOnlyAtALevelThatThePreviousReleaseOpens() {
+        assertThat(FeatureLevelDecisions.describeUnfinalized(THIS, NEWEST)).contains("return to version 0.4");
+        assertThat(FeatureLevelDecisions.describeUnfinalized(ChangeKind.FINALIZED_UPGRADES.number(), NEWEST))
+                .contains("cluster finalize")
+                .doesNotContain("return to version");
+    }
+
+    @Test
     void aMemberThatIsNotRegisteredYetHoldsTheLevelBackToo() {
         assertThat(FeatureLevelDecisions.raise(registered(1, 2), Map.of(1, THIS, 2, THIS, 3, OLDER)))
                 .isEmpty();

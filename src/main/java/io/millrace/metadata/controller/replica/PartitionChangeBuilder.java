@@ -129,7 +129,7 @@ public final class PartitionChangeBuilder {
         int leaderEpoch = before.leaderEpoch() + (newEpoch ? 1 : 0);
         PartitionRegistration next = new PartitionRegistration(
                 before.partition(), leader, leaderEpoch, partitionEpoch, replicas, isr, adding, removing);
-        // A standalone broker has no feature level, and records the state only for partitions that have lost their log.
+        // Standalone brokers of 0.4 have no feature level, but record the state of partitions that have lost their log.
         if (!policy.recordsElectionState() && before.election().equals(ElectionState.NONE)) {
             Invariants.check(!isr.isEmpty(), "the ISR of partition %d would be empty", before.partition());
             return next;
