@@ -130,7 +130,9 @@ class SampleDataIT {
                 SampleChecks.checkSchedules(node, Instant.parse("2027-01-02T10:36:24Z"));
                 SampleChecks.checkTables(node, session);
             }
-            new ApplicationSample(node, "app").check(SAMPLE_TOKEN);
+            ApplicationSample application = new ApplicationSample(node, "app");
+            application.check(SAMPLE_TOKEN);
+            application.checkNewQueueHasDlqTopic();
             try (ChildProcess status = InProcessCommand.run("cluster", "status", "-b", node.bootstrap())) {
                 assertThat(status.awaitExit(Await.PATIENCE)).isZero();
                 assertThat(status.stdout()).contains("feature level 122", "return to version 0.4", "cluster finalize");

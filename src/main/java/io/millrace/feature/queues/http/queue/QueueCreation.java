@@ -6,7 +6,9 @@ import io.millrace.common.config.group.ShareConfig;
 import io.millrace.coordinator.group.command.ViewGroups;
 import io.millrace.feature.BrokerServices;
 import io.millrace.feature.queues.dlq.AutomaticDlq;
+import io.millrace.feature.queues.dlq.DeadLetterTopics;
 import io.millrace.http.Problems;
+import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.controller.AlterConfig;
 import io.millrace.metadata.controller.ConfigOperation;
 import io.vertx.core.Future;
@@ -52,7 +54,15 @@ record QueueCreation(BrokerServices services, Function<String, ShareConfig> conf
                 .compose(joined -> isAtGroupLimit(joined)
                         ? alter(groupId, new ConfigOperation(ConfigOperation.Kind.DELETE, DLQ_TOPIC, Optional.empty()))
                                 .map(joined)
-                        : Future.succeededFuture(joined));
+                        : createTopicForRollback(groupId, joined).map(joined));
+    }
+
+    /** Version 0.4 would not create the topic when a record fails. An error is reported then, after another attempt. */
+    private Future<?> createTopicForRollback(String groupId, Outcome<?> joined) {
+        return joined instanceof Outcome.Done<?> && !services.cluster().supports(ChangeKind.FINALIZED_UPGRADES)
+                ? new DeadLetterTopics(services.cluster(), services.topics(), services.configs())
+                        .find(groupId, configs.apply(groupId).deadLetters())
+                : Future.succeededFuture();
     }
 
     /** Requests for groups that the coordinator rejects must not fill the metadata with configs. */
