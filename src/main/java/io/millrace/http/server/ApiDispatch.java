@@ -26,7 +26,10 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -78,7 +81,10 @@ final class ApiDispatch {
         }
         Set<String> paths = new LinkedHashSet<>();
         table.streams().stream().filter(stream -> !stream.isPage()).forEach(stream -> paths.add(stream.path()));
-        for (Route route : table.routes()) {
+        // The router tries each route in turn, and those of the application API get the most requests.
+        List<Route> routes = new ArrayList<>(table.routes());
+        routes.sort(Comparator.comparing(route -> !route.spec().application()));
+        for (Route route : routes) {
             paths.add(route.path());
 
             LatencyHistogram latency = latencyOf(route, histograms);
