@@ -70,7 +70,7 @@ function Charts({ topic, points, samples, rates }) {
   const earlier = points.filter(({ time_ms: ms }) => ms < (samples[0]?.time_ms ?? Infinity));
   const sampled = (field) => [...earlier.map(() => null), ...samples.map((sample) => sample[field])];
   const backlog = [
-    { label: 'unfinished', values: [...earlier.map(({ lags }) => total(ofTopic(lags))), ...samples.map(unfinished)], color: '--series-1', fill: '--series-fill' },
+    { label: 'total', values: [...earlier.map(({ lags }) => total(ofTopic(lags))), ...samples.map(unfinished)], color: '--series-1', fill: '--series-fill' },
     { label: 'locked', values: sampled('locked'), color: '--series-2' },
     { label: 'delayed', values: sampled('delayed'), color: '--series-3' },
   ];

@@ -141,7 +141,7 @@ class QueuePagesIT {
         browser.open("/console/groups/senders");
 
         browser.await("td", "no <i>address</i>");
-        browser.await(".legend li", "unfinished");
+        browser.await(".legend li", "total");
         browser.await(".figure", "0/s added");
         browser.screenshot("queue");
         assertThat(browser.obstacles()).isEmpty();
