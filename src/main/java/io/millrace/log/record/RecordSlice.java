@@ -12,6 +12,9 @@ import java.nio.channels.FileChannel;
 public interface RecordSlice extends AutoCloseable {
     RecordSlice EMPTY = new EmptyRecordSlice();
 
+    /** The most that {@link #copyOf} reads at once. */
+    int COPY_BYTES = 1 << 20;
+
     /** Number of bytes in the slice. */
     int sizeBytes();
 
@@ -45,7 +48,9 @@ public interface RecordSlice extends AutoCloseable {
     static ByteBuffer copyOf(RecordSlice slice) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(slice.sizeBytes());
         int count = 1;
-        while (bytes.hasRemaining() && count > 0) {
+        while (bytes.position() < bytes.capacity() && count > 0) {
+            // The JDK reads through a direct buffer of the same size, and keeps it for each thread.
+            bytes.limit((int) Math.min(bytes.capacity(), (long) bytes.position() + COPY_BYTES));
             count = slice.read(bytes, bytes.position());
         }
         return bytes.flip();

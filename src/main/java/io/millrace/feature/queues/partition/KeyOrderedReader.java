@@ -29,6 +29,8 @@ final class KeyOrderedReader {
     private static final int RECORDS_PER_READ = 1_000;
     private static final int READ_BYTES = 256 << 10;
     private static final int MAX_SCANS_PER_FETCH = 10;
+    private static final long PERMIT_RETRY_MS = 200;
+    private static final long PERMIT_HANDOVER_MS = 500;
 
     /** Frees the memory of idle partitions, and limits how long a deleted or newly masked record can still be sent. */
     private static final long CACHE_MS = 1_000;
@@ -42,6 +44,7 @@ final class KeyOrderedReader {
     private final Map<String, Long> lastFetchMs = new LinkedHashMap<>();
 
     private boolean evictionScheduled;
+    private String fetchingMember = "";
 
     KeyOrderedReader(
             HostedShareGroup host, HostedSharePartition share, KeyOrdering ordering, FetchIsolation isolation) {
@@ -86,6 +89,7 @@ final class KeyOrderedReader {
 
     /** Acquires records for a member. A read error is returned only if no record can be delivered. */
     Future<Optional<ShareFetchResult>> fetch(String memberId, ShareFetchParams params) {
+        fetchingMember = memberId;
         return scan(params.maxRecords(), MAX_SCANS_PER_FETCH)
                 .compose(scanError -> loadFirstReady().map(loadError -> loadError.or(() -> scanError)))
                 .compose(error -> {
@@ -122,8 +126,26 @@ final class KeyOrderedReader {
     private Future<Optional<OperationError>> read(long offset) {
         return share.readNow(offset, READ_BYTES, isolation)
                 .compose(outcome -> outcome instanceof Outcome.Done<FetchedPartition> done
-                        ? load(offset, done.value())
+                        ? loadWithPermit(offset, done.value())
                         : Future.succeededFuture(Optional.of(outcome.error())));
+    }
+
+    private Future<Optional<OperationError>> loadWithPermit(long offset, FetchedPartition fetched) {
+        if (fetched.records().sizeBytes() <= LargeRecordPermit.LARGE_BYTES) {
+            return load(offset, fetched);
+        }
+        LargeRecordPermit permit = host.services().largeRecords();
+        if (permit.tryAcquire(fetchingMember)) {
+            // An HTTP request takes the permit over in that time. Otherwise groups could take it from each other
+            // without end.
+            return load(offset, fetched)
+                    .andThen(done -> host.services().vertx().setTimer(PERMIT_HANDOVER_MS, due -> permit.release()));
+        }
+        fetched.records().close();
+        return host.services()
+                .vertx()
+                .timer(PERMIT_RETRY_MS)
+                .compose(due -> share.isAbandoned() ? Future.succeededFuture(Optional.empty()) : read(offset));
     }
 
     private Future<Optional<OperationError>> load(long offset, FetchedPartition fetched) {

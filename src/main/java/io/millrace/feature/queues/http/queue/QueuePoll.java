@@ -107,7 +107,11 @@ final class QueuePoll {
                         Problems.throwIfPresent(
                                 jobs.oversized().or(() -> error)); // The queue is not known to be empty.
                     }
-                    return jobs.convert(writer);
+                    // A new task has no reference to the batches, so their memory is free for converting a large
+                    // record.
+                    return jobs.bytes() > LargeRecordPermit.LARGE_BYTES
+                            ? vertx.timer(1).compose(later -> jobs.convert(writer))
+                            : jobs.convert(writer);
                 });
     }
 
