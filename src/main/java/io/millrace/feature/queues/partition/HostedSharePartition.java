@@ -199,6 +199,7 @@ final class HostedSharePartition {
         latestFetch = result;
         return result.onComplete(done -> {
             reading = false;
+            latestFetch = Future.succeededFuture(); // The result can hold records.
             writes.begin();
             host.scheduleCheck(msUntilTimeout()); // The new locks can expire before a delay that the timer is set for.
         });
