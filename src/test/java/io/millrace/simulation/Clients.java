@@ -1,5 +1,6 @@
 package io.millrace.simulation;
 
+import io.millrace.common.ActiveProducer;
 import io.millrace.common.Clock;
 import io.millrace.common.Outcome;
 import io.millrace.common.PartitionId;
@@ -19,6 +20,7 @@ import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchIsolation;
 import io.millrace.partition.service.FetchedPartition;
 import io.millrace.partition.service.TransactionScope;
+import io.millrace.partition.transaction.RestoreGate;
 import io.millrace.simulation.check.Coverage;
 import io.millrace.simulation.check.Payload;
 import io.millrace.simulation.cluster.SimulatedBroker;
@@ -30,6 +32,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -58,6 +61,9 @@ final class Clients {
 
     /** The idempotent producer of each partition, unless it has a batch in flight. */
     private final Map<PartitionId, Sequence> idleProducers = new HashMap<>();
+
+    /** What the coordinators would know: each transaction, by its producer ID. */
+    private final Map<Long, Batch> transactions = new HashMap<>();
 
     private final Set<PartitionId> writable = new HashSet<>();
     private long lastId;
@@ -224,6 +230,7 @@ final class Clients {
     }
 
     private void send(SimulatedBroker broker, HostedPartition replica, Batch batch, Promise<Void> done) {
+        endRestoredTransactions(broker, replica);
         RecordBatchBuilder builder = RecordBatchBuilder.uncompressed(256);
         if (batch.hasProducerId()) {
             builder.producer(
@@ -231,6 +238,7 @@ final class Clients {
         }
         if (batch.isTransactional()) {
             builder.transactional();
+            transactions.put(batch.sequence().producerId(), batch);
         }
         batch.payloads().forEach(payload -> builder.append(broker.clock.nowMs(), payload.key(), payload.value()));
         boolean acksAll = stopped || batch.hasProducerId() || context.random().nextBoolean();
@@ -262,20 +270,38 @@ final class Clients {
                 });
     }
 
-    private static void endTransaction(
-            SimulatedBroker broker, HostedPartition replica, Batch batch, Promise<Void> done) {
+    /** Stands in for the leader's requests to the coordinators, without which a restored partition accepts no write. */
+    private void endRestoredTransactions(SimulatedBroker broker, HostedPartition replica) {
+        RestoreGate gate = replica.restoreGate();
+        for (ActiveProducer open : gate.unresolved()) {
+            replica.coordinatorAppends()
+                    .appendMarkerIfUnresolved(
+                            broker.process.contextOn("main"),
+                            marker(broker, Objects.requireNonNull(transactions.get(open.producerId()))),
+                            gate,
+                            open.producerId(),
+                            broker.clock.nowNanos() + TIMEOUT_MS * Clock.NANOS_PER_MS)
+                    .onFailure(broker.process::reportBug);
+        }
+    }
+
+    private static ByteBuffer marker(SimulatedBroker broker, Batch batch) {
         ControlRecord end = new ControlRecord(
                 batch.type() == Payload.Type.COMMITTED ? ControlRecord.Type.COMMIT : ControlRecord.Type.ABORT, 0);
-        ByteBuffer marker = RecordBatchBuilder.uncompressed(128)
+        return RecordBatchBuilder.uncompressed(128)
                 .producer(batch.sequence().producerId(), (short) 1, RecordBatch.NO_SEQUENCE)
                 .transactional()
                 .control()
                 .append(broker.clock.nowMs(), end)
                 .build();
+    }
+
+    private static void endTransaction(
+            SimulatedBroker broker, HostedPartition replica, Batch batch, Promise<Void> done) {
         replica.coordinatorAppends()
                 .appendMarker(
                         broker.process.contextOn("main"),
-                        marker,
+                        marker(broker, batch),
                         true,
                         broker.clock.nowNanos() + TIMEOUT_MS * Clock.NANOS_PER_MS)
                 .onSuccess(outcome -> {
