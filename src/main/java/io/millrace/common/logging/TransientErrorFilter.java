@@ -45,6 +45,7 @@ final class TransientErrorFilter extends TurboFilter {
                         .limit(MAX_CAUSES)
                         .anyMatch(TransientErrorFilter::isMemberFailure)
                 || isOfOutdatedMigration(logger, thrown)
+                || isOfEarlyQueryCacheScan(thrown)
                 || (thrown == null && message != null && message.endsWith(NOT_JOINED));
     }
 
@@ -57,6 +58,13 @@ final class TransientErrorFilter extends TurboFilter {
     private static boolean isOfOutdatedMigration(String logger, @Nullable Throwable thrown) {
         return logger.startsWith("com.hazelcast.internal.partition.")
                 && (thrown == null || thrown instanceof IllegalStateException);
+    }
+
+    /** On a slow machine, Hazelcast can scan its query caches before it has set them up. The broker uses none. */
+    private static boolean isOfEarlyQueryCacheScan(@Nullable Throwable thrown) {
+        return thrown instanceof NullPointerException
+                && Stream.of(thrown.getStackTrace())
+                        .anyMatch(frame -> frame.getClassName().endsWith(".AccumulatorScannerTask"));
     }
 
     @Override

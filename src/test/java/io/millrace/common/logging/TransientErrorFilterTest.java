@@ -69,6 +69,17 @@ class TransientErrorFilterTest {
     }
 
     @Test
+    void logsAScanOfQueryCachesThatDoNotExistYetAsAWarning() {
+        NullPointerException early = new NullPointerException();
+        early.setStackTrace(new StackTraceElement[] {
+            new StackTraceElement(
+                    "com.hazelcast.map.impl.querycache.accumulator.AccumulatorScannerTask", "run", null, 1)
+        });
+
+        assertThat(levelsOfError(HAZELCAST, Level.ERROR, early)).containsExactly(Level.WARN);
+    }
+
+    @Test
     void keepsOtherErrors() {
         assertThat(levelsOfError(CONNECTION, Level.INFO, new IllegalStateException("bug")))
                 .containsExactly(Level.ERROR);
