@@ -5,13 +5,17 @@ import io.millrace.model.change.CleanupPolicy;
 import io.millrace.model.change.Create;
 import io.millrace.model.change.DeleteRecords;
 import io.millrace.model.change.DeleteUnknownGroups;
+import io.millrace.model.change.Hold;
 import io.millrace.model.change.Idle;
 import io.millrace.model.change.PartialUpload;
+import io.millrace.model.change.Purge;
 import io.millrace.model.change.Reassign;
 import io.millrace.model.change.RebuildReplica;
+import io.millrace.model.change.Restore;
 import io.millrace.model.change.Retain;
 import io.millrace.model.change.Tier;
 import io.millrace.model.cluster.Action;
+import io.millrace.model.disk.Squeeze;
 import io.millrace.model.read.BrokenViewRead;
 import io.millrace.model.read.GroupRead;
 import io.millrace.model.read.HttpGroupRead;
@@ -25,6 +29,7 @@ import io.millrace.model.read.TableRead;
 import io.millrace.model.read.TimeLookup;
 import io.millrace.model.read.ViewRead;
 import io.millrace.model.write.IdempotentWrite;
+import io.millrace.model.write.OldTransaction;
 import io.millrace.model.write.Overwrite;
 import io.millrace.model.write.PlainWrite;
 import io.millrace.model.write.Redrive;
@@ -56,8 +61,13 @@ final class Actions {
             new Listed("overwrite", 40, 2, new Overwrite()),
             new Listed("tombstone", 50, 4, new Tombstone()),
             new Listed("transaction", 60, 8, new Transaction()),
+            new Listed("old-transaction", 40, 6, new OldTransaction()),
             new Listed("schedule", 20, 2, new Schedule()),
             new Listed("create", 20, 1, new Create()),
+            new Listed("restore", 40, 3, new Restore()),
+            new Listed("purge", 20, 1, new Purge()),
+            new Listed("hold", 30, 3, new Hold()),
+            new Listed("squeeze", 10, 1, new Squeeze()),
             new Listed("policy", 40, 2, new CleanupPolicy()),
             new Listed("retain", 30, 2, new Retain()),
             new Listed("delete-records", 35, 2, new DeleteRecords()),

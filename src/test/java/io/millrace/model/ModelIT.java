@@ -13,7 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The first seeds of {@code bin/model-test} that together use every action, on a standalone broker. */
 @Tag("slow")
-@RequiresFeature({"iceberg", "mirror", "queues", "schedules", "search", "tiering", "views"})
+@Tag("root")
+@RequiresFeature({"holds", "iceberg", "mirror", "queues", "schedules", "search", "tiering", "views"})
 class ModelIT {
     private static final int SEQUENCES = 16;
 

@@ -58,6 +58,7 @@ public final class Brokers implements AutoCloseable {
     private final DistantWire slowLink = new DistantWire(DistantWire.SYSTEM_WINDOW_BYTES);
     private final FatJarCluster cluster;
     private final FatJarNode mirrorTarget;
+    private final SmallDiskBroker smallDisk;
     private final Admin admin;
     private final Map<FatJarNode, HttpProbe> probes = new ConcurrentHashMap<>();
     private final List<String> errors = new CopyOnWriteArrayList<>();
@@ -79,6 +80,7 @@ public final class Brokers implements AutoCloseable {
             node(WITHOUT_CLEANER).set("log.cleaner.backoff.ms", "3600000");
         }
         mirrorTarget = new FatJarNode(Files.createDirectories(home.resolve("mirror")), CONFIGS);
+        smallDisk = new SmallDiskBroker(home.resolve("small-disk"), CONFIGS);
         admin = Clients.admin(bootstrap());
     }
 
@@ -178,6 +180,10 @@ public final class Brokers implements AutoCloseable {
         }
     }
 
+    public SmallDiskBroker smallDisk() {
+        return smallDisk;
+    }
+
     /** Reads a table with Iceberg's library, which starts on first use. */
     public synchronized List<String> rows(String table) throws IOException, InterruptedException {
         if (tables == null) {
@@ -197,11 +203,13 @@ public final class Brokers implements AutoCloseable {
         try (store;
                 slowLink;
                 cluster;
+                smallDisk;
                 mirrorTarget) {
             if (tables != null) {
                 tables.close();
             }
-            for (FatJarNode node : Stream.concat(ids.stream().map(this::node), Stream.of(mirrorTarget))
+            for (FatJarNode node : Stream.concat(
+                            ids.stream().map(this::node), Stream.of(mirrorTarget, smallDisk.node()))
                     .toList()) {
                 if (node.isRunning()) {
                     saveLog(node);

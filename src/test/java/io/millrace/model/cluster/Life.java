@@ -8,12 +8,14 @@ import io.millrace.testkit.Await;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -40,7 +42,8 @@ public final class Life {
     private final Brokers brokers;
     private final Restarts restarts;
     private final Offsets offsets = new Offsets(this);
-    private final Map<String, Object> states = new HashMap<>();
+    private final Map<String, Object> states = new TreeMap<>();
+    private final Set<String> topicsEverCreated = new TreeSet<>();
     private final Deque<AutoCloseable> cleanups = new ArrayDeque<>();
     private final List<String> trace = new ArrayList<>();
     private TopicModel model = new TopicModel();
@@ -100,9 +103,30 @@ public final class Life {
         return (T) requireNonNull(states.get(name));
     }
 
+    /** Returns the states that actions have created, by name. */
+    public Map<String, Object> states() {
+        return Collections.unmodifiableMap(states);
+    }
+
+    /** Returns text that is in the value of each record of this sequence, and in no other. */
+    public String signature() {
+        return "\"of\":\"" + topic + "\"";
+    }
+
+    public Set<String> topicsEverCreated() {
+        return Collections.unmodifiableSet(topicsEverCreated);
+    }
+
     /** Registers work for {@link #end}, which runs it in reverse order. */
     public void onEnd(AutoCloseable cleanup) {
         cleanups.push(cleanup);
+    }
+
+    /** Runs the work for {@link #end} except its last part, which deletes the topic itself. */
+    public void endDependents() throws Exception {
+        while (cleanups.size() > 1) {
+            cleanups.pop().close();
+        }
     }
 
     /** Closes the clients, deletes the topics, and empties the model. */
@@ -116,16 +140,25 @@ public final class Life {
 
     /** Creates a topic that lasts until {@link #end}, and returns its name. */
     public String create(NewTopic wanted) {
-        List<String> names = List.of(wanted.name());
+        createTemporary(wanted);
+        topicsEverCreated.add(wanted.name());
+        onEnd(() -> delete(wanted.name()));
+        return wanted.name();
+    }
+
+    /** Creates a topic that the caller deletes. */
+    public void createTemporary(NewTopic wanted) {
         retry(
                 "a topic is created",
                 TopicExistsException.class,
                 () -> admin().createTopics(List.of(wanted)).all().get());
-        onEnd(() -> retry(
+    }
+
+    public void delete(String name) {
+        retry(
                 "a topic is deleted",
                 UnknownTopicOrPartitionException.class,
-                () -> admin().deleteTopics(names).all().get()));
-        return wanted.name();
+                () -> admin().deleteTopics(List.of(name)).all().get());
     }
 
     /** Changes the configs of the topic and of the model. */

@@ -37,6 +37,7 @@ public final class PartitionModel {
     private long deletableBelow;
     private long compactableBelow;
     private long highestStart;
+    private long heldFrom = Long.MAX_VALUE;
 
     public void append(Message message, long timestampMs, Status status) {
         require(message.offset() >= end(), "no offset is reused", message + " follows " + (end() - 1));
@@ -87,6 +88,20 @@ public final class PartitionModel {
         deletableBelow = Math.max(deletableBelow, offset);
     }
 
+    /** Returns the offset from which a retention hold keeps expired records, or {@code Long.MAX_VALUE}. */
+    long heldFrom() {
+        return heldFrom;
+    }
+
+    void holdFrom(long offset) {
+        heldFrom = offset;
+    }
+
+    /** Takes an offset that the holding group has committed. A lower one brings nothing back. */
+    public void releaseBelow(long offset) {
+        heldFrom = Math.max(heldFrom, offset);
+    }
+
     void setCompacted(boolean compacted) {
         compactableBelow = compacted ? Long.MAX_VALUE : Math.min(compactableBelow, end());
     }
@@ -95,7 +110,7 @@ public final class PartitionModel {
         for (Entry entry : start > highestStart ? required(READ_UNCOMMITTED) : List.<Entry>of()) {
             require(
                     entry.offset() >= start || entry.offset() < deletableBelow || expired.test(entry),
-                    "only expired records are deleted",
+                    "only expired records that nothing holds are deleted",
                     "the log starts at " + start + ", after " + entry);
         }
         highestStart = Math.max(highestStart, start);

@@ -30,13 +30,22 @@ public final class TopicModel {
 
     public void growTo(int count) {
         while (partitions.size() < count) {
-            partitions.add(new PartitionModel());
+            PartitionModel added = new PartitionModel();
+            added.holdFrom(isHeld() ? 0 : Long.MAX_VALUE);
+            partitions.add(added);
         }
         configure(Map.of());
     }
 
     public void configure(Map<String, String> changed) {
+        boolean wasHeld = isHeld();
         configs.putAll(changed);
+        if (isHeld() != wasHeld) {
+            // A hold comes too late for the records that retention may be deleting.
+            boolean mayHaveExpired = Math.min(lowestRetentionMs, lowestRetentionBytes) < Long.MAX_VALUE;
+            partitions.forEach(
+                    partition -> partition.holdFrom(wasHeld ? Long.MAX_VALUE : mayHaveExpired ? partition.end() : 0));
+        }
         partitions.forEach(partition -> partition.setCompacted(hasPolicy("compact")));
         if (hasPolicy("delete")) {
             lowestRetentionMs = Math.min(lowestRetentionMs, limit("retention.ms"));
@@ -54,6 +63,14 @@ public final class TopicModel {
         return configs.getOrDefault("cleanup.policy", "delete").contains(policy);
     }
 
+    public boolean isHeld() {
+        return !holdingGroup().isEmpty();
+    }
+
+    public String holdingGroup() {
+        return configs.getOrDefault("retention.hold.groups", "");
+    }
+
     public boolean isTiered() {
         return Boolean.parseBoolean(configs.get("remote.storage.enable"));
     }
@@ -69,7 +86,8 @@ public final class TopicModel {
     }
 
     private boolean isExpired(PartitionModel.Entry entry, long laterOffsets, long nowMs) {
-        return nowMs - entry.timestampMs() > lowestRetentionMs
-                || laterOffsets * MAX_BYTES_PER_OFFSET >= lowestRetentionBytes;
+        return entry.offset() < partition(entry.message().partition()).heldFrom()
+                && (nowMs - entry.timestampMs() > lowestRetentionMs
+                        || laterOffsets * MAX_BYTES_PER_OFFSET >= lowestRetentionBytes);
     }
 }

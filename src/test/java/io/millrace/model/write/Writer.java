@@ -65,7 +65,11 @@ final class Writer {
      * compaction would hide an aborted record that a replica has mistaken for a committed one.
      */
     List<ProducerRecord<String, String>> batch(int partition, Random random) {
-        int uniquePercent = Action.oneOf(random, transactional ? List.of(0, 50, 100, 100) : List.of(0, 50));
+        return batch(partition, random, transactional ? List.of(0, 50, 100, 100) : List.of(0, 50));
+    }
+
+    List<ProducerRecord<String, String>> batch(int partition, Random random, List<Integer> uniquePercents) {
+        int uniquePercent = Action.oneOf(random, uniquePercents);
         return IntStream.rangeClosed(0, random.nextInt(4))
                 .mapToObj(index -> record(
                         partition,
@@ -76,7 +80,7 @@ final class Writer {
     }
 
     String value(int padding) {
-        return "{\"n\":" + life.nextNumber() + "}" + " ".repeat(padding);
+        return "{\"n\":" + life.nextNumber() + "," + life.signature() + "}" + " ".repeat(padding);
     }
 
     /** Some timestamps are out of order. */

@@ -1,0 +1,99 @@
+package io.millrace.model.change;
+
+import static java.util.Objects.requireNonNull;
+
+import io.millrace.model.cluster.Action;
+import io.millrace.model.cluster.Http;
+import io.millrace.model.cluster.Life;
+import io.millrace.model.write.TransactionSession;
+import io.millrace.testkit.FatJarCluster;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.FutureTask;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.message.MetadataResponseData;
+
+/**
+ * Deletes the topic and restores it, which must change nothing for readers. Meanwhile, transactions may end, another topic may have the name, and old
+ * producers may begin their next transaction.
+ */
+public final class Restore implements Action {
+    /** The states that the model can follow through a deletion. Views, tables, mirrors, schedules and share groups end or fail with their topic. */
+    private static final String SURVIVING_STATES = "idempotent|plain|.*-txn.*|group|http-group|stream-.*";
+
+    @Override
+    public void run(Life life, Random random) throws Exception {
+        if (!life.states().keySet().stream().allMatch(name -> name.matches(SURVIVING_STATES))) {
+            return;
+        }
+        List<Long> ends = new ArrayList<>();
+        for (int partition = 0; partition < life.model().partitionCount(); partition++) {
+            ends.add(life.offsets().end(partition));
+        }
+        String id = life.get(
+                "the topic has an ID",
+                () -> requireNonNull(life.admin()
+                                .describeTopics(List.of(life.topic()))
+                                .allTopicNames()
+                                .get()
+                                .get(life.topic()))
+                        .topicId()
+                        .toString());
+        Http http = life.http(random);
+        String path = "/admin/deleted-topics/" + life.topic() + "/restore?id=" + id;
+        delete(life);
+        life.retry("a deleted topic has all its records", () -> {
+            var plan = http.post(path + "&dry_run=true", Map.of()).json();
+            Life.expect(plan.getJsonArray("missing").isEmpty(), plan);
+        });
+
+        List<TransactionSession> sessions = life.states().values().stream()
+                .filter(TransactionSession.class::isInstance)
+                .map(TransactionSession.class::cast)
+                .toList();
+        List<TransactionSession> resuming = new ArrayList<>();
+        for (TransactionSession session : sessions) {
+            if (!session.partitions().isEmpty() && random.nextInt(4) > 0) {
+                session.endWhileDeleted(random.nextInt(3) == 0);
+                if (!session.hasEpochPerTransaction() && random.nextInt(4) > 0) {
+                    resuming.add(session);
+                }
+            }
+        }
+        int partition = life.anyPartition(random);
+        if (random.nextInt(3) == 0) {
+            life.log("another topic has the name");
+            life.createTemporary(new NewTopic(life.topic(), life.model().partitionCount(), (short) 1));
+            resuming.forEach(session -> session.addPartition(partition));
+            delete(life);
+        }
+
+        FutureTask<String> restore =
+                new FutureTask<>(() -> http.post(path, Map.of()).body());
+        new Thread(restore, "restore").start();
+        for (TransactionSession session : resuming) {
+            session.resume(partition, random);
+        }
+        life.log("restored " + restore.get().replaceFirst(".*\"missing\":", ""));
+        awaitOnAllBrokers(life, true);
+        sessions.forEach(session -> session.onRestored(ends));
+    }
+
+    private static void delete(Life life) {
+        awaitOnAllBrokers(life, true);
+        life.delete(life.topic());
+        awaitOnAllBrokers(life, false);
+    }
+
+    static void awaitOnAllBrokers(Life life, boolean exists) {
+        for (int broker : life.brokers().ids()) {
+            life.retry("every broker learns whether the topic exists", () -> {
+                MetadataResponseData metadata =
+                        FatJarCluster.toldBy(life.brokers().node(broker), List.of(life.topic()));
+                Life.expect(exists == (metadata.topics().iterator().next().errorCode() == 0), metadata);
+            });
+        }
+    }
+}
