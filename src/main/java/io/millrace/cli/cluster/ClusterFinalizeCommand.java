@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
@@ -69,6 +70,14 @@ final class ClusterFinalizeCommand implements Callable<Integer> {
             if (target > ChangeKind.HIGHEST) {
                 throw CommandFailure.failed("The brokers are newer than this command, which cannot show what they would"
                         + " enable. Run it with the version of the brokers.");
+            }
+            if (!level.olderBrokers()
+                    .isEmpty()) { // The request could go to one of them, which would not understand it.
+                throw CommandFailure.failed(
+                        "The upgrade cannot be finalized yet. First upgrade the brokers that run an older version: "
+                                + level.olderBrokers().stream()
+                                        .map(String::valueOf)
+                                        .collect(Collectors.joining(", ")) + ".");
             }
             update(admin, target, true);
             List<String> plan = plan(level.current(), target);
