@@ -2,11 +2,13 @@ package io.millrace.cli.client;
 
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.common.ChangeOutcomes;
+import io.millrace.http.ProblemCode;
 import io.millrace.http.admin.ClusterOverview;
 import io.millrace.http.json.ApiJson;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.Json;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -56,29 +58,46 @@ final class WatchedExchange {
     }
 
     /**
-     * The timeout of the request also covers the response body. The broker may give up before a timeout that the user has
-     * set. The request is then repeated, if an outage explains the failure and nothing has changed.
+     * The timeout of the request also covers the response body. The broker may give up, or be restarting, before a timeout that
+     * the user has set. The request is then repeated, if an outage explains the failure and nothing has changed.
      */
     HttpResponse<String> send(HttpRequest request, boolean changes, WaitPolicy policy)
             throws IOException, InterruptedException {
         long deadlineMs =
                 time.hiResClockMs() + policy.timeout().orElse(Duration.ZERO).toMillis();
-        HttpResponse<String> response = attempt(request, !changes && !policy.waitsThroughOutages());
-        while (response.statusCode() >= SERVER_ERROR
-                && outage.isPresent()
-                && (!changes || response.body().contains(ChangeOutcomes.NOT_APPLIED))) {
-            long remainingMs = deadlineMs - time.hiResClockMs() - RETRY_BACKOFF_MS;
-            if (remainingMs < RETRY_BACKOFF_MS) {
-                break;
+        HttpRequest next = request;
+        while (true) {
+            try {
+                HttpResponse<String> response = attempt(next, !changes && !policy.waitsThroughOutages());
+                if (!canRepeat(response, changes) || !hasTimeLeft(deadlineMs)) {
+                    return response;
+                }
+            } catch (ConnectException refused) {
+                if (!hasTimeLeft(deadlineMs)) {
+                    throw refused;
+                }
+                warnings.warn(
+                        "Cannot connect to " + check.uri().getRawAuthority() + ". Waiting for the broker to start.");
             }
             Thread.sleep(RETRY_BACKOFF_MS);
-            response = attempt(
-                    HttpRequest.newBuilder(request, (name, value) -> true)
-                            .timeout(Duration.ofMillis(remainingMs))
-                            .build(),
-                    false);
+            next = HttpRequest.newBuilder(request, (name, value) -> true)
+                    .timeout(Duration.ofMillis(Math.max(RETRY_BACKOFF_MS, deadlineMs - time.hiResClockMs())))
+                    .build();
         }
-        return response;
+    }
+
+    private boolean hasTimeLeft(long deadlineMs) {
+        return deadlineMs - time.hiResClockMs() >= 2 * RETRY_BACKOFF_MS;
+    }
+
+    /** A broker that is not ready has not read the request. */
+    private boolean canRepeat(HttpResponse<String> response, boolean changes) {
+        if (response.statusCode() < SERVER_ERROR) {
+            return false;
+        }
+        return (response.headers().firstValue("Retry-After").isPresent()
+                        && response.body().contains(Integer.toString(ProblemCode.NOT_READY.code())))
+                || (outage.isPresent() && (!changes || response.body().contains(ChangeOutcomes.NOT_APPLIED)));
     }
 
     private HttpResponse<String> attempt(HttpRequest request, boolean failsFast)

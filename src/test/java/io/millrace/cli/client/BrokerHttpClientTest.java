@@ -11,6 +11,7 @@ import io.millrace.common.ChangeOutcomes;
 import io.millrace.http.admin.ClusterOverview;
 import io.millrace.http.json.ApiJson;
 import io.millrace.testkit.Await;
+import io.millrace.testkit.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -51,6 +53,36 @@ class BrokerHttpClientTest {
 
         assertThat(client.get("/schema").encode()).isEqualTo(body);
         assertThat(client.send("GET", "/invalid", "").status()).isEqualTo(400);
+    }
+
+    @Test
+    void aTimeoutOutlastsTheRestartOfItsBroker() throws Exception {
+        int port = FreePorts.next();
+        BrokerHttpClient waiting = new BrokerHttpClient(
+                "127.0.0.1:" + port,
+                Map.of(),
+                new OutageWarnings(Optional.of(console.console())),
+                new WaitPolicy(Optional.of(Await.PATIENCE), true));
+        FutureTask<Integer> change =
+                new FutureTask<>(() -> waiting.send("POST", "/things", "{}").status());
+        new Thread(change).start();
+        Await.until("the command reports its wait", () -> console.err().contains("Waiting for the broker"));
+        AtomicInteger requests = new AtomicInteger();
+        HttpServer restarted = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
+        restarted.createContext("/things", exchange -> {
+            boolean starting = requests.incrementAndGet() == 1;
+            exchange.getResponseHeaders().add("Retry-After", "1");
+            respond(exchange, starting ? 503 : 200, JSON, starting ? "{\"error_code\":50301}" : "{}");
+        });
+
+        restarted.start();
+
+        try {
+            assertThat(change.get()).isEqualTo(200);
+            assertThat(requests).hasValue(2);
+        } finally {
+            restarted.stop(0);
+        }
     }
 
     @Test
