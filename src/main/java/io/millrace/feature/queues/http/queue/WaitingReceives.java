@@ -108,10 +108,9 @@ final class WaitingReceives {
                         long pauseMs = beganMs + backoffMs - clock.monotonicMs();
                         if (found || pauseMs < -MAX_PAUSE_MS) {
                             watch(leader, 0);
-                        } else if (pauseMs <= 0) {
-                            watch(leader, longer(backoffMs));
                         } else {
-                            vertx.setTimer(pauseMs, due -> watch(leader, longer(backoffMs)));
+                            // Even the first pause is needed: the queue's only request has yet to wait again.
+                            vertx.setTimer(Math.max(1, pauseMs), due -> watch(leader, longer(backoffMs)));
                         }
                     }));
         }
