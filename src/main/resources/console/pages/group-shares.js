@@ -36,8 +36,8 @@ export function GroupShares({ name, group, points }) {
   const topic = topics.includes(chosen) ? chosen : topics[0];
   return html`<${Loaded} from=${load} what="Loading share partitions">${({ partitions }) => (partitions.length === 0
     ? html`<${Empty} title="No share partitions">Partitions appear here when a member subscribes to their topic.<//>`
-    : html`${topics.length > 1 && html`<div class="fields"><${Field} label="Topic" kind="select" name="topic" options=${topics.map((each) => [each, each])} value=${topic} onInput=${setChosen} /></div>`}
-      <${GroupJobs} key=${`${name}/${topic}`} name=${name} topic=${topic} points=${points} />
+    : html`${!group.internal && topics.length > 1 && html`<div class="fields"><${Field} label="Topic" kind="select" name="topic" options=${topics.map((each) => [each, each])} value=${topic} onInput=${setChosen} /></div>`}
+      ${!group.internal && html`<${GroupJobs} key=${`${name}/${topic}`} name=${name} topic=${topic} points=${points} />`}
       <${Table} label="Partitions of the group" columns=${COLUMNS} rows=${partitions.map((of) => ({ ...of, status: statuses.get(`${of.topic}-${of.partition}`) }))} rowKey=${({ topic: of, partition }) => `${of}-${partition}`} />
       <${BlockingKeys} name=${name} partitions=${partitions} onChange=${load.reload} />`)}<//>`;
 }

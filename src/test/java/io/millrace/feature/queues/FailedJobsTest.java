@@ -204,4 +204,12 @@ class FailedJobsTest {
 
         assertThat(http.get(queue + "failed").body()).contains("no DLQ");
     }
+
+    @Test
+    void aRejectedGroupIdLeavesNoConfig() {
+        Answer answer = http.post(create("blank", "%20", 1) + "receive", "");
+
+        assertThat(answer.status()).isEqualTo(422);
+        assertThat(http.get("/admin/groups/%20/configs").body()).doesNotContain("dlq.queue.");
+    }
 }

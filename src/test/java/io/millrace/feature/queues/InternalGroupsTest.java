@@ -40,6 +40,10 @@ class InternalGroupsTest {
                                 .delete("/admin/groups/" + group + "?dry_run=true")
                                 .body())
                         .contains(group + " is internal");
+                assertThat(node.http()
+                                .get("/api/v1/topics/dlq.orders/queues/" + group)
+                                .body())
+                        .contains(group + " is internal");
             }
         }
     }

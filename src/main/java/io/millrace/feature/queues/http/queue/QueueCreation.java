@@ -51,7 +51,7 @@ record QueueCreation(BrokerServices services, Function<String, ShareConfig> conf
         String topic = AutomaticDlq.topicOf(groupId, configs.apply(groupId).deadLetters());
         return alter(groupId, ConfigOperation.set(DLQ_TOPIC, topic))
                 .compose(stored -> join.get())
-                .compose(joined -> isAtGroupLimit(joined)
+                .compose(joined -> isRejected(joined)
                         ? alter(groupId, new ConfigOperation(ConfigOperation.Kind.DELETE, DLQ_TOPIC, Optional.empty()))
                                 .map(joined)
                         : createTopicForRollback(groupId, joined).map(joined));
@@ -66,9 +66,10 @@ record QueueCreation(BrokerServices services, Function<String, ShareConfig> conf
     }
 
     /** Requests for groups that the coordinator rejects must not fill the metadata with configs. */
-    private static boolean isAtGroupLimit(Outcome<?> joined) {
+    private static boolean isRejected(Outcome<?> joined) {
         return joined instanceof Outcome.Refused<?> refused
-                && refused.error().reason() == Reason.GROUP_MAX_SIZE_REACHED;
+                && (refused.error().reason() == Reason.GROUP_MAX_SIZE_REACHED
+                        || refused.error().reason() == Reason.INVALID_REQUEST);
     }
 
     private Future<?> alter(String groupId, ConfigOperation operation) {

@@ -1,8 +1,10 @@
 package io.millrace.feature.queues.http.queue;
 
+import io.millrace.common.InternalGroups;
 import io.millrace.common.PartitionId;
 import io.millrace.common.TopicId;
 import io.millrace.http.ApiRequest;
+import io.millrace.http.Problems;
 import io.millrace.http.cluster.VisibleTopics;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
@@ -11,7 +13,9 @@ import java.util.stream.IntStream;
 
 /** A share group on one topic. It changes when the topic grows or is recreated. Immutable. */
 record QueueId(String groupId, String topic, TopicId topicId, int partitionCount) {
+    /** Rejects an internal group. A leader that loaded it, even for its counts, would overwrite its state with an old copy. */
     static QueueId of(ApiRequest request, ClusterView cluster) {
+        Problems.throwIfPresent(InternalGroups.changeError(request.pathParameter("group")));
         TopicRegistration topic = VisibleTopics.require(cluster, request.pathParameter("topic"), request.permissions());
         return new QueueId(
                 request.pathParameter("group"),
