@@ -93,25 +93,39 @@ class DelayedJobsTest {
     @Test
     void aJavaConsumerSeesAReset() throws Exception {
         delayFirstJob("reset");
+
+        assertThat(firstPollAfterReset("reset", 0)).containsExactly(0L);
+    }
+
+    @Test
+    void aJavaConsumerGetsNoJobThatAResetHasSkipped() throws Exception {
+        delayFirstJob("skip");
+        http.produceNumbers("skip", 1, 5);
+        http.produceNumbers("skip", 5, 6);
+
+        assertThat(firstPollAfterReset("skip", 5)).containsExactly(5L);
+    }
+
+    private static List<Long> firstPollAfterReset(String queue, long offset) throws Exception {
         List<Long> offsets = new ArrayList<>();
         try (Admin admin = Clients.admin(node.bootstrap());
                 KafkaShareConsumer<String, String> consumer =
-                        Clients.shareConsumer(node.bootstrap(), Map.of("group.id", "reset"))) {
+                        Clients.shareConsumer(node.bootstrap(), Map.of("group.id", queue))) {
             Await.until(
                     "the group is empty",
-                    () -> admin.describeShareGroups(List.of("reset")).all().get().values().stream()
+                    () -> admin.describeShareGroups(List.of(queue)).all().get().values().stream()
                             .allMatch(group -> group.members().isEmpty()));
 
-            admin.alterShareGroupOffsets("reset", Map.of(new TopicPartition("reset", 0), 0L))
+            admin.alterShareGroupOffsets(queue, Map.of(new TopicPartition(queue, 0), offset))
                     .all()
                     .get();
 
-            consumer.subscribe(List.of("reset"));
+            consumer.subscribe(List.of(queue));
             Await.until("the job arrives", () -> {
                 consumer.poll(Duration.ofMillis(200)).forEach(record -> offsets.add(record.offset()));
                 return !offsets.isEmpty();
             });
         }
-        assertThat(offsets).containsExactly(0L);
+        return offsets;
     }
 }

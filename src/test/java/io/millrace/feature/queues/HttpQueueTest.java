@@ -14,8 +14,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -309,7 +311,34 @@ class HttpQueueTest {
                     .get();
         }
 
-        assertThat(receive("trimmed", 1).get(0).getLong("offset")).isEqualTo(400);
+        assertThat(receiveOnce("trimmed", 1, 0))
+                .extracting(record -> record.getLong("offset"))
+                .containsExactly(400L);
+    }
+
+    @Test
+    void concurrentReceivesWithoutAWaitAllFindTheBacklog() throws Exception {
+        nodes.createTopic("burst", 1, 1);
+        // The leader keeps no read of this size, so each fetch has to read the log.
+        JsonObject batch = JsonObject.of("records", Collections.nCopies(200, Map.of("value", "x".repeat(3_000))));
+        for (int sent = 0; sent < 4; sent++) {
+            assertThat(http().post("/api/v1/topics/burst/batch", batch.encode()).status())
+                    .isEqualTo(200);
+        }
+        receive("burst", 1);
+        List<Callable<Answer>> workers = new ArrayList<>();
+        for (int worker = 0; worker < 12; worker++) {
+            HttpProbe broker = http();
+            workers.add(() -> broker.post(path("burst") + "receive?wait_ms=0&max_records=50", ""));
+        }
+        ExecutorService threads = Executors.newCachedThreadPool();
+
+        List<Future<Answer>> answers = threads.invokeAll(workers);
+
+        threads.shutdown();
+        for (Future<Answer> answer : answers) {
+            assertThat(answer.get().json().getJsonArray("records")).isNotEmpty();
+        }
     }
 
     @Test

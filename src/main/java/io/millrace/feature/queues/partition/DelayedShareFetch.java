@@ -6,7 +6,6 @@ import io.millrace.feature.queues.request.ShareFetchParams;
 import io.millrace.feature.queues.request.ShareFetchResult;
 import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
-import io.millrace.partition.service.FetchIsolation;
 import io.millrace.partition.service.FetchPurpose;
 import io.millrace.partition.service.FetchedPartition;
 import io.vertx.core.Future;
@@ -177,7 +176,7 @@ final class DelayedShareFetch {
         }
         return share.orElseThrow()
                 .map(known -> params.maxWaitMs() <= 0 && found.isEmpty()
-                        ? known.fetchAfterRead(memberId, remainingLimits(), host.config())
+                        ? known.fetchInTurn(memberId, remainingLimits())
                         : known.fetch(memberId, remainingLimits(), host.config()))
                 .orElseGet(() -> Future.succeededFuture(Optional.empty()));
     }
@@ -255,12 +254,10 @@ final class DelayedShareFetch {
             return;
         }
         watching = true;
-        FetchIsolation isolation =
-                host.config().readCommitted() ? FetchIsolation.LAST_STABLE_OFFSET : FetchIsolation.HIGH_WATERMARK;
         host.services()
                 .fetches()
                 .fetch(new FetchCommand(
-                        isolation,
+                        HostedSharePartition.isolation(host.config()),
                         minBytes,
                         maxBytes,
                         params.maxWaitMs(),

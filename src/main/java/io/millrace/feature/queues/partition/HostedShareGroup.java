@@ -89,7 +89,7 @@ final class HostedShareGroup {
     void open(String memberId, String client, ShareSession session) {
         if (sessions.isEmpty()) {
             // Delays and requests for counts keep partitions loaded while an empty group is reset.
-            partitions.served().forEach(share -> share.checkCurrent().onSuccess(checked -> wake()));
+            partitions.served().forEach(HostedSharePartition::checkBeforeFetching);
         }
         deadLetterState.remember(memberId, client);
         sessions.put(memberId, session);

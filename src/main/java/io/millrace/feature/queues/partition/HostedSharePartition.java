@@ -46,6 +46,9 @@ final class HostedSharePartition {
     private static final int ANY_EPOCH = -1;
     private static final long UNREADABLE_MS = 500;
 
+    /** Ends the search through a view whose topic grows as fast as it is read. */
+    private static final int MAX_READS_PER_FETCH = 100;
+
     private final PartitionId partitionId;
     private final String topic;
     private final SharePartition partition;
@@ -60,7 +63,7 @@ final class HostedSharePartition {
 
     private boolean abandoned;
     private boolean reading;
-    private Future<?> latestFetch = Future.succeededFuture();
+    private Future<Optional<ShareFetchResult>> latestFetch = Future.succeededFuture(Optional.empty());
 
     HostedSharePartition(
             HostedShareGroup host,
@@ -205,12 +208,30 @@ final class HostedSharePartition {
         });
     }
 
-    /** Like {@link #fetch}, but first waits for a read in progress, which would otherwise make the partition look empty. */
-    Future<Optional<ShareFetchResult>> fetchAfterRead(String memberId, ShareFetchParams params, ShareConfig config) {
-        return reading
-                ? latestFetch.transform(
-                        ended -> abandoned ? Future.succeededFuture(Optional.empty()) : fetch(memberId, params, config))
-                : fetch(memberId, params, config);
+    /**
+     * Like {@link #fetch}, for a request that does not wait for records. The partition must not look empty to it, so it takes its
+     * turn after the reads of other requests, and continues past deleted, aborted and filtered records.
+     */
+    Future<Optional<ShareFetchResult>> fetchInTurn(String memberId, ShareFetchParams params) {
+        return fetchInTurn(memberId, params, MAX_READS_PER_FETCH);
+    }
+
+    private Future<Optional<ShareFetchResult>> fetchInTurn(String memberId, ShareFetchParams params, int readsLeft) {
+        if (abandoned || readsLeft == 0) {
+            return Future.succeededFuture(Optional.empty());
+        }
+        if (!latestFetch.isComplete()) {
+            // A read that fails can be slow, so the requests behind it share its error.
+            return latestFetch.compose(
+                    other -> other.flatMap(ShareFetchResult::error).isPresent()
+                            ? Future.succeededFuture(other)
+                            : fetchInTurn(memberId, params, readsLeft));
+        }
+        OptionalLong from = next();
+        return fetch(memberId, params, host.config())
+                .compose(result -> result.isEmpty() && !next().equals(from)
+                        ? fetchInTurn(memberId, params, readsLeft - 1)
+                        : Future.succeededFuture(result));
     }
 
     private void configure(ShareConfig config) {
@@ -291,16 +312,16 @@ final class HostedSharePartition {
     }
 
     void logStartsAt(long offset) {
-        partition
-                .firstArchiving()
-                .filter(run -> run.first() < offset)
-                .ifPresent(run -> log.warn(
-                        "The log start offset of {}-{} is now {}. Records from offset {} were deleted before they"
-                                + " could be written to the DLQ",
-                        topic,
-                        partitionId.partition(),
-                        offset,
-                        run.first()));
+        long startOffset = partition.startOffset();
+        if (offset > startOffset && !abandoned) {
+            log.warn(
+                    "Offsets {} to {} of {} were deleted before share group {} had completed them or written them to its DLQ."
+                            + " To keep such records, raise the topic's retention or set retention.hold.groups",
+                    startOffset,
+                    offset - 1,
+                    source(),
+                    host.groupId());
+        }
         partition.advanceToLogStart(offset);
     }
 
@@ -423,5 +444,17 @@ final class HostedSharePartition {
     /** See {@link ShareStateWriter#checkCurrent}. */
     Future<Void> checkCurrent() {
         return writes.checkCurrent();
+    }
+
+    /** Holds back fetches, as a read does, until the state is known to be current. A partition that is being read is in use. */
+    void checkBeforeFetching() {
+        if (!reading) {
+            reading = true;
+            latestFetch = checkCurrent().map(Optional.<ShareFetchResult>empty());
+            latestFetch.onComplete(checked -> {
+                reading = false;
+                host.wake();
+            });
+        }
     }
 }

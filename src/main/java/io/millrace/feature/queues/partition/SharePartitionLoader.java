@@ -116,8 +116,7 @@ final class SharePartitionLoader {
     }
 
     private OffsetQuery query() {
-        FetchIsolation isolation =
-                config.readCommitted() ? FetchIsolation.LAST_STABLE_OFFSET : FetchIsolation.HIGH_WATERMARK;
+        FetchIsolation isolation = HostedSharePartition.isolation(config);
         Optional<OffsetQuery> back = config.resetByDuration()
                 .map(duration ->
                         new OffsetQuery.AtTimestamp(services.clock().nowMs() - duration.toMillis(), isolation));
