@@ -52,8 +52,7 @@ record QueueCreation(BrokerServices services, Function<String, ShareConfig> conf
         return alter(groupId, ConfigOperation.set(DLQ_TOPIC, topic))
                 .compose(stored -> join.get())
                 .compose(joined -> isRejected(joined)
-                        ? alter(groupId, new ConfigOperation(ConfigOperation.Kind.DELETE, DLQ_TOPIC, Optional.empty()))
-                                .map(joined)
+                        ? removeUnusedConfig(groupId).map(joined)
                         : createTopicForRollback(groupId, joined).map(joined));
     }
 
@@ -70,6 +69,16 @@ record QueueCreation(BrokerServices services, Function<String, ShareConfig> conf
         return joined instanceof Outcome.Refused<?> refused
                 && (refused.error().reason() == Reason.GROUP_MAX_SIZE_REACHED
                         || refused.error().reason() == Reason.INVALID_REQUEST);
+    }
+
+    /** A concurrent request may have created the group before the limit was reached. That group must keep its DLQ. */
+    private Future<?> removeUnusedConfig(String groupId) {
+        return services.groups()
+                .submit(groupId, new ViewGroups(List.of(groupId)))
+                .compose(found -> found.fold(group -> false, error -> error.reason() == Reason.GROUP_ID_NOT_FOUND)
+                        ? alter(groupId, new ConfigOperation(ConfigOperation.Kind.DELETE, DLQ_TOPIC, Optional.empty()))
+                                .mapEmpty()
+                        : Future.succeededFuture());
     }
 
     private Future<?> alter(String groupId, ConfigOperation operation) {
