@@ -53,18 +53,19 @@ public final class DeletionQueue {
         entries.removeIf(entry -> entry.path().startsWith(directory));
     }
 
-    /** Makes the matching entries due now. */
+    /** Makes the matching entries due now, if they are marked for deletion. */
     public void expedite(Predicate<Path> matches) {
         long nowMs = clock.monotonicMs();
         List<Entry> early = new ArrayList<>();
-        entries.removeIf(entry -> entry.dueMs() > nowMs && matches.test(entry.path()) && early.add(entry));
+        entries.removeIf(
+                entry -> entry.isMarked() && entry.dueMs() > nowMs && matches.test(entry.path()) && early.add(entry));
         early.forEach(entry -> entries.add(new Entry(entry.path(), nowMs, entry.reason())));
     }
 
-    /** Returns the files and directories that are queued or being deleted. */
+    /** Returns the files and directories that are marked for deletion or being deleted. */
     public Set<Path> pending() {
         Set<Path> paths = new HashSet<>();
-        entries.forEach(entry -> paths.add(entry.path()));
+        entries.stream().filter(Entry::isMarked).forEach(entry -> paths.add(entry.path()));
         paths.addAll(deleting);
         return paths;
     }
@@ -93,5 +94,10 @@ public final class DeletionQueue {
         }
     }
 
-    private record Entry(Path path, long dueMs, DestructionReason reason) {}
+    private record Entry(Path path, long dueMs, DestructionReason reason) {
+        /** Any other file may have the only copy of its records until it is due. */
+        boolean isMarked() {
+            return reason.equals(DestructionReason.MARKED);
+        }
+    }
 }

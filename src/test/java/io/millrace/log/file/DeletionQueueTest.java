@@ -7,6 +7,7 @@ import io.millrace.testkit.ManualClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -63,6 +64,19 @@ class DeletionQueueTest {
 
         assertThat(needed).doesNotExist();
         assertThat(queue.pending()).containsExactly(other);
+    }
+
+    @Test
+    void aSavedTailIsNeitherExpeditedNorCountedAsFreeSpace(@TempDir Path dir) throws IOException {
+        Path tail = Files.createFile(dir.resolve("truncated-1-0.log"));
+        Duration week = Duration.ofDays(7);
+        queue.add(tail, week.toMillis(), new DestructionReason.SavedTailExpired(week));
+
+        queue.expedite(path -> true);
+        queue.drain(path -> slow);
+
+        assertThat(tail).exists();
+        assertThat(queue.pending()).isEmpty();
     }
 
     private void addFiles(Path dir, int count) throws IOException {
