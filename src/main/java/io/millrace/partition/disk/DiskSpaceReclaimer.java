@@ -51,9 +51,6 @@ public final class DiskSpaceReclaimer {
     /** A deleted file keeps its space while a fetch reads it, and some file systems free it lazily. */
     private static final long SETTLE_MS = 10_000;
 
-    /** The write rate is averaged over at least this time, so that a short burst purges nothing. */
-    private static final long RATE_WINDOW_MS = 2_000;
-
     /** A stalled partition owner must not keep the other disks waiting. */
     private static final long OWNER_TIMEOUT_MS = 10_000;
 
@@ -75,27 +72,14 @@ public final class DiskSpaceReclaimer {
 
     /** What earlier rounds have seen of one disk. Only rounds write it. */
     private static final class History {
-        private long windowStartMs;
-        private long windowStartBytes;
-        private volatile long writtenBytesPerSecond;
+        private final WriteRate writes;
         private long shortSinceMs = NEVER;
         private long retentionMs;
         private volatile Freed freed = new Freed(0, 0, Long.MIN_VALUE);
 
         History(DiskUsage disk, long nowMs) {
-            windowStartMs = nowMs;
-            windowStartBytes = disk.ownBytes();
+            writes = new WriteRate(disk, nowMs);
             retentionMs = nowMs - IDLE_RETENTION_MS;
-        }
-
-        void observe(DiskUsage disk, long nowMs) {
-            long elapsedMs = nowMs - windowStartMs;
-            writtenBytesPerSecond =
-                    Math.max(0, disk.ownBytes() - windowStartBytes) * 1_000 / Math.max(elapsedMs, RATE_WINDOW_MS);
-            if (elapsedMs >= RATE_WINDOW_MS) {
-                windowStartMs = nowMs;
-                windowStartBytes = disk.ownBytes();
-            }
         }
     }
 
@@ -152,7 +136,7 @@ public final class DiskSpaceReclaimer {
     private Future<Void> reclaim(DiskUsage disk) {
         long nowMs = clock.monotonicMs();
         History history = historyOf(disk);
-        history.observe(disk, nowMs);
+        history.writes.observe(disk, nowMs);
         DiskSpacePolicy policy = policyOf(disk, !logs.disposal().kept().isEmpty());
         boolean low = disk.usableBytes() < policy.lowBytes();
         disk.directories()
@@ -169,7 +153,7 @@ public final class DiskSpaceReclaimer {
         }
         history.shortSinceMs = Math.min(history.shortSinceMs, nowMs);
         return assess(disk).compose(first -> {
-            boolean urgent = !first.plan().isEmpty() || history.writtenBytesPerSecond > 0;
+            boolean urgent = !first.plan().isEmpty() || history.writes.bytesPerSecond() > 0;
             if (nowMs - history.retentionMs < (urgent ? RETENTION_MS : IDLE_RETENTION_MS)) {
                 return execute(first);
             }
@@ -320,7 +304,7 @@ public final class DiskSpaceReclaimer {
     }
 
     private DiskSpacePolicy policyOf(DiskUsage disk, boolean hasDeletedTopics) {
-        return monitor.policyOf(disk, hasDeletedTopics ? historyOf(disk).writtenBytesPerSecond : 0);
+        return monitor.policyOf(disk, hasDeletedTopics ? historyOf(disk).writes.bytesPerSecond() : 0);
     }
 
     private History historyOf(DiskUsage disk) {
