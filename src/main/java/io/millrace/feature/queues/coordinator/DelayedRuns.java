@@ -26,7 +26,7 @@ final class DelayedRuns {
     /** (last offset, due time, first offset, delivery count, range size) */
     private final PagedSet byOffset;
 
-    /** (due time, last offset) */
+    /** (due time, last offset, number of records) */
     private final PagedSet byDue;
 
     private final Map<Integer, Long> countsByDeliveries = new TreeMap<>();
@@ -36,7 +36,7 @@ final class DelayedRuns {
 
     DelayedRuns(Pages pages) {
         byOffset = new PagedSet(pages, 5);
-        byDue = new PagedSet(pages, 2);
+        byDue = new PagedSet(pages, 3);
     }
 
     /** Sets the state of a range, which must be available now or later. */
@@ -76,7 +76,7 @@ final class DelayedRuns {
         Delivery delivery = run.value();
         try {
             byOffset.add(run.last(), delivery.untilMs(), run.first(), delivery.count(), delivery.rangeSize());
-            byDue.add(delivery.untilMs(), run.last());
+            byDue.add(delivery.untilMs(), run.last(), run.count());
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
@@ -155,7 +155,7 @@ final class DelayedRuns {
             if (entry[0] > nowMs) {
                 break;
             }
-            later -= from(entry[1]).orElseThrow().count();
+            later -= entry[2];
         }
         return later;
     }
