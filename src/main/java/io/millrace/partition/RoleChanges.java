@@ -155,6 +155,7 @@ final class RoleChanges {
 
     private void markDown(OperationError reason) {
         state.markDown(reason);
+        partition.holds().onRetentionEnded();
         appends.failAll(reason);
         deletions.failAll(reason);
         publisher.publishClosed(reason);

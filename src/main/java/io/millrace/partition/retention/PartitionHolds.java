@@ -82,6 +82,11 @@ public final class PartitionHolds {
         return yieldable;
     }
 
+    /** Records that no further round will run, so that the disk space policy turns to other partitions. */
+    public void onRetentionEnded() {
+        yieldable = List.of();
+    }
+
     /** Creates the combined hold on remote segments, which is confined to the caller. */
     public RetentionHold newRemoteHold() {
         List<RetentionHold> remoteHolds =

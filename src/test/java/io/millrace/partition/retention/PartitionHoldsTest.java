@@ -102,6 +102,17 @@ class PartitionHoldsTest {
     }
 
     @Test
+    void offersNoSegmentsOnceItsPartitionIsOffline() {
+        PartitionHolds holds = holds(new YieldingHold("a"));
+        holds.localHold(Optional.empty(), 0).deletableCount(EXPIRED, 0);
+        assertThat(holds.yieldableSegments()).isNotEmpty();
+
+        holds.onRetentionEnded();
+
+        assertThat(holds.yieldableSegments()).isEmpty();
+    }
+
+    @Test
     void keepsEverythingWhileTheConfigAsksForAMissingHold() {
         PartitionHolds without = holds(new FixedHold("other", 3));
         log.updateConfig(TopicConfig.defaults().with(TableSettings.ENABLE_KEY, "true"));
