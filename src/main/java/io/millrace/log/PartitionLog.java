@@ -13,6 +13,7 @@ import io.millrace.log.file.LogFiles;
 import io.millrace.log.file.PartitionMetadataFile;
 import io.millrace.log.producer.AppendOrigin;
 import io.millrace.log.producer.ProducerStateManager;
+import io.millrace.log.producer.RestorePoint;
 import io.millrace.log.record.RecordSlice;
 import io.millrace.log.segment.Retention;
 import io.millrace.log.segment.RollPolicy;
@@ -363,9 +364,31 @@ public final class PartitionLog {
         return components.state().producers().inTransaction(producerId, producerEpoch);
     }
 
-    /** Returns whether this log has state for a producer. */
+    /**
+     * Limits how far the producer state from before a restore decides about new batches. Every restore starts a leader epoch, so only
+     * the epoch of the deletion is known to have had the name at the deletion.
+     *
+     * @param deletedEpoch the leader epoch in which the partition was last deleted, or -1
+     */
+    public void restoredAfter(int deletedEpoch, boolean renamed) {
+        components
+                .state()
+                .producers()
+                .restorePoint(new RestorePoint(
+                        offsetAfter(renamed ? deletedEpoch : deletedEpoch - 1), offsetAfter(deletedEpoch)));
+    }
+
+    private long offsetAfter(int leaderEpoch) {
+        return leaderEpoch < 0
+                ? 0
+                : endOffsetForEpoch(leaderEpoch)
+                        .map(EpochEnd::endOffsetExclusive)
+                        .orElse(logEnd().offset());
+    }
+
+    /** Returns whether this log has state for a producer, against which it validates sequence numbers. */
     public boolean hasProducer(long producerId) throws IOException {
-        return findProducer(producerId).isPresent();
+        return components.state().producers().knowsSequence(producerId);
     }
 
     /** Returns this log's state for a producer, if there is any. */

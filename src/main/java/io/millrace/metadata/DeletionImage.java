@@ -47,6 +47,12 @@ public record DeletionImage(
                 .orElse(-1);
     }
 
+    /** Returns whether the latest restore of a topic changed its name. */
+    public boolean isRenamed(TopicRegistration topic) {
+        SoftDeletedTopic deleted = restored.get(topic.id());
+        return deleted != null && !deleted.topic().name().equals(topic.name());
+    }
+
     /** Returns the changes that rebuild all but the holders, once the topics exist. Restores are repeated, which every version can read. */
     List<MetadataChange> toChanges() {
         List<MetadataChange> changes = new ArrayList<>(purged.values());

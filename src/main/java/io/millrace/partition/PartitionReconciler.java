@@ -198,7 +198,8 @@ public final class PartitionReconciler implements ImageListener {
                     registration,
                     readOnlyError,
                     image.recordsElectionState(),
-                    image.deletions().epochBeforeRestore(topic.id(), registration.partition()));
+                    image.deletions().epochBeforeRestore(topic.id(), registration.partition()),
+                    image.deletions().isRenamed(topic));
             if (hosted.isPresent() && !configChanged) {
                 changes.commands()
                         .add(hosted.get().call(control, writer -> writer.roles().apply(leadership)));

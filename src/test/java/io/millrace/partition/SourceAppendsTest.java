@@ -100,7 +100,8 @@ class SourceAppendsTest {
                         new PartitionRegistration(0, 1, LEADER_EPOCH, 0, List.of(1), List.of(1)),
                         MIRRORS.readOnlyError(ORDERS),
                         true,
-                        -1),
+                        -1,
+                        false),
                 List.of());
     }
 
@@ -220,7 +221,7 @@ class SourceAppendsTest {
         PartitionRegistration next = new PartitionRegistration(0, 1, LEADER_EPOCH + 1, 1, List.of(1), List.of(1));
 
         long highWatermark = await(hosted.call(context, writer -> {
-            writer.roles().apply(new PartitionLeadership(1, next, Optional.empty(), true, -1));
+            writer.roles().apply(new PartitionLeadership(1, next, Optional.empty(), true, -1, false));
             return hosted.snapshot().highWatermark().offset();
         }));
 

@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -199,10 +200,11 @@ final class Clients {
         PartitionId id = batch.partition();
         Payload.Type type = batch.type();
         Sequence sequence = batch.sequence();
+        AtomicLong timestampMs = new AtomicLong(RecordBatch.NO_TIMESTAMP);
         retry(
                         batch.hasProducerId() ? MAX_ATTEMPTS : 1,
                         Promise.promise(),
-                        done -> withLeader(id, (broker, replica) -> send(broker, replica, batch, done)))
+                        done -> withLeader(id, (broker, replica) -> send(broker, replica, batch, timestampMs, done)))
                 .onComplete(sent -> {
                     if (batch.isTransactional()) {
                         context.after(
@@ -229,7 +231,10 @@ final class Clients {
                 });
     }
 
-    private void send(SimulatedBroker broker, HostedPartition replica, Batch batch, Promise<Void> done) {
+    /** As with a real client, a retry has the timestamp of the first attempt. */
+    private void send(
+            SimulatedBroker broker, HostedPartition replica, Batch batch, AtomicLong timestampMs, Promise<Void> done) {
+        timestampMs.compareAndSet(RecordBatch.NO_TIMESTAMP, broker.clock.nowMs());
         endRestoredTransactions(broker, replica);
         RecordBatchBuilder builder = RecordBatchBuilder.uncompressed(256);
         if (batch.hasProducerId()) {
@@ -240,7 +245,7 @@ final class Clients {
             builder.transactional();
             transactions.put(batch.sequence().producerId(), batch);
         }
-        batch.payloads().forEach(payload -> builder.append(broker.clock.nowMs(), payload.key(), payload.value()));
+        batch.payloads().forEach(payload -> builder.append(timestampMs.get(), payload.key(), payload.value()));
         boolean acksAll = stopped || batch.hasProducerId() || context.random().nextBoolean();
         int leaderEpoch = replica.snapshot().leaderEpoch();
         AppendCommand command = new AppendCommand(

@@ -25,12 +25,14 @@ final class ProducerChecks {
      *
      * @param state the producer's state, or null if the producer is unknown
      */
-    ProducerVerdict validate(RecordBatch batch, @Nullable ProducerState state, AppendOrigin origin)
+    ProducerVerdict validate(
+            RecordBatch batch, @Nullable ProducerState state, AppendOrigin origin, RestorePoint restore)
             throws CorruptRecordException {
         if (batch.isControl()) {
             return state == null ? ProducerVerdict.ACCEPTED : validateMarker(batch, state, origin);
         }
-        ProducerVerdict verdict = state == null ? ProducerVerdict.ACCEPTED : validateRecords(batch, state, origin);
+        ProducerVerdict verdict =
+                state == null ? ProducerVerdict.ACCEPTED : validateRecords(batch, state, origin, restore);
         boolean begins = batch.isTransactional() && (state == null || !state.inTransaction());
         if (verdict == ProducerVerdict.ACCEPTED && begins && origin == AppendOrigin.CLIENT) {
             return rejected(
@@ -43,9 +45,10 @@ final class ProducerChecks {
         return verdict;
     }
 
-    private ProducerVerdict validateRecords(RecordBatch batch, ProducerState state, AppendOrigin origin) {
+    private ProducerVerdict validateRecords(
+            RecordBatch batch, ProducerState state, AppendOrigin origin, RestorePoint restore) {
         if (origin.isFromProducer()) {
-            int slot = state.duplicateOf(batch);
+            int slot = state.duplicateOf(batch, restore);
             if (slot >= 0) {
                 return state.duplicate(slot);
             }
@@ -53,8 +56,10 @@ final class ProducerChecks {
         if (batch.producerEpoch() < state.producerEpoch()) {
             return fenced(state, batch);
         }
-        if (origin.isFromProducer() && !isInSequence(state, batch)) {
-            return state.isOldDuplicate(batch) ? state.oldDuplicate() : outOfOrder(state, batch);
+        if (origin.isFromProducer() && !isInSequence(state, batch) && !restore.restartsSequence(state, batch)) {
+            return restore.allowsOldDuplicates() && state.isOldDuplicate(batch)
+                    ? state.oldDuplicate()
+                    : outOfOrder(state, batch);
         }
         return state.inTransaction() ? validateTransactional(batch, state) : ProducerVerdict.ACCEPTED;
     }

@@ -135,15 +135,17 @@ final class ProducerState {
         return batches[slot].timestampMs;
     }
 
-    /** Returns the slot of the retained batch with the same sequence range as {@code batch}, or -1. */
-    int duplicateOf(RecordBatch batch) {
+    /** Returns the slot of the retained batch of which {@code batch} is a retry, or -1. */
+    int duplicateOf(RecordBatch batch, RestorePoint restore) {
         if (batch.producerEpoch() != producerEpoch) {
             return -1;
         }
         int first = batch.baseSequence();
         int last = batch.lastSequence();
         for (int slot = 0; slot < batchCount; slot++) {
-            if (batches[slot].lastSequence == last && batches[slot].firstSequence() == first) {
+            if (batches[slot].lastSequence == last
+                    && batches[slot].firstSequence() == first
+                    && restore.isRetry(batch, lastOffset(slot), timestampMs(slot))) {
                 return slot;
             }
         }

@@ -36,6 +36,7 @@ public final class ProducerStateManager {
     private final ProducerTable producers;
     private final UndecidedTransactions undecided = new UndecidedTransactions();
 
+    private RestorePoint restorePoint = RestorePoint.NONE;
     private long endOffset;
     private long lastSnapshotOffset = NEVER;
 
@@ -65,13 +66,24 @@ public final class ProducerStateManager {
         producers.directory(directory);
     }
 
+    /** Applies to later checks. It is not stored: every leader derives it from the metadata. */
+    public void restorePoint(RestorePoint point) {
+        restorePoint = point;
+    }
+
+    /** Returns whether {@link #check} validates the sequence numbers of a producer. */
+    public boolean knowsSequence(long producerId) throws IOException {
+        ProducerState state = producers.find(producerId);
+        return state != null && !restorePoint.voidsSequence(state);
+    }
+
     /** Checks a batch before it is written. Changes no state, and allocates nothing if it accepts a producer that is on the heap. */
     public ProducerVerdict check(RecordBatch batch, AppendOrigin origin) throws CorruptRecordException, IOException {
         if (origin == AppendOrigin.REPLICATION || !batch.hasProducerId()) {
             return ProducerVerdict.ACCEPTED; // The leader has already validated replicated batches.
         }
         ProducerState state = producers.find(batch.producerId());
-        ProducerVerdict verdict = checks.validate(batch, state, origin);
+        ProducerVerdict verdict = checks.validate(batch, state, origin, restorePoint);
         boolean begins =
                 origin.isFromProducer() && batch.isTransactional() && (state == null || !state.inTransaction());
         if (verdict == ProducerVerdict.ACCEPTED && begins && !memory.admitsTransaction()) {
@@ -248,6 +260,7 @@ public final class ProducerStateManager {
         undecided.addAll(other.undecided);
         producers.openTransactions(undecided.openCount());
         producers.putAll(other.producers);
+        restorePoint = other.restorePoint;
     }
 
     /** Clears all producers, releasing their heap and deleting the spill files. Snapshots are kept. */

@@ -12,16 +12,18 @@ import java.util.Optional;
  * @param readOnlyError the error for client writes if the records come from an {@link AppendSource}, or empty if producers write to the partition; changes only with the leader epoch
  * @param recordsUncleanElections false while a rolling upgrade keeps the metadata from recording them
  * @param epochBeforeRestore the leader epoch in which the partition was deleted if it has been restored, or -1
+ * @param renamed whether that restore changed the topic's name
  */
 public record PartitionLeadership(
         int nodeId,
         PartitionRegistration registration,
         Optional<OperationError> readOnlyError,
         boolean recordsUncleanElections,
-        int epochBeforeRestore) {
+        int epochBeforeRestore,
+        boolean renamed) {
     /** Creates the metadata of a partition that producers write to. */
     public PartitionLeadership(int nodeId, PartitionRegistration registration) {
-        this(nodeId, registration, Optional.empty(), true, -1);
+        this(nodeId, registration, Optional.empty(), true, -1, false);
     }
 
     public int leader() {

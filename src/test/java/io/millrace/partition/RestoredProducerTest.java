@@ -1,0 +1,142 @@
+package io.millrace.partition;
+
+import static io.millrace.partition.SteppedOwner.TIMEOUT_MS;
+import static io.millrace.testkit.HostedNode.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.millrace.common.TopicId;
+import io.millrace.common.TopicPartition;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.config.TopicConfig;
+import io.millrace.log.AppendOutcome;
+import io.millrace.log.PartitionLog;
+import io.millrace.log.directory.LogManager;
+import io.millrace.log.producer.AppendOrigin;
+import io.millrace.log.record.RecordBatchBuilder;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.partition.role.PartitionLeadership;
+import io.millrace.testkit.GatedDisk;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The replica starts as a follower that has a producer's sequence numbers 0 to 2 from leader epoch 3. */
+class RestoredProducerTest {
+    private static final String OUT_OF_ORDER = "OUT_OF_ORDER_SEQUENCE";
+
+    private final SteppedOwner stepped = new SteppedOwner();
+    private final LogManager logs;
+    private final HostedPartition replica;
+    private long timestampMs = stepped.clock.nowMs();
+
+    RestoredProducerTest(@TempDir Path dir) throws IOException {
+        BrokerConfig config = BrokerConfig.defaults().with("log.dirs", dir.toString());
+        logs = LogManager.open(config, topic -> TopicConfig.defaults(), stepped.clock, new GatedDisk());
+        PartitionLog log = logs.create(new TopicPartition("orders", 0), new TopicId(1, 2), TopicConfig.defaults());
+        for (int sequence = 0; sequence < 3; sequence++) {
+            log.append(batch(sequence), 3, AppendOrigin.CLIENT);
+        }
+        replica = stepped.host(log, new PartitionRegistration(0, 2, 3, 3, List.of(1, 2), List.of(1, 2)));
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        stepped.close();
+        logs.close();
+    }
+
+    @Test
+    void underANewNameTheSequenceStartsAgainAndRetriesMatchTheNewBatches() {
+        lead(4, 3, true);
+
+        assertThat(send(0, 1, 0, 3, 2)).containsExactly("3", "4", "retry of 3", OUT_OF_ORDER, "5");
+    }
+
+    @Test
+    void aLaterLeaderEpochStillIgnoresTheBatchesOfTheOldName() {
+        lead(4, 3, true);
+        send(0);
+
+        lead(5, 3, true);
+
+        assertThat(send(0, 1, 2)).containsExactly("retry of 3", "4", "5");
+    }
+
+    @Test
+    void backUnderTheFirstNameTheProducerContinuesItsFirstSequence() {
+        lead(4, 3, true);
+        send(0, 1, 2, 3, 4);
+
+        lead(5, 4, true);
+
+        // A new leader makes a producer that it does not know retry a batch that may have overtaken another.
+        assertThat(send(3, 3, 3, 4)).containsExactly("NOT_ENOUGH_REPLICAS", "8", "retry of 8", "9");
+    }
+
+    @Test
+    void aSecondRestoreThatKeepsTheNewNameDoesNotReviveTheOldSequence() {
+        lead(5, 4, false);
+
+        assertThat(send(0, 1)).containsExactly("3", "4");
+    }
+
+    @Test
+    void underTheSameNameRetriesAndGapsAreDetected() {
+        lead(4, 3, false);
+
+        assertThat(send(0, 2, 4, 3)).containsExactly("retry of 0", "retry of 2", OUT_OF_ORDER, "3");
+    }
+
+    @Test
+    void underTheSameNameAClientMayStartItsSequenceAgain() {
+        lead(4, 3, false);
+        timestampMs++;
+
+        assertThat(send(1, 0, 1)).containsExactly(OUT_OF_ORDER, "3", "4");
+    }
+
+    @Test
+    void anOvertakenBatchIsNotTakenForAnOldDuplicate() {
+        lead(4, 3, true);
+        assertThat(send(3, 3, 4, 5, 6, 7)).endsWith("3", "4", "5", "6", "7");
+
+        assertThat(send(0)).containsExactly(OUT_OF_ORDER);
+    }
+
+    private void lead(int epoch, int deletedEpoch, boolean renamed) {
+        PartitionRegistration sole = new PartitionRegistration(0, 1, epoch, epoch, List.of(1), List.of(1));
+        stepped.run(() -> replica.command(writer ->
+                writer.roles().apply(new PartitionLeadership(1, sole, Optional.empty(), true, deletedEpoch, renamed))));
+    }
+
+    private List<String> send(int... sequences) {
+        return IntStream.of(sequences)
+                .mapToObj(sequence -> describe(await(stepped.append(replica, batch(sequence), 1, TIMEOUT_MS))))
+                .toList();
+    }
+
+    private ByteBuffer batch(int sequence) {
+        return RecordBatchBuilder.uncompressed()
+                .producer(7, (short) 0, sequence)
+                .append(timestampMs, null, ByteBuffer.allocate(10))
+                .build();
+    }
+
+    private static String describe(AppendOutcome outcome) {
+        if (outcome instanceof AppendOutcome.Appended appended) {
+            return Long.toString(appended.baseOffset());
+        }
+        if (outcome instanceof AppendOutcome.Duplicate duplicate) {
+            return "retry of " + duplicate.baseOffset();
+        }
+        return outcome instanceof AppendOutcome.Rejected rejected
+                ? rejected.error().reason().name()
+                : outcome.toString();
+    }
+}
