@@ -132,11 +132,9 @@ final class QueuesWiring implements BrokerFeature {
                                 timeoutMs -> new PollDeadline(broker.vertx(), broker.clock(), timeoutMs),
                                 snapshots));
         new QueueResource(broker.vertx(), broker.clock(), http, routed, codec, shares::configOf).addTo(routes);
+        LeaderCounts leaders = new LeaderCounts(http.services().peers(), cluster);
         new QueueCountsResource(
-                        broker.clock(),
-                        cluster,
-                        new LeaderCounts(http.services().peers(), cluster),
-                        http.services().logViews())
+                        broker.clock(), cluster, leaders, http.services().logViews())
                 .addTo(routes);
         new ShareGroupResource(
                         shares,
@@ -162,6 +160,7 @@ final class QueuesWiring implements BrokerFeature {
                         http.reads(),
                         http.offsets(),
                         routed,
+                        leaders,
                         codec,
                         http.producer(),
                         http.forwarded(),

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -187,6 +188,70 @@ class FailedJobsTest {
         }
         queues.forEach(queue ->
                 assertThat(awaitFailed(queue, 1).get(0).getString("error")).contains("too large"));
+    }
+
+    @Test
+    void aConsumerThatRejectsAndLeavesFailsEachRecordOnce() {
+        for (int round = 0; round < 5; round++) {
+            String name = "leaving" + round;
+            String queue = create(name, name, 1);
+            http.send(
+                    "PATCH",
+                    "/admin/groups/" + name + "/configs",
+                    "application/json",
+                    "{\"configs\":{\"share.auto.offset.reset\":\"earliest\","
+                            + "\"errors.deadletterqueue.topic.name\":\"dlq." + name + "\"}}");
+            http.post(
+                    "/admin/topics",
+                    "{\"topic_name\":\"dlq." + name + "\",\"partitions_count\":1,"
+                            + "\"configs\":{\"errors.deadletterqueue.group.enable\":\"true\"}}");
+            try (var consumer = Clients.shareConsumer(
+                    node.bootstrap(), Map.of("group.id", name, "share.acknowledgement.mode", "explicit"))) {
+                consumer.subscribe(List.of(name));
+                Await.until(
+                                "the record is delivered",
+                                Await.PATIENCE,
+                                () -> consumer.poll(Duration.ofMillis(100)),
+                                polled -> !polled.isEmpty())
+                        .forEach(record -> consumer.acknowledge(record, AcknowledgeType.REJECT));
+            }
+            // Unlike the routes of the queue, this one does not keep the group loaded.
+            Await.untilAsserted(
+                    "the DLQ has the record",
+                    () -> assertThat(records(http.get("/admin/dead-letters/dlq." + name + "/records")))
+                            .isNotEmpty());
+
+            assertThat(records(http.get(queue + "failed"))).hasSize(1);
+        }
+    }
+
+    @Test
+    void aRejectedRecordIsListedAndRedrivenAtOnce() {
+        String listed = create("listed", "listed", 1);
+        String redriven = create("redriven", "redriven", 1);
+
+        fail(listed, "reject", 1, new JsonObject());
+        assertThat(records(http.get(listed + "failed"))).hasSize(1);
+        fail(redriven, "reject", 1, new JsonObject());
+        assertThat(http.post(redriven + "redrive", "{\"all\":true}").json().getMap())
+                .containsEntry("redriven", 1)
+                .containsEntry("complete", true);
+    }
+
+    @Test
+    void aRedriveIsIncompleteWhileRecordsWaitForTheDlq() {
+        String queue = create("stuck", "stuck", 1);
+        http.send(
+                "PATCH",
+                "/admin/groups/stuck/configs",
+                "application/json",
+                "{\"configs\":{\"errors.deadletterqueue.topic.name\":\"dlq.missing\"}}");
+        fail(queue, "reject", 1, new JsonObject());
+
+        JsonObject result = http.post(queue + "redrive", "{\"all\":true}").json();
+
+        assertThat(result.getBoolean("complete")).isFalse();
+        assertThat(result.getJsonArray("failures")).singleElement().asString().contains("stuck-0", "DLQ");
     }
 
     @Test

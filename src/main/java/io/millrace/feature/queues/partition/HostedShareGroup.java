@@ -146,6 +146,11 @@ final class HostedShareGroup {
         onIdle.accept(this);
     }
 
+    /** Returns whether no state change is waiting to be persisted. */
+    boolean isFlushed() {
+        return partitions.served().stream().allMatch(HostedSharePartition::isFlushed);
+    }
+
     /** Completes when all state changes so far are persisted. */
     Future<?> whenPersisted() {
         return Future.join(partitions.served().stream()

@@ -138,7 +138,7 @@ final class HostedSharePartition {
     }
 
     LeaderCounts.Report counts() {
-        return new LeaderCounts.Report(partition.counts(), bound());
+        return new LeaderCounts.Report(partition.counts(), stats().archiving(), bound());
     }
 
     /** Like {@link #counts}, but applies retention first, and fails while a new leader does not know its high watermark. */
@@ -427,6 +427,10 @@ final class HostedSharePartition {
     /** Completes when all state changes so far are persisted. */
     Future<Optional<OperationError>> whenPersisted() {
         return writes.whenPersisted();
+    }
+
+    boolean isFlushed() {
+        return writes.isFlushed();
     }
 
     /** Returns whether another instance may have taken over the partition. */

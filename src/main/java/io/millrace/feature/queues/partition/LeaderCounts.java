@@ -28,8 +28,13 @@ public record LeaderCounts(PeerCalls peers, ClusterView cluster) {
     /** Shorter than the group monitor waits for the lag. */
     private static final long MONITOR_TIMEOUT_MS = 1_000;
 
-    /** The counts of a partition, and a message that names the bound that holds back its waiting records, if one does. */
-    public record Report(ShareCounts counts, Optional<String> bound) {}
+    /**
+     * The counts of a partition.
+     *
+     * @param archiving the failed records that have yet to be written to the DLQ
+     * @param bound names the bound that holds back its waiting records, if one does
+     */
+    public record Report(ShareCounts counts, long archiving, Optional<String> bound) {}
 
     /** @param loads whether the leader loads a partition that no consumer is using */
     private record Request(ShareKey key, boolean loads) {}
@@ -95,6 +100,7 @@ public record LeaderCounts(PeerCalls peers, ClusterView cluster) {
                 out.writeLong(counts.delayed());
                 out.writeLong(counts.done());
                 out.writeLong(counts.failed());
+                out.writeLong(report.get().archiving());
                 PeerFields.writeText(out, report.get().bound().orElse(""));
             }
         }
@@ -113,8 +119,8 @@ public record LeaderCounts(PeerCalls peers, ClusterView cluster) {
                     in.readLong(),
                     in.readLong(),
                     in.readLong());
-            return Optional.of(
-                    new Report(counts, Optional.of(PeerFields.readText(in)).filter(bound -> !bound.isEmpty())));
+            return Optional.of(new Report(
+                    counts, in.readLong(), Optional.of(PeerFields.readText(in)).filter(bound -> !bound.isEmpty())));
         }
     }
 }

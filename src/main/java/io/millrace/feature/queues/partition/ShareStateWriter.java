@@ -55,12 +55,17 @@ final class ShareStateWriter {
         this.onLost = onLost;
     }
 
+    /** Returns whether no state change is waiting to be persisted. */
+    boolean isFlushed() {
+        return abandoned != null || (!writing && !partition.hasChanges());
+    }
+
     /** Completes when all state changes so far are persisted, or with the error that prevented it. */
     Future<Optional<OperationError>> whenPersisted() {
         if (abandoned != null) {
             return Future.succeededFuture(Optional.of(abandoned));
         }
-        if (!writing && !partition.hasChanges()) {
+        if (isFlushed()) {
             return Future.succeededFuture(Optional.empty());
         }
         Promise<Optional<OperationError>> promise = Promise.promise();

@@ -289,13 +289,14 @@ final class ShareVerticle extends VerticleBase {
      * Discards an idle group only after its state is persisted, because the next {@link HostedShareGroup} reloads that state.
      */
     private void forgetIfIdle(HostedShareGroup host) {
-        host.whenPersisted().onComplete(done -> {
-            if (host.isIdle()) {
-                hosts.remove(host.groupId(), host);
-                host.retire();
-            } else {
-                host.updateHeapUsage();
-            }
-        });
+        if (!host.isIdle()) {
+            host.updateHeapUsage();
+        } else if (host.isFlushed()) {
+            hosts.remove(host.groupId(), host);
+            host.retire();
+        } else {
+            // The state can change again during the write, for example when a DLQ write completes.
+            host.whenPersisted().onComplete(done -> context.runOnContext(later -> forgetIfIdle(host)));
+        }
     }
 }

@@ -6,6 +6,7 @@ import io.millrace.coordinator.runtime.CoordinatorLookup;
 import io.millrace.feature.queues.dlq.DeadLetterTopics;
 import io.millrace.feature.queues.dlq.DeadLetterWriter;
 import io.millrace.feature.queues.http.share.RoutedShares;
+import io.millrace.feature.queues.partition.LeaderCounts;
 import io.millrace.feature.queues.state.ShareStateStore;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.RouteTable;
@@ -47,6 +48,7 @@ public final class DeadLetterRoutes {
             RoutedReads reads,
             RoutedOffsets offsets,
             RoutedShares shares,
+            LeaderCounts leaders,
             PayloadCodec codec,
             RecordProducer producer,
             ForwardedRequests forwarded,

@@ -43,7 +43,7 @@ final class FailedJobMessages {
             @Doc("Why other records could not be redriven. They stay failed")
             List<String> failures,
 
-            @Doc("False if the time ran out before `all` reached the last record. Repeat the request")
+            @Doc("False if `all` ran out of time, or some records are not in the DLQ yet. Repeat the request")
             boolean complete) {}
 
     private FailedJobMessages() {}

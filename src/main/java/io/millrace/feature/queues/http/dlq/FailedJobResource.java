@@ -1,5 +1,6 @@
 package io.millrace.feature.queues.http.dlq;
 
+import io.millrace.common.InternalGroups;
 import io.millrace.common.config.group.DeadLetterConfig;
 import io.millrace.feature.queues.dlq.AutomaticDlq;
 import io.millrace.feature.queues.dlq.DeadLetterHeaders;
@@ -101,6 +102,12 @@ final class FailedJobResource {
         AppRecordWriter writer = new AppRecordWriter(
                 broker.codec().visibleTo(request.permissions()),
                 AppRecordWriter.Encoding.of(request.queryParameter("encoding")));
+        Future<?> written = from.equals(new DlqOffset(0, 0)) ? awaitWrites(request) : Future.succeededFuture();
+        return written.compose(done -> list(request, from, limit, writer, caller));
+    }
+
+    private Future<FailedJobs> list(
+            ApiRequest request, DlqOffset from, long limit, AppRecordWriter writer, ScanCaller caller) {
         Optional<TopicRegistration> dlq = dlqOf(request);
         if (dlq.isEmpty()) {
             return Future.succeededFuture(new FailedJobs(List.of(), null));
@@ -142,8 +149,15 @@ final class FailedJobResource {
         }
         List<DlqOffset> chosen =
                 ids.stream().map(id -> parse(id, ProblemCode.UNPROCESSABLE)).toList();
+        Future<List<String>> written = body.all() ? awaitWrites(request) : Future.succeededFuture(List.of());
+        return written.compose(unwritten -> redrive(request, chosen, unwritten, caller));
+    }
+
+    /** @param chosen empty for all records */
+    private Future<RedrivenJobs> redrive(
+            ApiRequest request, List<DlqOffset> chosen, List<String> unwritten, ScanCaller caller) {
         DeadLetterSelection selection =
-                DeadLetterSelection.of(new DlqSelection(chosen, null, null, body.all(), true, null));
+                DeadLetterSelection.of(new DlqSelection(chosen, null, null, chosen.isEmpty(), true, null));
         Optional<TopicRegistration> dlq = dlqOf(request);
         Set<DlqOffset> unknown = new LinkedHashSet<>(chosen);
         List<RedriveResult> results = new ArrayList<>();
@@ -159,7 +173,9 @@ final class FailedJobResource {
         return scanned.map(complete -> new RedrivenJobs(
                 results.stream().mapToLong(RedriveResult::redriven).sum(),
                 Stream.concat(
-                                results.stream().flatMap(result -> result.failures().stream()),
+                                Stream.concat(
+                                        unwritten.stream(),
+                                        results.stream().flatMap(result -> result.failures().stream())),
                                 unknown.stream()
                                         .filter(id -> complete)
                                         .map(
@@ -167,12 +183,27 @@ final class FailedJobResource {
                                                         + " is not a failed record of this queue. It may have been redriven or discarded."))
                         .limit(MAX_FAILURES)
                         .toList(),
-                complete));
+                complete && unwritten.isEmpty()));
+    }
+
+    /** See {@link PendingDeadLetters#await}. */
+    private Future<List<String>> awaitWrites(ApiRequest request) {
+        TopicRegistration topic = topicOf(request);
+        String groupId = request.pathParameter("group");
+        // A leader must not load an internal group.
+        return InternalGroups.changeError(groupId).isPresent()
+                        || !broker.topics().configOf(groupId).isEnabled()
+                ? Future.succeededFuture(List.of())
+                : new PendingDeadLetters(broker.vertx(), broker.clock(), broker.leaders()).await(groupId, topic);
+    }
+
+    private TopicRegistration topicOf(ApiRequest request) {
+        return VisibleTopics.require(broker.cluster(), request.pathParameter("topic"), request.permissions());
     }
 
     /** Returns empty if no record has failed yet. A group without a DLQ must not look like one without failures. */
     private Optional<TopicRegistration> dlqOf(ApiRequest request) {
-        VisibleTopics.require(broker.cluster(), request.pathParameter("topic"), request.permissions());
+        topicOf(request);
         String groupId = request.pathParameter("group");
         DeadLetterConfig config = broker.topics().configOf(groupId);
         if (!config.isEnabled()) {

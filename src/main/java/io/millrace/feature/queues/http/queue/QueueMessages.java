@@ -57,7 +57,7 @@ final class QueueMessages {
     record ReleaseReceipts(
             @Doc(RECEIPTS) @Required List<String> receipts,
 
-            @Doc("The time until redelivery, in milliseconds. The default is the group's backoff")
+            @Doc("The time until redelivery, in milliseconds, at most 24 hours. The default is the group's backoff")
             @Range(min = 0, max = Acknowledgement.MAX_BACKOFF_MS)
             @Nullable
             Long delayMs) {}
