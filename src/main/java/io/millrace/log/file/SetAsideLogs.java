@@ -119,7 +119,7 @@ public final class SetAsideLogs {
     private SetAsideLog record(SetAsideLog log) {
         known.put(log.directory(), log);
         LOG.warn(
-                "{}: set records aside in {}, because {}. They stay there until an operator removes or restores them",
+                "{}: set records aside in {}, because {}. If their topic was purged, they are deleted next. Otherwise they stay there until an operator removes or restores them",
                 log.topicPartition(),
                 log.directory(),
                 log.reason());

@@ -34,7 +34,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -157,16 +156,18 @@ final class StartupReport {
                         log.survey().endOffset(),
                         directory.history());
                 DuplicateLogs.Candidate rival = best.get(log.name());
+                StoredLogs.Log earlier = used.get(log.name());
                 if (rival == null
                         || !new RegisteredLogPreference(state.image(), config.nodeId())
                                 .prefers(log.name(), rival, candidate)) {
                     best.put(log.name(), candidate);
                     used.put(log.name(), log);
                 }
-                if (rival != null) {
-                    steps.add(log.name() + " has two logs. It uses "
-                            + Objects.requireNonNull(used.get(log.name())).directory()
-                            + ", and sets the other one aside unless it is empty.");
+                if (earlier != null) {
+                    steps.add(
+                            earlier.equals(used.get(log.name()))
+                                    ? describeChoice(earlier, log)
+                                    : describeChoice(log, earlier));
                 }
             }
         }
@@ -188,6 +189,13 @@ final class StartupReport {
                 readable,
                 name -> stored.stream().anyMatch(found -> found.unreadable().containsKey(name)),
                 name -> stored.stream().anyMatch(found -> found.checkpointed().test(name)));
+    }
+
+    private String describeChoice(StoredLogs.Log used, StoredLogs.Log other) {
+        return used.name() + " has two logs. It uses " + used.directory()
+                + (state.image().deletions().isPurgeRequested(other.topicId())
+                        ? ", and deletes the other one, because its topic was purged."
+                        : ", and sets the other one aside unless it is empty.");
     }
 
     private LocalLogs.Log contentOf(StoredLogs.Log log) {

@@ -266,6 +266,24 @@ class StandaloneDisksTest {
                 .contains(broker.b.resolve(TOPIC + "-" + inB) + " is deleted, because its topic was purged.");
     }
 
+    @Test
+    void inspectPredictsThatAPurgedLogBesideItsSuccessorIsDeleted() throws IOException {
+        Files.move(broker.b, unmounted);
+        broker.start();
+        purge();
+        broker.http().createTopic(TOPIC, 2);
+        broker.close();
+        TestFiles.removeTree(broker.b);
+        Files.move(unmounted, broker.b);
+        Path successor = broker.a.resolve(TOPIC + "-" + inB);
+
+        Inspection inspection = new OfflineInspector().inspect(List.of(broker.a, broker.b));
+
+        assertThat(inspection.startup().steps())
+                .contains(TOPIC + "-" + inB + " has two logs. It uses " + successor
+                        + ", and deletes the other one, because its topic was purged.");
+    }
+
     private void purge() {
         assertThat(broker.http()
                         .delete("/admin/topics/" + TOPIC + "?purge=true")
