@@ -145,7 +145,7 @@ record TopicRestorer(
                 plan.offsets(),
                 dryRun,
                 concat(plan.missing(), missing),
-                concat(plan.warnings(), warnings));
+                concat(warnings, plan.warnings()));
     }
 
     private static List<String> concat(List<String> first, List<String> second) {

@@ -210,8 +210,20 @@ class SoftDeleteDecisionsTest {
         List<String> warnings = restore(kept, newName).reply().orElseThrow().warnings();
 
         assertThat(warnings)
+                .filteredOn(warning -> !warning.startsWith("Restart"))
                 .hasSize(warns ? 1 : 0)
                 .allSatisfy(warning -> assertThat(warning).contains("DENY", "User:eve", newName));
+    }
+
+    @Test
+    void thePlanAsksToRestartJavaClientsOnlyForANewName() {
+        ClusterState kept = delete(STATE, "t");
+
+        assertThat(restore(kept, "t").reply().orElseThrow().warnings()).isEmpty();
+        assertThat(restore(kept, "t2").reply().orElseThrow().warnings())
+                .singleElement()
+                .asString()
+                .startsWith("Restart the Java clients that have used t before they use t2.");
     }
 
     private static MetadataChange deny(String name, boolean prefixed, Operation operation) {

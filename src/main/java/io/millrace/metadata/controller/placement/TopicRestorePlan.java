@@ -90,6 +90,10 @@ public record TopicRestorePlan(
                     "Only the records in remote storage are restored, because the brokers have not kept their local logs.");
         }
         describeLostDenials(image, topic.name(), name).ifPresent(warnings::add);
+        if (!name.equals(topic.name())) {
+            warnings.add("Restart the Java clients that have used " + topic.name() + " before they use " + name
+                    + ". Recent versions cannot look up a topic ID that they know under another name.");
+        }
         return new TopicRestorePlan(
                 new TopicRegistration(topic.id(), name, topic.overrides(), partitions),
                 offsets,
