@@ -5,8 +5,11 @@ import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.InMemoryFetchResult;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.LogCursor;
+import io.millrace.log.record.RecordHeader;
 import io.millrace.log.record.RecordReader;
 import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +33,12 @@ public final class FetchedRecordExtractor {
         this.cursor = found.cursor(offset);
     }
 
+    /** See {@link LogCursor#admitting}. */
+    public FetchedRecordExtractor admitting(IntPredicate sizeBytes) {
+        cursor.admitting(sizeBytes);
+        return this;
+    }
+
     /** Returns the offset after the last record examined. */
     public long nextOffset() {
         return cursor.nextOffset();
@@ -47,7 +56,7 @@ public final class FetchedRecordExtractor {
                         record.timestampMs(),
                         copy(record.key()),
                         copy(record.value()),
-                        record.headers()))) {
+                        copy(record.headers())))) {
                     return;
                 }
             }
@@ -57,6 +66,14 @@ public final class FetchedRecordExtractor {
                     "Failed to read the batch at offset " + nextOffset() + " of " + topic + "-" + partition + ": "
                             + corrupt.getMessage());
         }
+    }
+
+    private static List<RecordHeader> copy(List<RecordHeader> views) {
+        return views.isEmpty()
+                ? views
+                : views.stream()
+                        .map(view -> new RecordHeader(view.key(), copy(view.value())))
+                        .toList();
     }
 
     /** The reader's views are valid only until the next record, and compressed batches reuse their buffer. */

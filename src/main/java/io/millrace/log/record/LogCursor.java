@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,7 @@ public final class LogCursor implements AutoCloseable {
 
     private long nextOffset;
     private long endOffset = Long.MAX_VALUE;
+    private IntPredicate admits = RecordReader.ANY_SIZE;
     private boolean verifies;
     private int position;
     private boolean onBatch;
@@ -67,6 +69,19 @@ public final class LogCursor implements AutoCloseable {
     /** Verifies the checksum of each batch, for records that no client will verify. */
     public LogCursor verifying() {
         verifies = true;
+        return this;
+    }
+
+    /**
+     * Ends at the first record whose decompressed size is declined, before it takes any memory. That can be a record before the
+     * start offset, which has to be decompressed to reach the later ones.
+     */
+    public LogCursor admitting(IntPredicate sizeBytes) {
+        admits = bytes -> {
+            boolean admitted = sizeBytes.test(bytes);
+            endOffset = admitted ? endOffset : nextOffset;
+            return admitted;
+        };
         return this;
     }
 
@@ -140,7 +155,7 @@ public final class LogCursor implements AutoCloseable {
         if (reader == null) {
             reader = RecordReader.open(window.loadRecords(batch, position));
         }
-        while (!onRecord && reader.next() && reader.offset() < endOffset) {
+        while (!onRecord && reader.next(admits) && reader.offset() < endOffset) {
             onRecord = reader.offset() >= nextOffset;
         }
         return onRecord;

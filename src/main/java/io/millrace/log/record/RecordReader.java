@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,8 @@ public final class RecordReader implements AutoCloseable {
      */
     public static final int MAX_RECORD_BYTES =
             (int) Math.min(128 << 20, Runtime.getRuntime().maxMemory() / 8);
+
+    static final IntPredicate ANY_SIZE = bytes -> true;
 
     private static final int WINDOW_BYTES = 2048;
 
@@ -113,6 +116,11 @@ public final class RecordReader implements AutoCloseable {
      * @throws CorruptRecordException if a record is malformed or the record count does not match the header
      */
     public boolean next() throws CorruptRecordException {
+        return next(ANY_SIZE);
+    }
+
+    /** Like {@link #next()}, but also ends if the size of the record is declined, before it is decompressed. */
+    boolean next(IntPredicate admits) throws CorruptRecordException {
         if (recordsRead >= recordCount) {
             requireNothingLeft();
             return false;
@@ -124,6 +132,9 @@ public final class RecordReader implements AutoCloseable {
             throw new CorruptRecordException(
                     "record " + recordsRead + " decompresses to " + length + " bytes, but the limit is "
                             + maxRecordBytes + " (max.decompressed.message.bytes, or 1/8 of the heap)");
+        }
+        if (!admits.test(length)) {
+            return false;
         }
         if (length < 0 || !require(length)) {
             throw new CorruptRecordException("record " + recordsRead + " is truncated or has invalid length " + length);

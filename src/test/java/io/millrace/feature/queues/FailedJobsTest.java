@@ -8,9 +8,11 @@ import io.millrace.testkit.HttpNode;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.HttpProbe.Answer;
 import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -188,6 +190,57 @@ class FailedJobsTest {
         }
         queues.forEach(queue ->
                 assertThat(awaitFailed(queue, 1).get(0).getString("error")).contains("too large"));
+    }
+
+    @Test
+    void theDecompressedSizeDecidesWhetherAFailedRecordIsListedWithItsContent() throws Exception {
+        http.createTopic("packed", 1);
+        try (var producer = Clients.producer(
+                node.bootstrap(), Map.of("max.request.size", 10_000_000, "compression.type", "gzip"))) {
+            for (int size : List.of(10, 9_000_000, 5_000_000)) {
+                producer.send(new ProducerRecord<>("packed", "x".repeat(size))).get();
+            }
+        }
+
+        Stream.of("a", "b", "c").parallel().forEach(name -> {
+            String queue = "/api/v1/topics/packed/queues/packed-" + name + "/";
+            fail(queue, "reject", 3, new JsonObject());
+            List<JsonObject> failed = new ArrayList<>(awaitFailed(queue, 3));
+            failed.sort(Comparator.comparing(job -> job.getLong("offset")));
+
+            assertThat(failed)
+                    .extracting(job -> job.getValue("value") == null
+                            ? -1
+                            : job.getString("value").length())
+                    .containsExactly(10, -1, 5_000_000);
+            assertThat(failed)
+                    .extracting(job -> job.getInteger("delivery_count"))
+                    .containsOnly(1);
+            assertThat(failed.get(1).getString("error")).contains("too large to list (9000000 bytes)");
+            assertThat(http.post(queue + "redrive", "{\"all\":true}").json().getMap())
+                    .containsEntry("redriven", 3)
+                    .containsEntry("complete", true);
+        });
+    }
+
+    @Test
+    void theJobsOfACompressedBatchKeepTheirHeaders() {
+        http.createTopic("headed", 1);
+        String queue = "/api/v1/topics/headed/queues/headed/";
+        try (var producer =
+                Clients.producer(node.bootstrap(), Map.of("linger.ms", 60_000, "compression.type", "gzip"))) {
+            for (int index = 0; index < 20; index++) {
+                ProducerRecord<String, String> record = new ProducerRecord<>("headed", "x".repeat(500));
+                record.headers().add("n", Integer.toString(index).getBytes(StandardCharsets.UTF_8));
+                producer.send(record);
+            }
+        }
+
+        fail(queue, "reject", 20, new JsonObject());
+
+        assertThat(awaitFailed(queue, 20))
+                .allSatisfy(job -> assertThat(job.getJsonObject("headers").getString("n"))
+                        .isEqualTo(job.getLong("offset").toString()));
     }
 
     @Test

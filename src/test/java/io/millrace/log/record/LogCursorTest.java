@@ -60,6 +60,23 @@ class LogCursorTest {
         assertThat(cursor.nextOffset()).isEqualTo(7);
     }
 
+    @Test
+    void endsBeforeARecordWhoseSizeIsDeclined() throws CorruptRecordException {
+        ByteBuffer batch = new RecordBatchBuilder(Compression.GZIP, Compression.DEFAULT_LEVEL)
+                .append(0, null, ByteBuffer.allocate(10))
+                .append(0, null, ByteBuffer.allocate(100_000))
+                .append(0, null, ByteBuffer.allocate(10))
+                .build();
+
+        for (long from = 0; from < 3; from++) {
+            try (LogCursor cursor = LogCursor.over(batch, from).admitting(bytes -> bytes < 100_000)) {
+                assertThat(cursor.next()).isEqualTo(from == 0);
+                assertThat(cursor.next()).isFalse();
+                assertThat(cursor.nextOffset()).isEqualTo(Math.max(1, from));
+            }
+        }
+    }
+
     /** A batch without a transaction comes between the transaction's records and its marker. */
     private void appendTransaction(Random random) {
         long producerId = random.nextInt(2);

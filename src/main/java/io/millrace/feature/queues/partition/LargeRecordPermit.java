@@ -17,7 +17,7 @@ public final class LargeRecordPermit {
     public static final OperationError TAKEN = new OperationError(
             Reason.THROTTLED,
             "The next record is larger than " + (LARGE_BYTES >> 20)
-                    + " MB, and this broker sends only one such record at a time" + " over HTTP. Retry shortly.");
+                    + " MB, and this broker handles only one such record at a time" + " over HTTP. Retry shortly.");
 
     private final AtomicReference<@Nullable Holder> holder = new AtomicReference<>();
 
@@ -29,6 +29,36 @@ public final class LargeRecordPermit {
                 ? new Holder(task, 1)
                 : before.task().equals(task) ? new Holder(task, before.holds() + 1) : before);
         return Objects.requireNonNull(now).task().equals(task);
+    }
+
+    /** Returns a claim that acquires the permit only for more than {@code largeBytes}. */
+    public Claim claim(Object task, int largeBytes) {
+        return new Claim(task, largeBytes);
+    }
+
+    /** Acquires the permit when it is first asked to admit a large size, and holds it until it is closed. Confined to its task. */
+    public final class Claim implements AutoCloseable {
+        private final Object task;
+        private final int largeBytes;
+        private boolean held;
+
+        private Claim(Object task, int largeBytes) {
+            this.task = task;
+            this.largeBytes = largeBytes;
+        }
+
+        public boolean admits(int bytes) {
+            held = held || (bytes > largeBytes && tryAcquire(task));
+            return held || bytes <= largeBytes;
+        }
+
+        @Override
+        public void close() {
+            if (held) {
+                held = false;
+                release();
+            }
+        }
     }
 
     public void release() {

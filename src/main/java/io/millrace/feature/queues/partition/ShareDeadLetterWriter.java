@@ -112,25 +112,10 @@ final class ShareDeadLetterWriter {
     }
 
     private Future<Outcome<Long>> readAndWrite(ArchivingRun run, ShareConfig config) {
-        return read(run).compose(found -> {
-            if (!(found instanceof Outcome.Done<FetchedPartition> done)
-                    || done.value().records().sizeBytes() <= LargeRecordPermit.LARGE_BYTES) {
-                return writeDeadLetters(run, config, found);
-            }
-            LargeRecordPermit permit = host.services().largeRecords();
-            if (permit.tryAcquire(this)) {
-                return Future.succeededFuture()
-                        .compose(held -> writeDeadLetters(run, config, found))
-                        .andThen(written -> permit.release());
-            }
-            done.value().records().close();
-            return host.services()
-                    .vertx()
-                    .timer(BACKOFF.initialMs())
-                    .compose(due -> closed
-                            ? Future.succeededFuture(new Outcome.Refused<>(LargeRecordPermit.TAKEN))
-                            : readAndWrite(run, config));
-        });
+        LargeRecordPermit.Claim permit = host.services().largeRecords().claim(this, LargeRecordPermit.LARGE_BYTES);
+        return read(run)
+                .compose(found -> writeDeadLetters(run, config, found, permit))
+                .andThen(written -> permit.close());
     }
 
     private Future<Outcome<FetchedPartition>> read(ArchivingRun run) {
@@ -145,7 +130,7 @@ final class ShareDeadLetterWriter {
 
     /** Writes the DLQ records and returns the last source offset that they cover. */
     private Future<Outcome<Long>> writeDeadLetters(
-            ArchivingRun run, ShareConfig config, Outcome<FetchedPartition> found) {
+            ArchivingRun run, ShareConfig config, Outcome<FetchedPartition> found, LargeRecordPermit.Claim permit) {
         if (found instanceof Outcome.Refused<FetchedPartition> refused) {
             return Future.succeededFuture(new Outcome.Refused<>(refused.error()));
         }
@@ -157,9 +142,16 @@ final class ShareDeadLetterWriter {
                         : "the high watermark of the new leader has not reached them yet";
                 return Future.succeededFuture(Outcome.refused(Reason.OFFSET_NOT_AVAILABLE, cause));
             }
-            ByteBuffer batches = RecordSlice.copyOf(records);
-            long last =
-                    Math.min(run.last(), LogCursor.over(batches, run.first()).skipToEnd() - 1);
+            if (!permit.admits(records.sizeBytes())) {
+                return Future.succeededFuture(new Outcome.Refused<>(LargeRecordPermit.TAKEN));
+            }
+            ByteBuffer read = RecordSlice.copyOf(records);
+            LogCursor cursor = LogCursor.over(read, run.first()).until(run.last() + 1);
+            long last = cursor.skipToEnd() - 1;
+            ByteBuffer batches = read.slice(read.position(), cursor.position());
+            if (!admitsAll(batches, permit)) {
+                return Future.succeededFuture(new Outcome.Refused<>(LargeRecordPermit.TAKEN));
+            }
             DeadLetterWriter writer = host.services().deadLetterWriter();
             // Other runs can include offsets that were gaps from the start.
             boolean allDelivered = share.isView() || (run.failure().rejected() && run.deliveries() > 0);
@@ -182,6 +174,20 @@ final class ShareDeadLetterWriter {
                     Reason.STORAGE_ERROR,
                     "Failed to read " + share.source() + " at offset " + run.first() + ": " + unreadable.getMessage()));
         }
+    }
+
+    /** A small batch can hold a large record, which only decompressing it reveals. That ends at the first large one. */
+    private static boolean admitsAll(ByteBuffer batches, LargeRecordPermit.Claim permit) throws CorruptRecordException {
+        int[] lastBytes = {0};
+        try (LogCursor cursor = LogCursor.over(batches, 0).admitting(bytes -> {
+            lastBytes[0] = bytes;
+            return bytes <= LargeRecordPermit.LARGE_BYTES;
+        })) {
+            while (cursor.next()) {
+                cursor.passRecord();
+            }
+        }
+        return permit.admits(lastBytes[0]);
     }
 
     private DeadLetterMetadata deadLetterMetadata(ArchivingRun run) {
@@ -210,6 +216,10 @@ final class ShareDeadLetterWriter {
             return;
         }
         OperationError operationError = through.error();
+        if (operationError.equals(LargeRecordPermit.TAKEN)) {
+            resumeAfter(BACKOFF.initialMs());
+            return;
+        }
         if (operationError.reason() == Reason.OFFSET_OUT_OF_RANGE) {
             share.syncLogStart().onComplete(done -> resumeAfter(pauseMs));
             return;

@@ -2,10 +2,14 @@ package io.millrace.feature.queues.http.dlq;
 
 import io.millrace.common.Clock;
 import io.millrace.feature.queues.dlq.DeadLetterHeaders;
+import io.millrace.feature.queues.http.dlq.ReadPermits.Turn;
+import io.millrace.feature.queues.partition.LargeRecordPermit;
+import io.millrace.http.AsyncLoop;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
+import io.millrace.http.cluster.InMemoryFetchResult;
 import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
 import io.millrace.http.cluster.SequentialReads;
@@ -26,13 +30,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 
 /**
  * Reads DLQ records from the partition leaders in small chunks, and decompresses them on the worker that all searches
@@ -41,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 final class DeadLetterReader {
 
     /** The size of one read, unless a single record is larger. Decompressed records can take much more memory. */
-    private static final int CHUNK_BYTES = 1 << 20;
+    private static final int CHUNK_BYTES = ReadPermits.FREE_BYTES;
 
     private static final int MAX_GAPS = 10_000;
     private static final long MAX_PAUSE_MS = 20;
@@ -52,6 +58,7 @@ final class DeadLetterReader {
     private final Vertx vertx;
     private final Clock clock;
     private final WorkerExecutor workers;
+    private final ReadPermits permits;
 
     DeadLetterReader(
             RoutedReads reads,
@@ -59,7 +66,9 @@ final class DeadLetterReader {
             PayloadCodec codec,
             Vertx vertx,
             Clock clock,
-            WorkerExecutor workers) {
+            WorkerExecutor workers,
+            LargeRecordPermit largeRecords) {
+        this.permits = new ReadPermits(vertx, clock, largeRecords);
         this.reads = new SequentialReads(reads, offsets);
         this.offsets = offsets;
         this.codec = codec;
@@ -91,15 +100,62 @@ final class DeadLetterReader {
         return new PartitionRef(topic.id(), topic.name(), partition, -1);
     }
 
-    /** Scans a source partition, including its uncommitted records. */
-    Future<Long> scan(TopicRegistration topic, int partition, long from, Span span, SequentialReads.Step step) {
-        return reads.scan(ref(topic, partition), from, span.end(), FetchIsolation.HIGH_WATERMARK, step);
+    /** Handles one read of a {@link #scan}. */
+    @FunctionalInterface
+    interface Step {
+        /**
+         * Runs on the worker, and again for the same records if a large one had to wait.
+         *
+         * @return the rest of the step, which runs once and gives the offset to read next
+         */
+        Supplier<Future<Long>> decode(FetchedRecordExtractor records, ByteBuffer batches);
+    }
+
+    /** Like {@link SequentialReads#scan}, for a source partition, including its uncommitted records. */
+    Future<Long> scan(TopicRegistration topic, int partition, long from, Span span, Step step) {
+        long[] next = {from};
+        return AsyncLoop.whileTrue(() -> next[0] >= span.end()
+                        ? Future.succeededFuture(false)
+                        : permits.lookUp(turn -> step(ref(topic, partition), next[0], span, step, turn))
+                                .map(following -> {
+                                    boolean advanced = following > next[0];
+                                    next[0] = following;
+                                    return advanced;
+                                }))
+                .map(done -> next[0]);
+    }
+
+    private Future<Optional<Long>> step(PartitionRef partition, long from, Span span, Step step, Turn turn) {
+        return fetch(partition, from, span, FetchIsolation.HIGH_WATERMARK, turn, found -> {
+                    FetchedRecordExtractor records =
+                            new FetchedRecordExtractor(partition.topic(), partition.partition(), from, found);
+                    Supplier<Future<Long>> rest = step.decode(records.admitting(turn::admits), found.batches());
+                    return Optional.of(rest).filter(decoded -> !turn.isDenied());
+                })
+                .compose(rest -> rest.isPresent()
+                        ? rest.get().get().map(Optional::of)
+                        : Future.succeededFuture(Optional.empty()));
+    }
+
+    /** Reads some batches and decodes them on the worker. The result is empty if their size is denied. */
+    private <T> Future<Optional<T>> fetch(
+            PartitionRef partition,
+            long from,
+            Span span,
+            FetchIsolation isolation,
+            Turn turn,
+            Function<InMemoryFetchResult, Optional<T>> decode) {
+        return reads.readBelow(partition, from, span.end(), SequentialReads.SCAN_BYTES, isolation)
+                .map(Problems::valueOf)
+                .compose(found -> turn.admits(found.batches().remaining())
+                        ? runThrottled(() -> decode.apply(found))
+                        : Future.succeededFuture(Optional.empty()));
     }
 
     /**
      * Reads the records at some offsets within {@code span}, and returns the offsets that have one.
      *
-     * @param onFound receives each read that has any of them
+     * @param onFound receives each read that has any of them, and may decompress it
      */
     Future<Set<Long>> find(
             TopicRegistration topic,
@@ -109,13 +165,13 @@ final class DeadLetterReader {
             BiFunction<ByteBuffer, Set<Long>, Future<?>> onFound) {
         Set<Long> all = new HashSet<>();
         LongUnaryOperator nextWanted = from -> Objects.requireNonNullElse(wanted.ceiling(from), span.end());
-        SequentialReads.Step step = (from, found) -> {
-            FetchedRecordExtractor records = new FetchedRecordExtractor(topic.name(), partition, from, found);
-            return runThrottled(() -> offsetsIn(records, wanted)).compose(here -> {
+        Step step = (records, batches) -> {
+            Set<Long> here = offsetsIn(records, wanted);
+            return () -> {
                 all.addAll(here);
-                Future<?> handled = here.isEmpty() ? Future.succeededFuture() : onFound.apply(found.batches(), here);
+                Future<?> handled = here.isEmpty() ? Future.succeededFuture() : onFound.apply(batches, here);
                 return handled.map(nextWanted.applyAsLong(records.nextOffset()));
-            });
+            };
         };
         return scan(topic, partition, nextWanted.applyAsLong(span.first()), span, step)
                 .map(reached -> {
@@ -157,45 +213,54 @@ final class DeadLetterReader {
         return codec.visibleTo(callerPermissions).displayDecoder();
     }
 
-    /** Reads the next chunk from an offset, skipping records that are not DLQ records. */
-    Future<Chunk> read(TopicRegistration topic, int partition, long from, Span span) {
-        return reads.readBelow(
+    /**
+     * Reads the next chunk from an offset, skipping records that are not DLQ records.
+     *
+     * @param use must not keep the records or read another chunk, because a large record is only accounted for until it completes
+     */
+    <T> Future<T> read(TopicRegistration topic, int partition, long from, Span span, Function<Chunk, Future<T>> use) {
+        return permits.scan(turn -> fetch(
                         ref(topic, partition),
                         from,
-                        span.end(),
-                        SequentialReads.SCAN_BYTES,
-                        FetchIsolation.LAST_STABLE_OFFSET)
-                .map(Problems::valueOf)
-                .compose(found -> runThrottled(() -> {
-                    List<DeadLetterRecord> letters = new ArrayList<>();
-                    long[] bytes = {0};
-                    List<Long> gaps = new ArrayList<>();
-                    long[] expected = {from};
-                    FetchedRecordExtractor unpacking = new FetchedRecordExtractor(topic.name(), partition, from, found);
-                    unpacking.forEach(record -> {
-                        if (bytes[0] >= CHUNK_BYTES) {
-                            return false;
-                        }
-                        addGap(gaps, expected[0], record.offset());
-                        expected[0] = record.offset() + 1;
-                        bytes[0] += sizeBytes(record.key()) + sizeBytes(record.value());
-                        DeadLetterHeaders.read(record.headers())
-                                .ifPresent(says -> letters.add(new DeadLetterRecord(record, says)));
-                        return true;
-                    });
-                    addGap(gaps, expected[0], unpacking.nextOffset());
-                    return new Chunk(letters, gaps, unpacking.nextOffset());
+                        span,
+                        FetchIsolation.LAST_STABLE_OFFSET,
+                        turn,
+                        found -> decode(new FetchedRecordExtractor(topic.name(), partition, from, found), from, turn))
+                .compose(chunk -> {
+                    if (chunk.isEmpty()) {
+                        return Future.succeededFuture(Optional.empty());
+                    }
+                    if (chunk.get().deadLetters().stream()
+                            .allMatch(letter -> letter.record().sizeBytes() <= CHUNK_BYTES)) {
+                        turn.release();
+                    }
+                    return use.apply(chunk.get()).map(Optional::of);
                 }));
+    }
+
+    /** A large record is a chunk of its own. The result is empty if the first record is denied. */
+    private static Optional<Chunk> decode(FetchedRecordExtractor records, long from, Turn turn) {
+        List<DeadLetterRecord> letters = new ArrayList<>();
+        long[] bytes = {0};
+        List<Long> gaps = new ArrayList<>();
+        long[] expected = {from};
+        records.admitting(size -> expected[0] == from ? turn.admits(size) : bytes[0] + size <= CHUNK_BYTES)
+                .forEach(record -> {
+                    addGap(gaps, expected[0], record.offset());
+                    expected[0] = record.offset() + 1;
+                    bytes[0] += record.sizeBytes();
+                    DeadLetterHeaders.read(record.headers())
+                            .ifPresent(headers -> letters.add(new DeadLetterRecord(record, headers)));
+                    return true;
+                });
+        addGap(gaps, expected[0], records.nextOffset());
+        return turn.isDenied() ? Optional.empty() : Optional.of(new Chunk(letters, gaps, records.nextOffset()));
     }
 
     private static void addGap(List<Long> gaps, long from, long toExclusive) {
         for (long offset = from; offset < toExclusive && gaps.size() < MAX_GAPS; offset++) {
             gaps.add(offset);
         }
-    }
-
-    private static int sizeBytes(@Nullable ByteBuffer part) {
-        return part == null ? 0 : part.remaining();
     }
 
     /**

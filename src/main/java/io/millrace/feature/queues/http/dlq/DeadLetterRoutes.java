@@ -57,7 +57,13 @@ public final class DeadLetterRoutes {
     public DeadLetterRoutes(Dependencies ports) {
         DeadLetterTopicLookup topics = new DeadLetterTopicLookup(ports.cluster(), ports.topics(), ports.nodes());
         DeadLetterReader reads = new DeadLetterReader(
-                ports.reads(), ports.offsets(), ports.codec(), ports.vertx(), ports.clock(), ports.workers());
+                ports.reads(),
+                ports.offsets(),
+                ports.codec(),
+                ports.vertx(),
+                ports.clock(),
+                ports.workers(),
+                ports.shares().largeRecords());
         DeadLetterScanRequests deadLetterScanRequests =
                 new DeadLetterScanRequests(ports.memory(), ports.clock()::monotonicMs);
         DeadLetterLedger ledger = new DeadLetterLedger(

@@ -152,9 +152,12 @@ final class DeadLetterScan {
 
     private Future<Boolean> part(Bounds known, Function<Page, Future<Boolean>> take) {
         long from = offset;
-        return reads.read(topic, partition, from, known.span())
-                .compose(chunk -> findMatches(chunk, known.resolved()))
-                .compose(matches -> {
+        return reads.read(
+                topic,
+                partition,
+                from,
+                known.span(),
+                chunk -> findMatches(chunk, known.resolved()).compose(matches -> {
                     left -= matches.deadLetters().size();
                     offset = matches.next() > from
                             ? matches.next()
@@ -167,7 +170,7 @@ final class DeadLetterScan {
                                     known.resolved(),
                                     matches.deadLetters(),
                                     matches.gaps()));
-                });
+                }));
     }
 
     /** Payloads are decoded only if there is a filter. */

@@ -137,11 +137,15 @@ final class DeadLetterViews {
         if (offsets == 0 || !topics.isOfScheduleTopic(topic.name())) {
             return Future.succeededFuture(offsets);
         }
-        return reading.next(() -> reads.read(topic, partition, Math.max(span.first(), resolved.startOffset()), span)
-                .map(chunk -> offsets
+        return reading.next(() -> reads.read(
+                topic,
+                partition,
+                Math.max(span.first(), resolved.startOffset()),
+                span,
+                chunk -> Future.succeededFuture(offsets
                         - chunk.gaps().stream()
                                 .filter(gap -> gap < span.end() && resolved.isOpen(gap))
-                                .count()));
+                                .count())));
     }
 
     /** Runs the reads of a request one at a time, which bounds their memory. Thread-safe. */

@@ -14,11 +14,13 @@ import io.millrace.feature.queues.http.model.DlqSelection;
 import io.millrace.feature.queues.http.model.RedriveResult;
 import io.millrace.feature.queues.http.queue.QueueResource;
 import io.millrace.http.ApiRequest;
+import io.millrace.http.AsyncLoop;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.app.AppRecordWriter;
 import io.millrace.http.cluster.VisibleTopics;
+import io.millrace.http.records.OutgoingRecord;
 import io.millrace.http.spec.Param;
 import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
@@ -29,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -42,6 +45,11 @@ final class FailedJobResource {
     static final int MAX_JOBS = 500;
     private static final int DEFAULT_LIMIT = 50;
     private static final int MAX_PAGE_BYTES = 1 << 20;
+    private static final int MAX_CONTENT_BYTES = 8 << 20;
+
+    /** Escaping can make the JSON of a record six times as large. */
+    private static final long MAX_CONTENT_HEAP = Runtime.getRuntime().maxMemory() / 4;
+
     private static final int MAX_FAILURES = 100;
     private static final Pattern ID = Pattern.compile("(\\d{1,9}):(\\d{1,18})");
 
@@ -114,28 +122,35 @@ final class FailedJobResource {
         }
         DeadLetterScan scan = scan(request, dlq.get(), new DeadLetterSelection(Map.of(), "", true, limit), caller)
                 .from(from.partition(), from.offset());
-        List<DeadLetterRecord> found = new ArrayList<>();
-        return scan.run(page -> {
-                    found.addAll(page.deadLetters());
-                    return Future.succeededFuture(found.stream()
-                                    .mapToLong(job -> job.record().sizeBytes())
-                                    .sum()
-                            < MAX_PAGE_BYTES);
-                })
-                .compose(complete -> writer.fetchSchemas(
-                                found.stream().map(DeadLetterRecord::original).toList())
-                        .compose(fetched -> reads.runThrottled(() -> new FailedJobs(
-                                found.stream().map(job -> convert(job, writer)).toList(),
-                                complete ? null : scan.partition() + ":" + scan.offset()))));
+        List<FailedJob> found = new ArrayList<>();
+        long[] bytes = {0};
+        return scan.run(page -> writer.fetchSchemas(page.deadLetters().stream()
+                                .map(DeadLetterRecord::original)
+                                .toList())
+                        .compose(fetched -> reads.runThrottled(() -> {
+                            for (DeadLetterRecord job : page.deadLetters()) {
+                                found.add(convert(job, writer));
+                                bytes[0] += job.record().sizeBytes();
+                            }
+                            return bytes[0] < MAX_PAGE_BYTES;
+                        })))
+                .map(complete -> new FailedJobs(found, complete ? null : scan.partition() + ":" + scan.offset()));
     }
 
     private static FailedJob convert(DeadLetterRecord job, AppRecordWriter writer) {
         DeadLetterHeaders.Parsed headers = job.parsedHeaders();
+        OutgoingRecord record = job.original();
+        String error = headers.error();
+        if (record.sizeBytes() > MAX_CONTENT_BYTES || AppRecordWriter.heapToWrite(record) > MAX_CONTENT_HEAP) {
+            error = ("The record is too large to list (" + record.sizeBytes() + " bytes). " + error).strip();
+            record = new OutgoingRecord(
+                    record.topic(), record.partition(), record.offset(), record.timestampMs(), null, null, List.of());
+        }
         return new FailedJob(
-                writer.convert(job.original()),
+                writer.convert(record),
                 job.partition() + ":" + job.offset(),
                 headers.reason(),
-                headers.error(),
+                error,
                 headers.deliveries(),
                 job.timestampMs());
     }
@@ -163,10 +178,7 @@ final class FailedJobResource {
         List<RedriveResult> results = new ArrayList<>();
         Future<Boolean> scanned = dlq.isEmpty()
                 ? Future.succeededFuture(true)
-                : scan(request, dlq.get(), selection, caller).run(page -> {
-                    List<DlqOffset> offsets = page.deadLetters().stream()
-                            .map(job -> new DlqOffset(job.partition(), job.offset()))
-                            .toList();
+                : forEachPage(scan(request, dlq.get(), selection, caller), offsets -> {
                     offsets.forEach(unknown::remove);
                     return redrives.redriveOnOwner(dlq.get(), offsets).map(results::add);
                 });
@@ -184,6 +196,26 @@ final class FailedJobResource {
                         .limit(MAX_FAILURES)
                         .toList(),
                 complete && unwritten.isEmpty()));
+    }
+
+    /** Pauses the scan during each action, which reads the records again. Returns whether the scan has reached the end. */
+    private static Future<Boolean> forEachPage(DeadLetterScan scan, Function<List<DlqOffset>, Future<?>> action) {
+        boolean[] complete = {false};
+        return AsyncLoop.whileTrue(() -> {
+                    List<DlqOffset> offsets = new ArrayList<>();
+                    return scan.run(page -> {
+                                page.deadLetters()
+                                        .forEach(job -> offsets.add(new DlqOffset(job.partition(), job.offset())));
+                                return Future.succeededFuture(false);
+                            })
+                            .compose(atEnd -> {
+                                complete[0] = atEnd;
+                                return offsets.isEmpty()
+                                        ? Future.succeededFuture(false)
+                                        : action.apply(offsets).map(true);
+                            });
+                })
+                .map(done -> complete[0]);
     }
 
     /** See {@link PendingDeadLetters#await}. */

@@ -29,7 +29,6 @@ import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.SequentialReads;
-import io.millrace.http.records.FetchedRecordExtractor;
 import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import java.util.List;
@@ -265,10 +264,8 @@ final class GroupDeadLetterResource {
 
     private Future<Long> offsetAfter(WriteRequest target, long first) {
         long[] next = {first};
-        return reads.scan(target.topic(), target.partition(), first, target.span(), (from, read) -> {
+        return reads.scan(target.topic(), target.partition(), first, target.span(), (extractor, batches) -> {
                     boolean[] stopped = {false};
-                    FetchedRecordExtractor extractor =
-                            new FetchedRecordExtractor(target.topic().name(), target.partition(), from, read);
                     extractor.forEach(record -> {
                         stopped[0] = !target.offsets().contains(record.offset());
                         next[0] = stopped[0] ? next[0] : record.offset() + 1;
@@ -276,7 +273,7 @@ final class GroupDeadLetterResource {
                     });
                     boolean over = stopped[0] || next[0] > target.offsets().last();
                     next[0] = over ? next[0] : extractor.nextOffset();
-                    return Future.succeededFuture(over ? SequentialReads.Step.STOP : next[0]);
+                    return () -> Future.succeededFuture(over ? SequentialReads.Step.STOP : next[0]);
                 })
                 .map(over -> next[0]);
     }

@@ -43,6 +43,7 @@ final class RedriveTasks {
             ProblemCode.NODE_NOT_AVAILABLE,
             ProblemCode.NOT_READY,
             ProblemCode.RETRIABLE,
+            ProblemCode.THROTTLED,
             ProblemCode.TIMED_OUT);
 
     private final Vertx vertx;

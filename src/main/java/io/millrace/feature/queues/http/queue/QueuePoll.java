@@ -187,9 +187,20 @@ final class QueuePoll {
     /** Returns the acknowledgements of the offsets that the client does not get. */
     private List<Acknowledgement> take(QueueId queue, RoutedShares.AcquiredPartition partition) {
         List<Acknowledgement> unsent = new ArrayList<>();
-        Set<Long> gaps = partition.forEachRecord(
-                queue.topic(),
-                (record, deliveries) -> jobs.add(queue, record, deliveries).ifPresent(unsent::add));
+        boolean[] admitted = {true};
+        Set<Long> rest;
+        try {
+            rest = partition.forEachRecord(
+                    queue.topic(),
+                    bytes -> admitted[0] = jobs.admits(bytes),
+                    (record, deliveries) -> jobs.add(queue, record, deliveries).ifPresent(unsent::add));
+        } finally {
+            jobs.releaseUnusedPermit();
+        }
+        Set<Long> gaps = admitted[0] ? rest : Set.of();
+        if (!admitted[0]) {
+            rest.stream().sorted().forEach(offset -> unsent.add(Acknowledgement.unsent(offset, offset)));
+        }
         skippedGaps |= unsent.stream().anyMatch(returned -> returned.type() == AcknowledgeType.REJECT);
         if (!unsent.isEmpty()) {
             error = Optional.of(LargeRecordPermit.TAKEN); // Reported only if the request gets no record.

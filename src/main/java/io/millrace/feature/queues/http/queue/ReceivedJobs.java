@@ -27,19 +27,18 @@ final class ReceivedJobs implements AutoCloseable {
     private static final long OVERSIZED_DELAY_MS = 30_000;
 
     private final HttpMemory memory;
-    private final LargeRecordPermit permit;
+    private final LargeRecordPermit.Claim permit;
     private final Receipt.Owner owner;
     private final BooleanSupplier hasDlq;
     private final List<Job> jobs = new ArrayList<>();
     private long bytes;
-    private boolean holdsPermit;
     private Optional<OperationError> oversized = Optional.empty();
 
     private record Job(OutgoingRecord record, int deliveries, String receipt) {}
 
     ReceivedJobs(HttpMemory memory, LargeRecordPermit permit, Receipt.Owner owner, BooleanSupplier hasDlq) {
         this.memory = memory;
-        this.permit = permit;
+        this.permit = permit.claim(owner.id(), LargeRecordPermit.LARGE_BYTES);
         this.owner = owner;
         this.hasDlq = hasDlq;
     }
@@ -63,6 +62,20 @@ final class ReceivedJobs implements AutoCloseable {
         memory.release(HttpMemory.SMALL_BYTES);
     }
 
+    /** Returns whether a record of this size may be decompressed now. */
+    boolean admits(int recordBytes) {
+        return bytes < MAX_BYTES
+                && (recordBytes <= LargeRecordPermit.LARGE_BYTES
+                        || (memory.isMostlyFree() && permit.admits(recordBytes)));
+    }
+
+    /** A large record that was only passed or refused must not hold up other requests while this one waits. */
+    void releaseUnusedPermit() {
+        if (bytes <= LargeRecordPermit.LARGE_BYTES) {
+            permit.close();
+        }
+    }
+
     /** Adds a record, or returns the acknowledgement that gives it back. */
     Optional<Acknowledgement> add(QueueId queue, OutgoingRecord record, int deliveries) {
         long offset = record.offset();
@@ -71,7 +84,7 @@ final class ReceivedJobs implements AutoCloseable {
         if (large && AppRecordWriter.heapToWrite(record) > MAX_RECORD_HEAP) {
             return Optional.of(refuse(record));
         }
-        if (bytes >= MAX_BYTES || (large && !acquirePermit())) {
+        if (!admits(Math.toIntExact(recordBytes))) {
             return Optional.of(Acknowledgement.unsent(offset, offset));
         }
         bytes += recordBytes;
@@ -79,11 +92,6 @@ final class ReceivedJobs implements AutoCloseable {
         Receipt receipt = new Receipt(owner, new PartitionId(queue.topicId(), record.partition()), offset);
         jobs.add(new Job(record, deliveries, receipt.encode(queue)));
         return Optional.empty();
-    }
-
-    private boolean acquirePermit() {
-        holdsPermit = memory.isMostlyFree() && permit.tryAcquire(owner.id());
-        return holdsPermit;
     }
 
     private Acknowledgement refuse(OutgoingRecord record) {
@@ -112,8 +120,6 @@ final class ReceivedJobs implements AutoCloseable {
     @Override
     public void close() {
         memory.release(bytes);
-        if (holdsPermit) {
-            permit.release();
-        }
+        permit.close();
     }
 }

@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.function.ObjIntConsumer;
 
 /**
@@ -82,6 +83,11 @@ public final class RoutedShares {
          * @return the acquired offsets without a record, which compaction and transaction markers leave
          */
         public Set<Long> forEachRecord(String topic, ObjIntConsumer<OutgoingRecord> action) {
+            return forEachRecord(topic, bytes -> true, action);
+        }
+
+        /** Ends at a record whose decompressed size is declined. The result then also has all offsets from there on. */
+        public Set<Long> forEachRecord(String topic, IntPredicate admits, ObjIntConsumer<OutgoingRecord> action) {
             Map<Long, Integer> expected = new HashMap<>();
             for (AcquiredRun run : acquired) {
                 for (long offset = run.first(); offset <= run.last(); offset++) {
@@ -91,6 +97,7 @@ public final class RoutedShares {
             InMemoryFetchResult read = new InMemoryFetchResult(-1, -1, -1, List.of(), batches);
             new FetchedRecordExtractor(
                             topic, partitionId.partition(), acquired.get(0).first(), read)
+                    .admitting(admits)
                     .forEach(record -> {
                         Integer deliveries = expected.remove(record.offset());
                         if (deliveries != null) {
