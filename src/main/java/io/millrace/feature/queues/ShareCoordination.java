@@ -163,6 +163,7 @@ final class ShareCoordination {
                                 .map(started)));
         blockingRecords = records;
         leaderCounts = counts;
+        new DeadLetterResumer(vertx, hosting.directory(), counts).start();
         return shares;
     }
 }

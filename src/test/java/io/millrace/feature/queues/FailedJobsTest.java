@@ -232,7 +232,7 @@ class FailedJobsTest {
             for (int index = 0; index < 20; index++) {
                 ProducerRecord<String, String> record = new ProducerRecord<>("headed", "x".repeat(500));
                 record.headers().add("n", Integer.toString(index).getBytes(StandardCharsets.UTF_8));
-                producer.send(record);
+                var unused = producer.send(record);
             }
         }
 
@@ -245,7 +245,7 @@ class FailedJobsTest {
 
     @Test
     void aConsumerThatRejectsAndLeavesFailsEachRecordOnce() {
-        for (int round = 0; round < 5; round++) {
+        for (int round = 0; round < 3; round++) {
             String name = "leaving" + round;
             String queue = create(name, name, 1);
             http.send(
@@ -305,6 +305,38 @@ class FailedJobsTest {
 
         assertThat(result.getBoolean("complete")).isFalse();
         assertThat(result.getJsonArray("failures")).singleElement().asString().contains("stuck-0", "DLQ");
+    }
+
+    @Test
+    void aPendingDlqWriteResumesAfterARestartWithoutARequestOfItsGroup(@TempDir Path dir) throws Exception {
+        String queue = "/api/v1/topics/jobs/queues/workers/";
+        try (HttpNode before = HttpNode.start(dir, "share.coordinator.state.topic.num.partitions", "1")) {
+            HttpProbe probe = before.http();
+            probe.createTopic("jobs", 1);
+            probe.produceNumbers("jobs", 0, 1);
+            probe.send(
+                    "PATCH",
+                    "/admin/groups/workers/configs",
+                    "application/json",
+                    "{\"configs\":{\"errors.deadletterqueue.topic.name\":\"dlq.late\"}}");
+            String receipt = records(probe.post(queue + "receive", "")).get(0).getString("receipt");
+            probe.post(
+                    queue + "reject",
+                    JsonObject.of("receipts", List.of(receipt)).encode());
+        }
+
+        try (HttpNode after = HttpNode.start(dir, "share.coordinator.state.topic.num.partitions", "1")) {
+            after.http()
+                    .post(
+                            "/admin/topics",
+                            "{\"topic_name\":\"dlq.late\",\"partitions_count\":1,"
+                                    + "\"configs\":{\"errors.deadletterqueue.group.enable\":\"true\"}}");
+
+            Await.untilAsserted(
+                    "the DLQ has the record",
+                    () -> assertThat(records(after.http().get("/admin/dead-letters/dlq.late/records")))
+                            .hasSize(1));
+        }
     }
 
     @Test

@@ -64,6 +64,11 @@ public final class ShareCoordinator implements Coordinator<ShareEvent> {
             ReplyToken<Checkpoint.Reply> to = (ReplyToken<Checkpoint.Reply>) replyTo;
             return write(checkpoint, to, nowMs);
         }
+        if (command instanceof ListArchiving) {
+            @SuppressWarnings("unchecked") // A ListArchiving always has this reply type.
+            ReplyToken<List<ShareKey>> to = (ReplyToken<List<ShareKey>>) replyTo;
+            return listArchiving(to, nowMs);
+        }
         Invariants.check(command instanceof ShareCommand, "not a share group command: %s", command);
         @SuppressWarnings("unchecked") // Every ShareCommand has this reply type.
         ReplyToken<ShareState> to = (ReplyToken<ShareState>) replyTo;
@@ -80,6 +85,17 @@ public final class ShareCoordinator implements Coordinator<ShareEvent> {
         } else if (command instanceof ShareCommand.Delete delete) {
             delete(delete, to, decisionBuilder);
         }
+        return decisionBuilder.build();
+    }
+
+    private Decision<ShareEvent> listArchiving(ReplyToken<List<ShareKey>> to, long nowMs) {
+        DecisionBuilder<ShareEvent> decisionBuilder = new DecisionBuilder<>(nowMs, this::apply);
+        decisionBuilder.respond(
+                to,
+                shares.entrySet().stream()
+                        .filter(share -> share.getValue().hasArchiving())
+                        .map(Map.Entry::getKey)
+                        .toList());
         return decisionBuilder.build();
     }
 

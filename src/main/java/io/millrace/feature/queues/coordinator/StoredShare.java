@@ -101,6 +101,15 @@ final class StoredShare {
         }
     }
 
+    boolean hasArchiving() {
+        for (Run<PersistedState> run : runs.inOrder()) {
+            if (run.value().state() == RecordState.ARCHIVING) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     int runCount() {
         return runs.size();
     }
