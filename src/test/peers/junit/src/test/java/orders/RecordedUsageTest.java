@@ -55,7 +55,7 @@ class RecordedUsageTest {
 
         plan.getRoots().stream()
                 .flatMap(root -> plan.getDescendants(root).stream())
-                .filter(TestIdentifier::isTest)
+                .filter(test -> test.getSource().orElse(null) instanceof MethodSource) // A repeated test is a container.
                 .forEach(test -> recorded.remove(name(test)));
         assertEquals(Set.of(), recorded);
     }
