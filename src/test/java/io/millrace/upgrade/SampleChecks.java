@@ -145,8 +145,8 @@ final class SampleChecks {
         producer.send(new ProducerRecord<>("payments", "new", "new")).get();
         producer.commitTransaction();
 
-        if (idsWereSkipped) { // A mirror link moves to another range of producer IDs, as does a copy of a directory of
-                              // 0.4.
+        // A mirror link moves to another range of producer IDs, as does a copy of a directory of 0.4.
+        if (idsWereSkipped) {
             assertThat(payer(session).producerId())
                     .isGreaterThan(Math.max(before.producerId(), MirrorLink.PRODUCER_ID_RANGE_SIZE));
         } else {

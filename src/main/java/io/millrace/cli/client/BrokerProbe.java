@@ -109,8 +109,8 @@ final class BrokerProbe implements AutoCloseable {
             if (Thread.interrupted()) {
                 throw new InterruptException("Interrupted while waiting for a broker");
             }
-            polls++; // Counting polls leaves out the time that this process spends loading classes or waiting for a
-                     // CPU.
+            // Counting polls leaves out the time that this process spends loading classes or waiting for a CPU.
+            polls++;
             if (!received.isEmpty()) {
                 maxPolls = Math.min(maxPolls, polls + Math.max(graceMs, elapsedMs) / POLL_MS);
             } else if (polls * POLL_MS >= OutageWarnings.SILENCE_MS && elapsedMs >= OutageWarnings.SILENCE_MS) {
