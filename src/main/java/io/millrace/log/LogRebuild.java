@@ -15,6 +15,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Rebuilds a log's in-memory state (the active segment's index entries, timestamps, producer state) from its records.
@@ -23,6 +25,8 @@ import java.util.Optional;
  * <p>Confined to the loading worker or the partition's owner.
  */
 public final class LogRebuild {
+    private static final Logger LOG = LoggerFactory.getLogger(LogRebuild.class);
+
     private LogRebuild() {}
 
     /**
@@ -61,7 +65,7 @@ public final class LogRebuild {
             if (batch.lastOffset() < segment.baseOffset()) {
                 throw misplaced(records.path(), batch.lastOffset());
             }
-            if (hasTime && batch.lastOffset() <= lastTime.offset() && batch.maxTimestampMs() > lastTime.timestampMs()) {
+            if (hasTime && contradicts(batch, lastTime)) {
                 return reindex(segment, window);
             }
             segment.indexBatch(batch, cursor.position());
@@ -78,8 +82,18 @@ public final class LogRebuild {
                         + ", which belongs to another segment. The file was renamed, replaced or corrupted. Compare the segments' names with the output of 'millrace dump-log'.");
     }
 
+    /** An entry has the largest timestamp up to its offset, and names a batch that has this timestamp. */
+    private static boolean contradicts(RecordBatch batch, TimeIndex.Entry entry) {
+        return batch.lastOffset() == entry.offset()
+                ? batch.maxTimestampMs() != entry.timestampMs()
+                : batch.lastOffset() < entry.offset() && batch.maxTimestampMs() > entry.timestampMs();
+    }
+
     /** Rebuilds indexes that contradict the batches, and therefore belong to other records. */
     private static long reindex(LogSegment segment, ByteBuffer window) throws IOException {
+        LOG.warn(
+                "Rebuilding the indexes of {}, which describe other records. If the segment file was replaced or truncated, restore it from a backup",
+                segment.records().path());
         segment.indexes().clear();
         return rescan(segment, window);
     }

@@ -21,7 +21,6 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,12 +39,7 @@ final class LogRecovery {
     private final Path directory;
     private final LogEnvironment environment;
     private final LeaderEpochCache epochs;
-    /**
-     * Whether the leader epoch checkpoint is usable. If it is lost or foreign, epochs are taken from the batches
-     * without validation.
-     */
-    private final boolean epochsKnown;
-
+    private final BatchCheck batches;
     private final long recoveryPoint;
     private final Gaps gaps;
     private final ByteBuffer window;
@@ -70,7 +64,7 @@ final class LogRecovery {
         this.directory = directory;
         this.environment = environment;
         this.epochs = epochs;
-        this.epochsKnown = epochs.latestEpoch().isPresent();
+        this.batches = new BatchCheck(recoveryPoint, gaps, Optional.of(epochs));
         this.recoveryPoint = recoveryPoint;
         this.gaps = gaps;
         this.window = window;
@@ -97,9 +91,7 @@ final class LogRecovery {
             if (scan.corruption() == null
                     && !last
                     && scan.nextOffset() > segments.get(i + 1).baseOffset()) {
-                throw new IOException(
-                        "Segment " + segment.records().path() + " overlaps the next segment, up to offset "
-                                + scan.nextOffset() + "; restore the replica or delete the partition");
+                throw overlap(segment.records().path(), scan.nextOffset());
             }
             if (scan.corruption() != null || last) {
                 fsync(segment, scan);
@@ -113,6 +105,11 @@ final class LogRecovery {
             fsync(segment, scan);
             segment.indexes().fsync(environment.opener());
         }
+    }
+
+    static IOException overlap(Path segment, long endOffset) {
+        return new IOException("Segment " + segment + " overlaps the next segment, up to offset " + endOffset
+                + "; restore the replica or delete the partition");
     }
 
     /** Data after the recovery point may be only in the page cache. Data before it needs no second fsync. */
@@ -151,7 +148,7 @@ final class LogRecovery {
         long nextOffset = segment.baseOffset();
         String damage = null;
         while (damage == null && cursor.next()) {
-            damage = check(cursor, nextOffset);
+            damage = batches.check(cursor, nextOffset);
             if (damage == null) {
                 segment.indexBatch(cursor.batch(), cursor.position());
                 recordEpoch(cursor.batch());
@@ -250,31 +247,6 @@ final class LogRecovery {
                 && cursor.batch().baseOffset() > segment.baseOffset()
                 && cursor.batch().lastOffset() == segment.indexes().lastIndexedOffset()
                 && cursor.crcIsValid();
-    }
-
-    private @Nullable String check(BatchCursor cursor, long nextOffset) throws IOException {
-        RecordBatch batch = cursor.batch();
-        if (batch.lastOffsetDelta() < 0) {
-            return "the last offset of the batch is below its base offset";
-        }
-        boolean wasDurable = batch.lastOffset() < recoveryPoint;
-        if (batch.baseOffset() < nextOffset || (gaps == Gaps.NONE && !wasDurable && batch.baseOffset() > nextOffset)) {
-            return "found offset " + batch.baseOffset() + ", expected " + nextOffset;
-        }
-        if (wasDurable) {
-            return null;
-        }
-        if (!cursor.crcIsValid()) {
-            return "the checksum does not match";
-        }
-        if (!epochsKnown) {
-            return null;
-        }
-        // The checksum excludes the epoch, but the epoch checkpoint was written before the batch.
-        OptionalInt epoch = epochs.expectedEpochIfMismatch(batch);
-        return epoch.isPresent()
-                ? "found leader epoch " + batch.leaderEpoch() + ", expected " + epoch.getAsInt()
-                : null;
     }
 
     private void recordEpoch(RecordBatch batch) throws IOException {

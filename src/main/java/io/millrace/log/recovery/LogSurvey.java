@@ -1,12 +1,15 @@
 package io.millrace.log.recovery;
 
 import io.millrace.common.config.TopicConfig;
+import io.millrace.log.LeaderEpochCache;
 import io.millrace.log.LogRebuild;
 import io.millrace.log.checkpoint.MissingRecordsMarker;
+import io.millrace.log.file.CheckpointFile;
 import io.millrace.log.file.FileOpener;
 import io.millrace.log.file.LogFiles;
 import io.millrace.log.file.OffsetGapMarker;
 import io.millrace.log.segment.BatchCursor;
+import io.millrace.log.segment.SegmentFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -15,12 +18,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * What a log would hold once it is loaded, found without changing its files. Checksums are not verified, and the write-ahead log is
+ * What a log would hold once it is loaded, found without changing its files. Few checksums are verified, and the write-ahead log is
  * not replayed. Immutable.
  *
  * @param lastRecordEpoch -1 if the log has no records
@@ -48,11 +52,13 @@ public record LogSurvey(
             names = files.map(file -> file.getFileName().toString()).toList();
         }
         NavigableSet<Long> bases = MissingSegments.baseOffsets(names, LogFiles.RECORDS);
-        boolean dense =
-                LogLoader.validGaps(new OffsetGapMarker(directory), config, checkpoints) == LogRecovery.Gaps.NONE;
+        LogRecovery.Gaps gaps = LogLoader.validGaps(new OffsetGapMarker(directory), config, checkpoints);
+        boolean dense = gaps == LogRecovery.Gaps.NONE;
+        BatchCheck batches = new BatchCheck(
+                checkpoints.recoveryPoint(), gaps, checkpoints.clean() ? Optional.empty() : epochsOf(directory));
         LongStream.Builder missing = LongStream.builder();
         MissingRecordsMarker.read(directory).ifPresent(missing);
-        MissingSegments.find(names, checkpoints).ifPresent(missing);
+        MissingSegments.find(directory, names, checkpoints).ifPresent(missing);
         NavigableSet<Long> withSwaps = MissingSegments.baseOffsetsAfterSwaps(names);
         long start = Math.max(checkpoints.logStartOffset(), withSwaps.isEmpty() ? 0 : withSwaps.first());
         if (dense && checkpoints.clean() && start > checkpoints.logStartOffset()) {
@@ -65,16 +71,30 @@ public record LogSurvey(
         for (long base : bases) {
             Path file = LogFiles.of(directory, base, LogFiles.RECORDS);
             long fileBytes = Files.size(file);
-            SegmentEnd last = SegmentEnd.read(READ_ONLY, file, (int) Math.min(fileBytes, Integer.MAX_VALUE), window);
+            int readableBytes = (int) Math.min(fileBytes, Integer.MAX_VALUE);
+            SegmentEnd last = SegmentEnd.read(READ_ONLY, file, readableBytes, window);
             Long next = bases.higher(base);
             boolean recovered = !checkpoints.clean() && (next == null || next > checkpoints.recoveryPoint());
-            if (!last.fitsBefore(next == null ? Long.MAX_VALUE : next)) {
-                if (recovered) {
-                    missing.add(MissingRecordsMarker.POSSIBLY_AT_END);
-                    break; // Crash recovery sets this segment and the later ones aside.
-                } else if (next == null) {
-                    throw LogRebuild.misplaced(file, last.endOffset() - 1);
+            boolean fits = last.fitsBefore(next == null ? Long.MAX_VALUE : next);
+            if (recovered) {
+                SegmentFile records = new SegmentFile(READ_ONLY, file, readableBytes);
+                try {
+                    if (!fits || startsWithForeignBatch(records, base, batches, window)) {
+                        Prefix kept = acceptedPrefix(records, base, batches, window);
+                        if (next != null && kept.sizeBytes() == fileBytes) {
+                            throw LogRecovery.overlap(file, kept.endOffset());
+                        }
+                        sizeBytes += kept.sizeBytes();
+                        end = Math.max(end, kept.endOffset());
+                        epoch = Math.max(epoch, kept.lastEpoch());
+                        missing.add(end);
+                        break; // Crash recovery sets the rest of the log aside.
+                    }
+                } finally {
+                    records.release();
                 }
+            } else if (!fits && next == null) {
+                throw LogRebuild.misplaced(file, last.endOffset() - 1);
             }
             sizeBytes += fileBytes;
             end = Math.max(end, last.endOffset());
@@ -91,5 +111,36 @@ public record LogSurvey(
         }
         return new LogSurvey(
                 bases.size(), sizeBytes, start, end, epoch, missing.build().min());
+    }
+
+    private static Optional<LeaderEpochCache> epochsOf(Path directory) throws IOException {
+        try {
+            return Optional.of(LeaderEpochCache.load(directory.resolve(LeaderEpochCache.FILE_NAME)));
+        } catch (CheckpointFile.MalformedException rebuiltAtStartup) {
+            return Optional.empty();
+        }
+    }
+
+    /** The batches at the start of a segment that crash recovery accepts. */
+    private record Prefix(int sizeBytes, long endOffset, int lastEpoch) {}
+
+    private static Prefix acceptedPrefix(SegmentFile records, long base, BatchCheck batches, ByteBuffer window)
+            throws IOException {
+        BatchCursor cursor = new BatchCursor(records, 0, records.sizeBytes(), window);
+        Prefix prefix = new Prefix(0, base, -1);
+        while (cursor.next() && batches.check(cursor, prefix.endOffset()) == null) {
+            prefix = new Prefix(
+                    cursor.nextPosition(),
+                    cursor.batch().nextOffset(),
+                    cursor.batch().leaderEpoch());
+        }
+        return prefix;
+    }
+
+    /** A batch with an invalid checksum does not count, because the write-ahead log may repair it. */
+    private static boolean startsWithForeignBatch(SegmentFile records, long base, BatchCheck batches, ByteBuffer window)
+            throws IOException {
+        BatchCursor cursor = new BatchCursor(records, 0, records.sizeBytes(), window);
+        return cursor.next() && batches.check(cursor, base) != null && cursor.crcIsValid();
     }
 }

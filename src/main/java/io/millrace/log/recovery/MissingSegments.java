@@ -4,6 +4,9 @@ import io.millrace.log.LeaderEpochCache;
 import io.millrace.log.checkpoint.MissingRecordsMarker;
 import io.millrace.log.file.LogFiles;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.NavigableSet;
@@ -13,7 +16,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Finds segments whose log file was removed outside of the broker. The broker creates a segment's offset index after its log file and
+ * Finds segments whose log file was removed or emptied outside of the broker. The broker creates a segment's offset index after its log file and
  * removes it first, so an index without a log file proves a loss, even in a compacted log or after the last checkpoint. Stateless.
  */
 final class MissingSegments {
@@ -22,7 +25,7 @@ final class MissingSegments {
     /** Returns the first offset of a missing segment, and records it durably. Call before leftover files are removed. */
     static OptionalLong detect(Path directory, List<String> names, LogLoader.Checkpoints checkpoints)
             throws IOException {
-        OptionalLong first = find(names, checkpoints);
+        OptionalLong first = find(directory, names, checkpoints);
         if (first.isPresent()) {
             MissingRecordsMarker.write(directory, first.getAsLong());
         }
@@ -32,15 +35,21 @@ final class MissingSegments {
     }
 
     /** Returns the value for the {@link MissingRecordsMarker} of a directory with these files; empty if no segment is missing. */
-    static OptionalLong find(List<String> names, LogLoader.Checkpoints checkpoints) {
+    static OptionalLong find(Path directory, List<String> names, LogLoader.Checkpoints checkpoints) throws IOException {
         NavigableSet<Long> present = baseOffsetsAfterSwaps(names);
         // Kafka and earlier versions rename the log file first.
         Set<Long> halfDeleted = baseOffsets(names, LogFiles.RECORDS + LogFiles.DELETED);
         halfDeleted.removeAll(baseOffsets(names, LogFiles.OFFSET_INDEX + LogFiles.DELETED));
-        for (long base : baseOffsets(names, LogFiles.OFFSET_INDEX)) {
+        NavigableSet<Long> known = baseOffsets(names, LogFiles.OFFSET_INDEX);
+        known.addAll(present);
+        Set<Long> swapped = baseOffsets(names, LogFiles.RECORDS + LogFiles.SWAP);
+        for (long base : known) {
             Long next = present.higher(base);
             boolean needed = next == null || next > checkpoints.logStartOffset();
-            if (needed && !present.contains(base) && !halfDeleted.contains(base)) {
+            boolean durable = next != null && next <= checkpoints.recoveryPoint() && !swapped.contains(base);
+            boolean lost =
+                    present.contains(base) ? durable && wasEmptied(directory, base) : !halfDeleted.contains(base);
+            if (needed && lost) {
                 return OptionalLong.of(Math.max(base, checkpoints.logStartOffset()));
             }
         }
@@ -49,6 +58,18 @@ final class MissingSegments {
             return OptionalLong.of(MissingRecordsMarker.NO_SEGMENTS);
         }
         return OptionalLong.empty();
+    }
+
+    /** Compaction can leave an empty segment, but its time index then has no entry, or only preallocated zeros. */
+    private static boolean wasEmptied(Path directory, long base) throws IOException {
+        Path times = LogFiles.of(directory, base, LogFiles.TIME_INDEX);
+        if (Files.size(LogFiles.of(directory, base, LogFiles.RECORDS)) > 0 || Files.notExists(times)) {
+            return false;
+        }
+        try (InputStream index = Files.newInputStream(times)) {
+            byte[] timestamp = index.readNBytes(Long.BYTES);
+            return timestamp.length == Long.BYTES && ByteBuffer.wrap(timestamp).getLong() > 0;
+        }
     }
 
     static NavigableSet<Long> baseOffsets(List<String> names, String suffix) {

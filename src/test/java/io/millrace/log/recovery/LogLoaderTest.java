@@ -3,9 +3,13 @@ package io.millrace.log.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.millrace.common.TopicId;
 import io.millrace.common.concurrent.Pacer;
 import io.millrace.log.LogFixture;
+import io.millrace.log.LogRebuild;
 import io.millrace.log.PartitionLog;
 import io.millrace.log.checkpoint.MissingRecordsMarker;
 import io.millrace.log.file.LogFiles;
@@ -25,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** Which records a load keeps and which it reports as missing, at the boundaries of the checkpoints. */
 class LogLoaderTest extends WrittenLogFixture {
@@ -198,10 +203,9 @@ class LogLoaderTest extends WrittenLogFixture {
         assertThat(others).allMatch(Files::exists);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"0-2 3-5", "0-2 2-6 4-5"})
-    void theSurveyDoesNotCountWhatFollowsAGapOrOverlapAfterTheRecoveryPoint(String segments) throws IOException {
-        write(segments);
+    @Test
+    void theSurveyDoesNotCountWhatFollowsAGapAfterTheRecoveryPoint() throws IOException {
+        write("0-2 3-5");
 
         LogSurvey survey = LogSurvey.of(directory, config, crashedAt(2));
 
@@ -273,7 +277,70 @@ class LogLoaderTest extends WrittenLogFixture {
     void rejectsSegmentsThatOverlap() throws IOException {
         write("0-3 2-4");
 
+        assertThatThrownBy(() -> LogSurvey.of(directory, config, crashedAt(0))).hasMessageContaining("overlaps");
         assertThatThrownBy(() -> load(crashedAt(0))).hasMessageContaining("overlaps");
+    }
+
+    @Test
+    void theSurveyPredictsThatAnOverlappingSegmentOfAnotherEpochIsCut() throws IOException {
+        write("0-2 2-6 4-5");
+        writeEpochs("0 0", "1 3");
+
+        assertThat(LogSurvey.of(directory, config, crashedAt(2)).endOffset()).isEqualTo(3);
+        assertThat(load(crashedAt(2)).logEnd().offset()).isEqualTo(3);
+    }
+
+    @Test
+    void theSurveyPredictsThatASegmentWhichStartsAtAnotherOffsetIsCut() throws IOException {
+        write("2-3");
+        Files.move(segment(2), segment(0));
+
+        LogSurvey survey = LogSurvey.of(directory, config, crashedAt(0));
+        PartitionLog log = load(crashedAt(0));
+
+        assertThat(List.of(survey.sizeBytes(), log.sizeBytes())).containsOnly(0L);
+        assertThat(survey.firstMissing()).isEqualTo(log.firstMissing()).hasValue(0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000, 2", "0, -1"})
+    void anEmptySegmentOfACompactedLogIsMissingIfItsTimeIndexHasAnEntry(long timestampMs, long missing)
+            throws IOException {
+        write("0-2 2-2 4-5");
+        writeTimeIndex(2, timestampMs);
+        Checkpoints checkpoints = new Checkpoints(5, 0, true, true, true);
+
+        assertThat(LogSurvey.of(directory, config, checkpoints).firstMissing().orElse(-1))
+                .isEqualTo(missing);
+        assertThat(load(checkpoints).firstMissing().orElse(-1)).isEqualTo(missing);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-1, 1", "0, 0", "1, 1"})
+    void warnsIfTheActiveSegmentHasOtherRecordsThanItsTimeIndex(long differenceMs, int warnings) throws IOException {
+        write("0-2");
+        Files.createFile(LogFiles.of(directory, 0, LogFiles.OFFSET_INDEX));
+        writeTimeIndex(0, LogFixture.START_MS + differenceMs);
+        Logger logger = (Logger) LoggerFactory.getLogger(LogRebuild.class);
+        ListAppender<ILoggingEvent> events = new ListAppender<>();
+        events.start();
+        logger.addAppender(events);
+        try {
+            load(new Checkpoints(2, 0, true, false, true));
+        } finally {
+            logger.detachAppender(events);
+        }
+
+        assertThat(events.list)
+                .filteredOn(
+                        event -> event.getFormattedMessage().contains(segment(0).toString()))
+                .hasSize(warnings);
+    }
+
+    private void writeTimeIndex(long base, long timestampMs) throws IOException {
+        Files.write(
+                LogFiles.of(directory, base, LogFiles.TIME_INDEX),
+                ByteBuffer.allocate(12).putLong(timestampMs).array());
     }
 
     @ParameterizedTest
