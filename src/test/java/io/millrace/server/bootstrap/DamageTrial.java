@@ -35,6 +35,9 @@ import org.slf4j.LoggerFactory;
 final class DamageTrial {
     private static final String AWAITING_DELETION = ".*(-delete\\b.*|\\.deleted)";
 
+    /** The broker overwrites and deletes its reserve files unread, so records that a swap puts there are already lost. */
+    private static final String DISPOSABLE = AWAITING_DELETION + "|.*millrace-spare\\.\\d";
+
     /** What a start owes beyond destroying nothing, doing what was predicted, and reporting the records that it has but does not serve. */
     private enum Duty {
         NOTHING_MORE,
@@ -194,14 +197,27 @@ final class DamageTrial {
         }
         stop(started && kill);
         stored.removeAll(valuesIn(home, AWAITING_DELETION));
+        stored.removeAll(keptWithDeletedTopic());
         require(stored.isEmpty(), "destroyed " + summary(stored));
+    }
+
+    /** An older metadata log revives a deleted topic, and the undo deletes it again, with the records that the trial has added. */
+    private Set<String> keptWithDeletedTopic() throws IOException {
+        if (damages.stream()
+                .noneMatch(
+                        damage -> damage.kind() == Kind.OLDER && damage.path().endsWith("millrace-metadata.journal"))) {
+            return Set.of();
+        }
+        Set<String> kept = valuesIn(home, "(?!.*/" + InstallationHistory.RECREATED + "\\.[^/]*_restorable-delete/).*");
+        kept.removeAll(history.live().keySet());
+        return kept;
     }
 
     /** A record that has reached its segment does not count in the WAL, where its entry may be revoked. */
     private Set<String> storedRecords() throws IOException {
-        Set<String> stored = valuesIn(home, AWAITING_DELETION);
+        Set<String> stored = valuesIn(home, DISPOSABLE);
         stored.removeAll(valuesIn(history.at(end), WAL_FILE));
-        stored.addAll(valuesIn(home, AWAITING_DELETION + "|" + WAL_FILE));
+        stored.addAll(valuesIn(home, DISPOSABLE + "|" + WAL_FILE));
         stored.retainAll(live.keySet());
         return stored;
     }
