@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -302,11 +303,15 @@ final class WatchedTransactions implements AutoCloseable {
                 Objects::nonNull);
     }
 
-    /** Where clients reach a node. */
-    Node node(Admin admin, int nodeId) throws Exception {
-        return admin.describeCluster().nodes().get().stream()
-                .filter(node -> node.id() == nodeId)
-                .findFirst()
+    /** Returns where clients reach a broker. The broker that responds may not know yet that it is back. */
+    Node node(Admin admin, int nodeId) {
+        return Await.until(
+                        "broker " + nodeId + " is listed",
+                        Await.PATIENCE,
+                        () -> admin.describeCluster().nodes().get().stream()
+                                .filter(node -> node.id() == nodeId)
+                                .findFirst(),
+                        Optional::isPresent)
                 .orElseThrow();
     }
 
