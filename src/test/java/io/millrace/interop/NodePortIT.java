@@ -25,7 +25,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The port between nodes, as somebody finds it who has the open-source Hazelcast and knows the name of the cluster. */
 @Tag("slow")
-@ExpectedErrors("^DeserializationFilter: Rejected ")
+@ExpectedErrors({
+    "^DeserializationFilter: Rejected ",
+    "^HazelcastClusterManager: Failed to handle membersRemoved" // The test's member is no broker, and has no Vert.x ID.
+})
 class NodePortIT {
     private static final String CLUSTER = "millrace-v2";
     private static final int CLIENT_PATIENCE_MS = 5_000;
