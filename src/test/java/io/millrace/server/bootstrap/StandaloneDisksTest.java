@@ -269,11 +269,11 @@ class StandaloneDisksTest {
     @Test
     void inspectPredictsThatAPurgedLogBesideItsSuccessorIsDeleted() throws IOException {
         Files.move(broker.b, unmounted);
-        broker.start();
+        broker.start(broker.a);
         purge();
         broker.http().createTopic(TOPIC, 2);
+        assertThat(broker.produce(TOPIC, inB, "successor")).hasValue(0);
         broker.close();
-        TestFiles.removeTree(broker.b);
         Files.move(unmounted, broker.b);
         Path successor = broker.a.resolve(TOPIC + "-" + inB);
 
