@@ -157,13 +157,14 @@ public record QueueCountsResource(Clock clock, ClusterView cluster, LeaderCounts
             partitions.add(new PartitionJobCounts(partition, jobs));
             total = total.plus(jobs);
         }
+        long nowMs = clock.nowMs();
         return new QueueCounts(
                 queue.topic(),
                 queue.groupId(),
                 !reports.isEmpty(),
                 total,
-                ageMs(atOldest),
-                ageMs(atWaiting),
+                ageMs(atOldest, nowMs),
+                ageMs(atWaiting, nowMs),
                 reports.values().stream()
                         .flatMap(report -> report.bound().stream())
                         .limit(MAX_REPORTED_LIMITS)
@@ -171,8 +172,7 @@ public record QueueCountsResource(Clock clock, ClusterView cluster, LeaderCounts
                 partitions);
     }
 
-    private @Nullable Long ageMs(Collection<LogView> logs) {
-        long nowMs = clock.nowMs();
+    private static @Nullable Long ageMs(Collection<LogView> logs, long nowMs) {
         List<LogView.FirstUnconsumed> firsts =
                 logs.stream().flatMap(log -> log.firstUnconsumed().stream()).toList();
         if (firsts.stream().anyMatch(first -> first.timestampMs() == LogView.FirstUnconsumed.REMOTE.timestampMs())) {
