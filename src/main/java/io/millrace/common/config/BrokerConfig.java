@@ -38,6 +38,7 @@ public final class BrokerConfig {
 
     private volatile @Nullable TopicConfig topicDefaults;
     private volatile @Nullable TopicConfig lastTopic;
+    private volatile @Nullable HttpConfig http;
 
     BrokerConfig(ConfigLayers layers) {
         this(layers, FileSystems.getDefault(), false);
@@ -428,7 +429,12 @@ public final class BrokerConfig {
     }
 
     public HttpConfig http() {
-        return HttpConfig.of(values, new PortConfig(this, PortKeys.HTTP));
+        HttpConfig config = http;
+        if (config == null) {
+            config = HttpConfig.of(values, new PortConfig(this, PortKeys.HTTP));
+            http = config;
+        }
+        return config;
     }
 
     public AuditConfig audit() {
