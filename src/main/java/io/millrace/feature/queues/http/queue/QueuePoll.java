@@ -6,6 +6,7 @@ import io.millrace.common.PartitionId;
 import io.millrace.feature.queues.coordinator.Acknowledgement;
 import io.millrace.feature.queues.coordinator.Acknowledgement.AcknowledgeType;
 import io.millrace.feature.queues.http.queue.QueueMessages.QueueRecord;
+import io.millrace.feature.queues.http.queue.WaitingReceives.Result;
 import io.millrace.feature.queues.http.queue.WaitingReceives.Wakeup;
 import io.millrace.feature.queues.http.share.RoutedShares;
 import io.millrace.feature.queues.partition.LargeRecordPermit;
@@ -45,6 +46,9 @@ final class QueuePoll {
     /** Concurrent requests start at the same partition for this long, so that their acknowledgements share state writes. */
     private static final int ORDER_INTERVAL_MS = 20;
 
+    /** A request that waits this long relies on the watches of an idle queue, instead of fetching when it begins and ends. */
+    private static final int LONG_WAIT_MS = 5_000;
+
     private final Clock clock;
     private final Vertx vertx;
     private final WaitingReceives waiting;
@@ -54,6 +58,7 @@ final class QueuePoll {
     private final String client;
     private final int maxRecords;
     private final PollDeadline deadline;
+    private final boolean waitsLong;
 
     /** A partition's error in the latest round. */
     private Optional<OperationError> error = Optional.empty();
@@ -88,6 +93,7 @@ final class QueuePoll {
         this.client = Receipt.Owner.clientName(request);
         this.maxRecords = maxRecords;
         this.deadline = deadline;
+        this.waitsLong = deadline.remainingMs() > LONG_WAIT_MS;
     }
 
     /** Stops acquiring records, because the client has disconnected. */
@@ -136,9 +142,16 @@ final class QueuePoll {
             return woken.isEmpty()
                     ? round(queue, OptionalInt.empty())
                     : round(queue, OptionalInt.of(woken.get().leader()))
-                            .andThen(done ->
-                                    woken.get().handled().complete(done.failed() || skippedGaps || isFinished()));
+                            .andThen(
+                                    done -> woken.get().handled().complete(done.failed() ? Result.PROGRESS : result()));
         });
+    }
+
+    private Result result() {
+        if (skippedGaps || isFinished()) {
+            return Result.PROGRESS;
+        }
+        return error.isPresent() ? Result.ERROR : Result.EMPTY;
     }
 
     private Future<Void> round(Supplier<Future<QueueId>> queue, OptionalInt onlyLeader) {
@@ -151,6 +164,9 @@ final class QueuePoll {
         error = Optional.empty();
         skippedGaps = false;
         visitedAll = onlyLeader.isEmpty();
+        if (visitedAll && waitsLong && waiting.isIdle(queue)) {
+            return Future.succeededFuture();
+        }
         List<PartitionId> partitions = new ArrayList<>(queue.partitions());
         long seed = new SplittableRandom(clock.monotonicMs() / ORDER_INTERVAL_MS).nextLong();
         Collections.shuffle(partitions, new Random(seed)); // No backlog may starve another partition.

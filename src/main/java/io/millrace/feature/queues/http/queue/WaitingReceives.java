@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
@@ -36,14 +37,25 @@ final class WaitingReceives {
     private final Function<String, ShareConfig> configs;
     private final Map<Name, Waiters> queues = new HashMap<>();
 
+    /** See {@link #isIdle}. */
+    private final Set<QueueId> idle = ConcurrentHashMap.newKeySet();
+
     private record Name(String groupId, String topic) {}
 
     /**
      * Tells a request to fetch from a leader. No other request is woken for that leader until {@code handled} completes.
      *
-     * @param handled the request completes it with false if it found nothing and waits again
+     * @param handled the request completes it with the result of its fetch
      */
-    record Wakeup(int leader, Promise<Boolean> handled) {}
+    record Wakeup(int leader, Promise<Result> handled) {}
+
+    enum Result {
+        /** The request has ended or found offsets, so the leader may have more records. */
+        PROGRESS,
+        EMPTY,
+        /** A partition failed or has reached a bound. The request waits again. */
+        ERROR
+    }
 
     WaitingReceives(Vertx vertx, Clock clock, RoutedShares shares, Function<String, ShareConfig> configs) {
         this.vertx = vertx;
@@ -51,6 +63,11 @@ final class WaitingReceives {
         this.clock = clock;
         this.shares = shares;
         this.configs = configs;
+    }
+
+    /** Returns whether the latest fetch from each leader found the queue empty, and no watch has reported anything since. */
+    boolean isIdle(QueueId queue) {
+        return idle.contains(queue);
     }
 
     /** Completes the promise when it is the request's turn. The request stops waiting by completing the promise itself. */
@@ -68,6 +85,7 @@ final class WaitingReceives {
         private final Name name;
         private final Set<Promise<Optional<Wakeup>>> requests = new LinkedHashSet<>();
         private final Set<Integer> watchedLeaders = new HashSet<>();
+        private final Set<Integer> emptyLeaders = new HashSet<>();
         private QueueId queue;
 
         Waiters(Name name, QueueId queue) {
@@ -76,6 +94,10 @@ final class WaitingReceives {
         }
 
         void add(QueueId current, Promise<Optional<Wakeup>> request) {
+            if (!current.equals(queue)) {
+                emptyLeaders.clear();
+                idle.remove(queue);
+            }
             queue = current;
             requests.add(request);
             watchAllLeaders();
@@ -84,6 +106,7 @@ final class WaitingReceives {
         private void watchAllLeaders() {
             for (int leader : shares.byLeader(queue.partitions()).keySet()) {
                 if (watchedLeaders.add(leader)) {
+                    setEmpty(leader, false);
                     watch(leader, 0);
                 }
             }
@@ -104,9 +127,10 @@ final class WaitingReceives {
             // The woken request gets the leader's errors from its own fetch.
             shares.awaitRecords(name.groupId(), partitions, waitMs)
                     .transform(ended -> wakeOne(leader))
-                    .onSuccess(found -> context.runOnContext(handled -> {
+                    .onSuccess(result -> context.runOnContext(handled -> {
+                        setEmpty(leader, result == Result.EMPTY);
                         long pauseMs = beganMs + backoffMs - clock.monotonicMs();
-                        if (found || pauseMs < -MAX_PAUSE_MS) {
+                        if (result == Result.PROGRESS || pauseMs < -MAX_PAUSE_MS) {
                             watch(leader, 0);
                         } else {
                             // Even the first pause is needed: the queue's only request has yet to wait again.
@@ -115,8 +139,18 @@ final class WaitingReceives {
                     }));
         }
 
+        private void setEmpty(int leader, boolean empty) {
+            if (!empty) {
+                emptyLeaders.remove(leader);
+                idle.remove(queue);
+            } else if (emptyLeaders.add(leader) && emptyLeaders.equals(watchedLeaders)) {
+                idle.add(queue);
+            }
+        }
+
         private void unwatch(int leader) {
             watchedLeaders.remove(leader);
+            setEmpty(leader, false);
             if (!requests.isEmpty()) {
                 watchAllLeaders();
             } else if (watchedLeaders.isEmpty()) {
@@ -124,9 +158,10 @@ final class WaitingReceives {
             }
         }
 
-        private Future<Boolean> wakeOne(int leader) {
+        private Future<Result> wakeOne(int leader) {
             Wakeup wakeup = new Wakeup(leader, Promise.promise());
             context.runOnContext(woken -> {
+                setEmpty(leader, false);
                 boolean taken = false;
                 while (!taken && !requests.isEmpty()) {
                     Promise<Optional<Wakeup>> first = requests.iterator().next();
@@ -134,7 +169,7 @@ final class WaitingReceives {
                     taken = first.tryComplete(Optional.of(wakeup));
                 }
                 if (!taken) {
-                    wakeup.handled().complete(true);
+                    wakeup.handled().complete(Result.PROGRESS);
                 }
             });
             return wakeup.handled().future();

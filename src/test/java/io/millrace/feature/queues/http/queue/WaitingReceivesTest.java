@@ -7,11 +7,13 @@ import io.millrace.common.TopicId;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.GroupOverrides;
 import io.millrace.common.config.group.ShareConfig;
+import io.millrace.feature.queues.http.queue.WaitingReceives.Result;
 import io.millrace.feature.queues.http.queue.WaitingReceives.Wakeup;
 import io.millrace.feature.queues.http.share.ReadOnlyShareService;
 import io.millrace.feature.queues.http.share.RoutedShares;
 import io.millrace.feature.queues.partition.LargeRecordPermit;
 import io.millrace.metadata.ClusterState;
+import io.millrace.testkit.Await;
 import io.millrace.testkit.ManualClock;
 import io.millrace.testkit.NoPeers;
 import io.vertx.core.Promise;
@@ -19,6 +21,7 @@ import io.vertx.core.Vertx;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -47,19 +50,40 @@ class WaitingReceivesTest {
         CountDownLatch wakeups = new CountDownLatch(12);
         long beganMs = SystemClock.INSTANCE.monotonicMs();
 
-        findNothing(wakeups);
+        findNothing(wakeups, Result.EMPTY);
         wakeups.await();
 
         assertThat(SystemClock.INSTANCE.monotonicMs() - beganMs).isGreaterThanOrEqualTo(500);
     }
 
-    private void findNothing(CountDownLatch wakeups) {
+    @Test
+    void aQueueIsIdleAfterAnEmptyFetchUntilItGrows() {
+        findNothing(new CountDownLatch(Integer.MAX_VALUE), Result.EMPTY);
+
+        Await.untilAsserted(
+                "the queue is idle", () -> assertThat(waiting.isIdle(QUEUE)).isTrue());
+        assertThat(waiting.isIdle(new QueueId("workers", "jobs", QUEUE.topicId(), 2)))
+                .isFalse();
+    }
+
+    @Test
+    void aQueueWithAnErrorIsNeverIdle() throws InterruptedException {
+        CountDownLatch wakeups = new CountDownLatch(8);
+
+        findNothing(wakeups, Result.ERROR);
+
+        do {
+            assertThat(waiting.isIdle(QUEUE)).isFalse();
+        } while (!wakeups.await(1, TimeUnit.MILLISECONDS));
+    }
+
+    private void findNothing(CountDownLatch wakeups, Result result) {
         Promise<Optional<Wakeup>> request = Promise.promise();
         request.future().onSuccess(woken -> {
-            woken.orElseThrow().handled().complete(false);
+            woken.orElseThrow().handled().complete(result);
             wakeups.countDown();
             if (wakeups.getCount() > 0) {
-                findNothing(wakeups);
+                findNothing(wakeups, result);
             }
         });
         waiting.add(QUEUE, request);
