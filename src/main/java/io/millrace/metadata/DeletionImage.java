@@ -56,12 +56,17 @@ public record DeletionImage(
     /** Returns the changes that rebuild all but the holders, once the topics exist. Restores are repeated, which every version can read. */
     List<MetadataChange> toChanges() {
         List<MetadataChange> changes = new ArrayList<>(purged.values());
-        restored.forEach((id, topic) -> {
-            changes.add(new MetadataChange.TopicSoftDeleted(id, Optional.of(topic)));
-            changes.add(new MetadataChange.TopicSoftDeleted(id, Optional.empty()));
-        });
+        restored.values().forEach(topic -> changes.addAll(restoreOf(topic)));
         restorable.forEach((id, topic) -> changes.add(new MetadataChange.TopicSoftDeleted(id, Optional.of(topic))));
         return changes;
+    }
+
+    /** Returns the changes that mark an existing topic as restored from {@code deleted}. */
+    public static List<MetadataChange> restoreOf(SoftDeletedTopic deleted) {
+        TopicId id = deleted.topic().id();
+        return List.of(
+                new MetadataChange.TopicSoftDeleted(id, Optional.of(deleted)),
+                new MetadataChange.TopicSoftDeleted(id, Optional.empty()));
     }
 
     /** Returns whether the brokers keep their logs of a deleted topic, so that it can be restored. */

@@ -5,11 +5,22 @@ import static io.millrace.server.bootstrap.SmallInstallation.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.log.file.LogFiles;
+import io.millrace.testkit.Await;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.Map;
+import java.util.OptionalLong;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -90,6 +101,45 @@ class OfflineCommandsTest {
         assertThat(broker.read("found", 0)).containsExactly("first");
         assertThat(broker.produce("found", 0, "next")).hasValue(1);
         assertThat(broker.read(TOPIC, 0)).containsExactly("first", "second");
+    }
+
+    @Test
+    void aRecoveredTopicEndsOldTransactionsAndStoresAProducersFirstBatch() throws Exception {
+        broker.start();
+        assertThat(broker.produce(TOPIC, 0, firstBatchOfAProducer("old"))).hasValue(2);
+        KafkaProducer<String, String> producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", broker.bootstrap(), "transactional.id", "open"),
+                new StringSerializer(),
+                new StringSerializer());
+        producer.initTransactions();
+        producer.beginTransaction();
+        producer.send(new ProducerRecord<>(TOPIC, "uncommitted")).get();
+        producer.close(Duration.ZERO);
+        broker.close();
+        SmallInstallation.delete(stray);
+        SmallInstallation.copy(broker.a.resolve("orders-0"), broker.b.resolve("orders-0"));
+        broker.start();
+        broker.close();
+        Path copy = Files.exists(stray) ? stray : broker.a.resolve(stray.getFileName());
+
+        run(0, "log-dir", "recover", copy.toString(), "--data", broker.a.toString(), "--as", "found", "--yes");
+
+        broker.start();
+        OptionalLong offset = Await.until(
+                "the old transaction has ended",
+                Await.PATIENCE,
+                () -> broker.produce("found", 0, firstBatchOfAProducer("new")),
+                OptionalLong::isPresent);
+        assertThat(offset).as("the offset after the abort marker").hasValue(5);
+    }
+
+    private static MemoryRecords firstBatchOfAProducer(String value) {
+        return MemoryRecords.withIdempotentRecords(
+                Compression.NONE,
+                7_000,
+                (short) 0,
+                0,
+                new SimpleRecord(System.currentTimeMillis(), value.getBytes(StandardCharsets.UTF_8)));
     }
 
     @Test

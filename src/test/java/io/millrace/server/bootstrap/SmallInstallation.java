@@ -104,6 +104,18 @@ final class SmallInstallation implements AutoCloseable {
     }
 
     OptionalLong produce(String topic, int partition, @Nullable String key, String value) {
+        return produce(
+                topic,
+                partition,
+                MemoryRecords.withRecords(
+                        Compression.NONE,
+                        new SimpleRecord(
+                                System.currentTimeMillis(),
+                                key == null ? null : key.getBytes(StandardCharsets.UTF_8),
+                                value.getBytes(StandardCharsets.UTF_8))));
+    }
+
+    OptionalLong produce(String topic, int partition, MemoryRecords records) {
         ProduceRequestData request =
                 new ProduceRequestData().setAcks((short) -1).setTimeoutMs(60_000);
         request.topicData()
@@ -111,12 +123,7 @@ final class SmallInstallation implements AutoCloseable {
                         .setName(topic)
                         .setPartitionData(List.of(new ProduceRequestData.PartitionProduceData()
                                 .setIndex(partition)
-                                .setRecords(MemoryRecords.withRecords(
-                                        Compression.NONE,
-                                        new SimpleRecord(
-                                                System.currentTimeMillis(),
-                                                key == null ? null : key.getBytes(StandardCharsets.UTF_8),
-                                                value.getBytes(StandardCharsets.UTF_8)))))));
+                                .setRecords(records))));
         ProduceResponseData response =
                 (ProduceResponseData) Objects.requireNonNull(wire).ask(ApiKeys.PRODUCE, 9, request);
         ProduceResponseData.PartitionProduceResponse result =

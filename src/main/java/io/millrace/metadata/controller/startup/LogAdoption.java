@@ -1,8 +1,10 @@
 package io.millrace.metadata.controller.startup;
 
 import io.millrace.common.TopicId;
+import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.DeletionImage;
 import io.millrace.metadata.InternalTopicDefinition;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.MetadataChange;
@@ -11,6 +13,7 @@ import io.millrace.metadata.MetadataChange.PartitionsAdded;
 import io.millrace.metadata.MetadataChange.TopicCreated;
 import io.millrace.metadata.MetadataChange.TopicDeleted;
 import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.SoftDeletedTopic;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.Decision;
 import java.util.ArrayList;
@@ -85,11 +88,29 @@ public final class LogAdoption {
         Decision<List<String>> adoption = decide(state, recovered, nodeId, () -> {
             throw new IllegalStateException("a recovered log has no topic ID");
         });
-        return new Decision<>(
-                adoption.changes().stream()
-                        .filter(change -> !(change instanceof DeletedTopicForgotten))
-                        .toList(),
-                adoption.reply());
+        List<MetadataChange> changes = new ArrayList<>();
+        for (MetadataChange change : adoption.changes()) {
+            if (!(change instanceof DeletedTopicForgotten)) {
+                changes.add(change);
+            }
+            if (change instanceof TopicCreated created && state.isSupported(ChangeKind.KEPT_LOGS)) {
+                changes.addAll(DeletionImage.restoreOf(predecessorOf(created.topic())));
+            }
+        }
+        return new Decision<>(changes, adoption.reply());
+    }
+
+    /**
+     * A recovered topic counts as restored under another name. Its leader therefore ends the transactions that are open in its logs,
+     * and does not take a running producer's first batches for retries.
+     */
+    private static SoftDeletedTopic predecessorOf(TopicRegistration topic) {
+        List<PartitionRegistration> partitions = topic.partitions().stream()
+                .map(now -> new PartitionRegistration(
+                        now.partition(), now.leader(), now.leaderEpoch() - 1, 0, now.replicas(), now.isr()))
+                .toList();
+        return new SoftDeletedTopic(
+                new TopicRegistration(topic.id(), topic.name() + "-stray", Map.of(), partitions), 0, true, 0);
     }
 
     /**
