@@ -5,17 +5,30 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
  * A complete HTTP response. Immutable once published.
  *
  * @param mediaType empty if there is no body
+ * @param headers additional headers; a response that is forwarded from another broker has none
  */
-public record ApiReply(int status, String mediaType, Buffer body) {
+public record ApiReply(int status, String mediaType, Buffer body, Map<String, String> headers) {
     public static final String JSON = "application/json";
 
     private static final int OK = 200;
     private static final int NO_CONTENT = 204;
+
+    public ApiReply(int status, String mediaType, Buffer body) {
+        this(status, mediaType, body, Map.of());
+    }
+
+    public ApiReply withHeader(String name, String value) {
+        Map<String, String> all = new HashMap<>(headers);
+        all.put(name, value);
+        return new ApiReply(status, mediaType, body, Map.copyOf(all));
+    }
 
     public static ApiReply of(int status, String mediaType, Buffer body) {
         return new ApiReply(status, mediaType, body);

@@ -92,29 +92,31 @@ final class LogReader {
                         sizeBytes = firstBytes;
                     }
                     return segment.verified().contains(position, position + sizeBytes)
-                            ? openSlice(segment, position, sizeBytes)
-                            : openVerifiedSlice(segment, offset, position, sizeBytes, limit);
+                            ? openSlice(segment, place, sizeBytes)
+                            : openVerifiedSlice(segment, offset, place, sizeBytes, limit);
                 },
                 EMPTY);
     }
 
-    private static Outcome<RecordSlice> openSlice(LogSegment segment, int position, int sizeBytes) {
+    private static Outcome<RecordSlice> openSlice(LogSegment segment, long place, int sizeBytes) {
         segment.records().retain();
-        return Outcome.done(new FileSlice(segment.records(), position, sizeBytes));
+        return Outcome.done(new FileSlice(
+                segment.records(), RecentBatches.position(place), sizeBytes, RecentBatches.sizeBytes(place)));
     }
 
     /** Verifies bytes that this process did not write before serving them for the first time. */
     private Outcome<RecordSlice> openVerifiedSlice(
-            LogSegment segment, long offset, int position, int sizeBytes, int limit) throws IOException {
+            LogSegment segment, long offset, long place, int sizeBytes, int limit) throws IOException {
+        int position = RecentBatches.position(place);
         SegmentVerifier audit = new SegmentVerifier(state, segment, limit);
         int context = segment.indexes().positionOf(Math.max(offset - 1, segment.baseOffset()), segment.records());
         LogCorruption found = audit.check(Math.min(context, position), position, position + sizeBytes);
         if (found == null) {
-            return openSlice(segment, position, sizeBytes);
+            return openSlice(segment, place, sizeBytes);
         }
         Optional<LogCorruption> damage = state.corruption().confirm(segment);
         if (audit.validEnd() > position) {
-            return openSlice(segment, position, Math.min(sizeBytes, audit.validEnd() - position));
+            return openSlice(segment, place, Math.min(sizeBytes, audit.validEnd() - position));
         }
         return damage.isPresent() ? corruptionError(offset, damage.get()) : EMPTY;
     }

@@ -30,6 +30,7 @@ public final class LogRoller {
             return; // Already empty, and a new segment would have the same name.
         }
         state.takeProducerSnapshot();
+        state.producers().snapshots().deleteSuperseded(state.highWatermark());
         if (state.config().cleanupCompact() || state.gaps().gapsAllowed()) {
             state.fsyncBeforeGap(old);
         }

@@ -240,6 +240,24 @@ class AppProduceIT {
     }
 
     @Test
+    void aQuotedKeyIsTheSameKeyAndARetryIsMarkedAsReplayed() throws Exception {
+        String topic = clients.topic(3, Map.of());
+
+        List<Answer> answers = Stream.of("\"a\"", "a", "\"a\"", "b", "\"b\"")
+                .map(key -> post(topic, "records", JSON, "1", KEY, key))
+                .toList();
+
+        assertThat(answers)
+                .extracting(answer -> answer.response()
+                        .headers()
+                        .firstValue("Idempotent-Replayed")
+                        .orElse("absent"))
+                .containsExactly("absent", "true", "true", "absent", "true");
+        assertThat(answers.get(1).body()).isEqualTo(answers.get(0).body());
+        assertThat(stored(topic)).hasSize(2);
+    }
+
+    @Test
     void aKeyCannotBeReusedForOtherRecordsInAnyPartition() throws Exception {
         String topic = clients.topic(9, Map.of());
         assertThat(post(topic, "records?partition=0", JSON, "1", KEY, "k").status())

@@ -154,7 +154,7 @@ class OpenFilesTest {
 
     private static RecordSlice slice(SegmentFile file) {
         file.retain();
-        return new FileSlice(file, 0, Integer.BYTES);
+        return new FileSlice(file, 0, Integer.BYTES, Integer.BYTES);
     }
 
     /** Files that each hold their number. */

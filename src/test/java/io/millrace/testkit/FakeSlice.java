@@ -37,6 +37,11 @@ public final class FakeSlice implements RecordSlice {
     }
 
     @Override
+    public boolean startsWithEmptyBatch() {
+        return false;
+    }
+
+    @Override
     public RecordSlice prefix(int bytes) {
         throw new UnsupportedOperationException("only share groups ask for less");
     }

@@ -6,6 +6,7 @@ import static io.millrace.security.access.Operation.WRITE;
 import io.millrace.common.EpochSeconds;
 import io.millrace.common.Outcome;
 import io.millrace.common.text.EmbeddedMessage;
+import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.MediaTypes;
@@ -19,6 +20,7 @@ import io.millrace.http.app.ProduceShapes.NewRecords;
 import io.millrace.http.app.ProduceShapes.ProducedBatch;
 import io.millrace.http.app.ProduceShapes.ProducedRecord;
 import io.millrace.http.cluster.RoutedProducers;
+import io.millrace.http.cluster.RoutedProducers.LastBatch;
 import io.millrace.http.decoding.EncodedRecords;
 import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.http.decoding.SchemaFields;
@@ -34,21 +36,23 @@ import io.millrace.http.spec.Param;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.service.TopicAutoCreation;
 import io.vertx.core.Future;
+import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 
 /** The produce routes of the application API. Thread-safe because it has no mutable state. */
 public final class AppProduceResource {
     static final String BATCH_PATH = "/api/v1/topics/{topic}/batch";
 
-    private static final Pattern VALID_KEY = Pattern.compile("[ -~]{1,255}");
+    private static final String REPLAYED = "Idempotent-Replayed";
     private static final Param IDEMPOTENCY_KEY = Param.text(
             "Idempotency-Key",
             "A unique name for this request, such as a UUID. A retry with the same key stores the records only once,"
-                    + " on any broker, within `producer.id.expiration.ms` (24 hours by default)");
+                    + " on any broker, within `producer.id.expiration.ms` (24 hours by default). Its response has the header"
+                    + " `" + REPLAYED + ": true`");
     private static final Param ENCODE = Param.flag(
             "encode",
             "Whether to serialize JSON with the topic's latest value schema, and its key schema if it has one");
@@ -94,8 +98,10 @@ public final class AppProduceResource {
                 .accepts(byte[].class)
                 .responseExample("{\"partition\":2,\"offset\":41}")
                 .returns(ProducedRecord.class)
-                .handleRaw(request -> produce(request, List.of(SingleRecordParser.parse(request, encodes(request))))
-                        .map(outcomes -> ProduceStatus.reply(outcomes, offsets -> offsets.get(0))));
+                .handleRaw(request -> produce(
+                        request,
+                        List.of(SingleRecordParser.parse(request, encodes(request))),
+                        offsets -> offsets.get(0)));
         routes.post(BATCH_PATH, onTopic(WRITE), "Produces a batch of records")
                 .with(produces)
                 .description("All records are validated before any is stored. Those of one partition keep their order."
@@ -106,8 +112,7 @@ public final class AppProduceResource {
                 .accepts(NewRecords.class)
                 .responseExample("{\"offsets\":[{\"partition\":2,\"offset\":42},{\"partition\":0,\"offset\":7}]}")
                 .returns(ProducedBatch.class)
-                .handleRaw(request -> produce(request, parseBatch(request))
-                        .map(outcomes -> ProduceStatus.reply(outcomes, ProducedBatch::new)));
+                .handleRaw(request -> produce(request, parseBatch(request), ProducedBatch::new));
     }
 
     private static boolean encodes(ApiRequest request) {
@@ -124,22 +129,24 @@ public final class AppProduceResource {
         return BatchParser.parse(request.body().getBytes(), encodes(request));
     }
 
-    private Future<List<Outcome<RecordLocation>>> produce(ApiRequest request, List<IncomingRecord> records) {
+    private Future<ApiReply> produce(
+            ApiRequest request, List<IncomingRecord> records, Function<List<ProducedRecord>, Object> body) {
         requireMilliseconds(records);
-        Optional<String> key = idempotencyKey(request);
+        Optional<IdempotencyKey> key =
+                Optional.ofNullable(request.headers().get("idempotency-key")).map(IdempotencyKey::parse);
         String name = request.pathParameter("topic");
-        Future<List<Outcome<RecordLocation>>> produced = topics.findOrCreate(
+        Future<ApiReply> produced = topics.findOrCreate(
                         name, () -> request.permissions().requireCreation(name))
                 .map(Problems::valueOf)
                 .compose(topic -> {
                     if (topic.isView()) {
                         throw new RequestRejectedException(ProblemCode.UNPROCESSABLE, topic.viewMessage("produce to"));
                     }
-                    Future<Optional<RequestIdentity>> identified = key.map(text ->
-                                    identify(request, topic, text, records).map(Optional::of))
-                            .orElse(Future.succeededFuture(Optional.empty()));
-                    return identified.compose(identity ->
-                            encode(request, topic, records).compose(encoded -> append(topic, encoded, identity)));
+                    Future<Attempt> identified = key.map(present -> identify(request, topic, present, records))
+                            .orElse(Future.succeededFuture(Attempt.WITHOUT_KEY));
+                    return identified.compose(attempt -> encode(request, topic, records)
+                            .compose(encoded -> append(topic, encoded, attempt.identity()))
+                            .map(outcomes -> attempt.mark(ProduceStatus.reply(outcomes, body))));
                 });
         return memory.holdUntil(IncomingRecord.heapBytes(records), produced);
     }
@@ -159,39 +166,50 @@ public final class AppProduceResource {
         }
     }
 
-    private static Optional<String> idempotencyKey(ApiRequest request) {
-        Optional<String> key = Optional.ofNullable(request.headers().get("idempotency-key"));
-        if (key.isPresent() && !VALID_KEY.matcher(key.get()).matches()) {
-            throw new RequestRejectedException(
-                    ProblemCode.BAD_REQUEST,
-                    "The Idempotency-Key header must have 1 to 255 printable ASCII characters. Use a UUID, for example.");
+    /** @param isRetry whether an earlier attempt has stored any of the records */
+    private record Attempt(Optional<RequestIdentity> identity, boolean isRetry) {
+        static final Attempt WITHOUT_KEY = new Attempt(Optional.empty(), false);
+
+        ApiReply mark(ApiReply reply) {
+            return isRetry && reply.status() == HttpURLConnection.HTTP_OK ? reply.withHeader(REPLAYED, "true") : reply;
         }
-        return key;
     }
 
     /**
      * A log detects a retry by itself, but only in its own partition. An earlier request can have written to others if
      * it had different records, or if partitions were added since.
      */
-    private Future<RequestIdentity> identify(
-            ApiRequest request, TopicRegistration topic, String key, List<IncomingRecord> records) {
+    private Future<Attempt> identify(
+            ApiRequest request, TopicRegistration topic, IdempotencyKey key, List<IncomingRecord> records) {
+        boolean finalized = producerStates.isFinalized();
+        String principal = request.permissions().caller().principal();
         RequestIdentity first = RequestIdentity.of(
-                request.permissions().caller().principal(),
-                key,
-                records,
-                topic.partitions().size());
-        return producerStates.find(topic, first.producerId(0)).map(earlier -> {
-            RequestIdentity identity = first.after(earlier.orElseThrow(error -> lookupFailure(error.message())))
-                    .orElseThrow(() -> new RequestRejectedException(
-                            ProblemCode.IDEMPOTENCY_KEY_REUSED,
-                            "The Idempotency-Key '" + key + "' was already used for different records in topic '"
-                                    + topic.name()
-                                    + "'. Use a new key for each request, and the same records for each retry."));
-            if (identity.partitionCount() > first.partitionCount()) {
-                throw lookupFailure("This broker does not know the topic's new partitions yet.");
-            }
-            return identity;
-        });
+                principal, key.stored(finalized), records, topic.partitions().size());
+        Future<Attempt> attempt = Future.succeededFuture(new Attempt(Optional.of(first), false));
+        for (String spelling : key.spellings(finalized)) {
+            RequestIdentity candidate = first.withKey(principal, spelling);
+            attempt = attempt.compose(known -> known.isRetry()
+                    ? Future.succeededFuture(known)
+                    : producerStates
+                            .find(topic, candidate.producerId(0))
+                            .map(outcome -> outcome.orElseThrow(error -> lookupFailure(error.message())))
+                            .map(earlier -> earlier.isEmpty() ? known : retry(topic, key, candidate, earlier)));
+        }
+        return attempt;
+    }
+
+    private static Attempt retry(
+            TopicRegistration topic, IdempotencyKey key, RequestIdentity first, List<LastBatch> earlier) {
+        RequestIdentity identity = first.after(earlier)
+                .orElseThrow(() -> new RequestRejectedException(
+                        ProblemCode.IDEMPOTENCY_KEY_REUSED,
+                        "The Idempotency-Key '" + key.bare() + "' was already used for different records in topic '"
+                                + topic.name()
+                                + "'. Use a new key for each request, and the same records for each retry."));
+        if (identity.partitionCount() > first.partitionCount()) {
+            throw lookupFailure("This broker does not know the topic's new partitions yet.");
+        }
+        return new Attempt(Optional.of(identity), true);
     }
 
     private static RequestRejectedException lookupFailure(String cause) {

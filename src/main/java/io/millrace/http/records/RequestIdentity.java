@@ -1,5 +1,7 @@
 package io.millrace.http.records;
 
+import static io.millrace.log.record.RequestProducerIds.MIN_FINGERPRINT;
+
 import com.google.common.hash.Hashing;
 import io.millrace.http.cluster.RoutedProducers.LastBatch;
 import io.millrace.log.record.RecordBatchBuilder;
@@ -21,22 +23,24 @@ import org.jspecify.annotations.Nullable;
  * @param partitionCount of the topic at the first attempt; stored as the producer epoch, or 0 if it does not fit
  */
 public record RequestIdentity(long keyHash, int fingerprint, int partitionCount) {
-    /** Leaves room below a fingerprint for the sequence numbers of any batch. */
-    private static final int MIN_FINGERPRINT = 1 << 30;
-
     /** Returns the identity that a request has unless it was attempted before. */
     public static RequestIdentity of(String principal, String key, List<IncomingRecord> records, int partitionCount) {
-        long keyHash = Hashing.sha256()
+        return new RequestIdentity(hashOf(principal, key), fingerprintOf(records), partitionCount);
+    }
+
+    /** Returns the identity of the same records under another key. */
+    public RequestIdentity withKey(String principal, String key) {
+        return new RequestIdentity(hashOf(principal, key), fingerprint, partitionCount);
+    }
+
+    private static long hashOf(String principal, String key) {
+        return Hashing.sha256()
                 .hashString(principal.length() + ":" + principal + key, StandardCharsets.UTF_8)
                 .asLong();
-        return new RequestIdentity(keyHash, fingerprintOf(records), partitionCount);
     }
 
     /** Returns the identity of the earlier attempt that left these batches, or empty if they hold other records. */
     public Optional<RequestIdentity> after(List<LastBatch> earlier) {
-        if (earlier.isEmpty()) {
-            return Optional.of(this);
-        }
         return earlier.stream()
                 .filter(batch -> batch.lastSequence() == fingerprint)
                 .findFirst()

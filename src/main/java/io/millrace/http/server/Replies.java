@@ -31,6 +31,7 @@ final class Replies {
         }
         response.setStatusCode(reply.status());
         response.putHeader("Cache-Control", "no-store");
+        reply.headers().forEach(response::putHeader);
         if (reply.status() == ProblemCode.BODY_TOO_LARGE.status()
                 || reply.status() == ProblemCode.BODY_TOO_SLOW.status()) {
             ClosingResponse.mark(response);

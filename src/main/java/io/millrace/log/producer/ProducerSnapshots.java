@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 public final class ProducerSnapshots {
     private static final long NONE = -1;
 
+    /** About 23,000 producers or idempotency keys. */
+    private static final long LARGE_BYTES = 1 << 20;
+
     private Path directory;
     private long lastSizeBytes;
     /** The offsets of the snapshot files; loaded lazily. */
@@ -60,6 +63,18 @@ public final class ProducerSnapshots {
             if (offset <= afterOffset || offset > lastOffset) {
                 delete(offset);
             }
+        }
+    }
+
+    /**
+     * Keeps large snapshots from piling up, one for each segment. Recovery needs the newest, a truncation the newest at or below the high
+     * watermark, and either needs the one before if that is torn. Without any, the state is rebuilt from the whole log.
+     */
+    public void deleteSuperseded(long highWatermark) throws IOException {
+        Long committed = lastSizeBytes < LARGE_BYTES ? null : offsets().floor(highWatermark);
+        Long fallback = committed == null ? null : offsets().lower(committed);
+        if (fallback != null) {
+            deleteOutside(fallback - 1, Long.MAX_VALUE);
         }
     }
 

@@ -27,11 +27,15 @@ final class ProducerTable {
     private static final Logger LOG = LoggerFactory.getLogger(ProducerTable.class);
     private static final long NO_ID = Long.MIN_VALUE;
 
+    /** A request is rarely looked up again, so more of them than this are evicted even if the broker has heap to spare. */
+    static final int MAX_REQUESTS_ON_HEAP = 8_192;
+
     private final ProducerMemory memory;
     private final SpilledProducers spilled;
     private Map<Long, ProducerState> states = new HashMap<>(2);
     private long heapBytes;
     private int openTransactions;
+    private int requestsOnHeap;
     private boolean active;
 
     /** The producer of the last batch: the next batch is usually from the same one. */
@@ -117,6 +121,7 @@ final class ProducerTable {
         ProducerState replaced = states.put(state.producerId(), state);
         last = state;
         lastUnknownId = NO_ID;
+        requestsOnHeap += replaced == null && isRequest(state) ? 1 : 0;
         addBytes(state.heapBytes() - (replaced == null ? 0 : replaced.heapBytes()));
     }
 
@@ -137,16 +142,26 @@ final class ProducerTable {
         openTransactions = count;
     }
 
-    /** Evicts all producers without an open transaction, if the broker needs the heap. They stay if the disk rejects them. */
+    /** Evicts all producers without an open transaction, if the broker needs the heap, or else only requests. They stay if the disk rejects them. */
     void evictIfNeeded() {
         long evictableBytes = heapBytes - (long) openTransactions * ProducerState.LARGE_HEAP_BYTES;
-        if (heapBytes < retryAtBytes || !memory.shouldSpill(evictableBytes)) {
+        if (heapBytes < retryAtBytes) {
             return;
         }
+        if (memory.shouldSpill(evictableBytes)) {
+            evict(state -> !state.inTransaction());
+        } else if (requestsOnHeap >= MAX_REQUESTS_ON_HEAP) {
+            evict(ProducerTable::isRequest);
+        }
+    }
+
+    private static boolean isRequest(ProducerState state) {
+        return RequestProducerIds.contains(state.producerId()) && !state.inTransaction();
+    }
+
+    private void evict(Predicate<ProducerState> evicted) {
         try {
-            spilled.add(states.values().stream()
-                    .filter(state -> !state.inTransaction())
-                    .toList());
+            spilled.add(states.values().stream().filter(evicted).toList());
         } catch (IOException failed) {
             retryAtBytes = heapBytes + heapBytes / 4;
             LOG.warn(
@@ -154,17 +169,19 @@ final class ProducerTable {
                     markSpillLost(failed).toString());
             return;
         }
-        retain(ProducerState::inTransaction);
+        retain(evicted.negate());
     }
 
     /** Builds a new map, because a {@link HashMap} does not shrink. */
     private void retain(Predicate<ProducerState> kept) {
         Map<Long, ProducerState> next = new HashMap<>(2);
         long bytes = 0;
+        requestsOnHeap = 0;
         for (ProducerState state : states.values()) {
             if (kept.test(state)) {
                 next.put(state.producerId(), state);
                 bytes += state.heapBytes();
+                requestsOnHeap += isRequest(state) ? 1 : 0;
             }
         }
         states = next;
@@ -202,7 +219,8 @@ final class ProducerTable {
     void load(Path snapshot, long expiredUpToMs, Consumer<ProducerState> inTransaction) throws IOException {
         long entryCount = Files.size(snapshot) / ProducerEntries.ENTRY_BYTES;
         boolean large = entryCount > 0 && !memory.hasSpaceFor(entryCount * ProducerState.SMALL_HEAP_BYTES);
-        SpillSummary summary = new SpillSummary(large ? memory.filterBytesFor(entryCount) : 0);
+        SpillSummary summary =
+                new SpillSummary(large || entryCount > MAX_REQUESTS_ON_HEAP ? memory.filterBytesFor(entryCount) : 0);
         List<ProducerState> open = new ArrayList<>();
         read(snapshot, expiredUpToMs, entries -> {
             summary.accept(entries);
@@ -210,7 +228,7 @@ final class ProducerTable {
                 open.add(entries.decode());
             }
         });
-        if (large && summary.isSorted()) {
+        if ((large || summary.requestCount() > MAX_REQUESTS_ON_HEAP) && summary.isSorted()) {
             spilled.adopt(snapshot, summary, expiredUpToMs);
             addBytes(0);
         } else {

@@ -16,6 +16,7 @@ final class SpillSummary implements Consumer<ProducerEntries> {
     private long highestAllocatedId = -1;
     private long newestTimestampMs = Long.MIN_VALUE;
     private long producerCount;
+    private long requestCount;
     private boolean sorted = true;
 
     SpillSummary(int filterBytes) {
@@ -28,7 +29,9 @@ final class SpillSummary implements Consumer<ProducerEntries> {
         sorted &= producerId > highestId;
         lowestId = Math.min(lowestId, producerId);
         highestId = Math.max(highestId, producerId);
-        if (!RequestProducerIds.contains(producerId)) {
+        if (RequestProducerIds.contains(producerId)) {
+            requestCount++;
+        } else {
             highestAllocatedId = Math.max(highestAllocatedId, producerId);
         }
         producerCount++;
@@ -79,6 +82,10 @@ final class SpillSummary implements Consumer<ProducerEntries> {
     /** Includes tombstones. */
     long producerCount() {
         return producerCount;
+    }
+
+    long requestCount() {
+        return requestCount;
     }
 
     boolean isSorted() {

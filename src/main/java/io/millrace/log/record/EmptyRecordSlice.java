@@ -6,6 +6,11 @@ import java.nio.channels.FileChannel;
 /** The empty slice. Immutable. */
 final class EmptyRecordSlice implements RecordSlice {
     @Override
+    public boolean startsWithEmptyBatch() {
+        return false;
+    }
+
+    @Override
     public RecordSlice prefix(int bytes) {
         return this;
     }

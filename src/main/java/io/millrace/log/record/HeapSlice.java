@@ -62,6 +62,11 @@ public final class HeapSlice implements RecordSlice {
     }
 
     @Override
+    public boolean startsWithEmptyBatch() {
+        return false;
+    }
+
+    @Override
     public RecordSlice prefix(int prefixBytes) {
         return new HeapSlice(bytes, start, Math.min(prefixBytes, sizeBytes));
     }

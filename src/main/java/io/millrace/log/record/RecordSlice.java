@@ -41,6 +41,9 @@ public interface RecordSlice extends AutoCloseable {
     /** Where the slice begins in {@link #channel}. */
     long position();
 
+    /** Returns true if the first batch is known to have no records. Reads nothing. */
+    boolean startsWithEmptyBatch();
+
     /** Returns a prefix that replaces this slice. Only the returned slice must be closed. */
     RecordSlice prefix(int bytes);
 

@@ -5,6 +5,9 @@ package io.millrace.log.record;
  * allocated, and lie far above the allocated ones. Each writes at most one batch to a partition. Stateless.
  */
 public final class RequestProducerIds {
+    /** The last sequence number of a request's batch is a fingerprint from here on, which leaves room for any number of records. */
+    public static final int MIN_FINGERPRINT = 1 << 30;
+
     private static final long FIRST = 5L << 60;
     private static final long COUNT = 1L << 61;
 
@@ -16,5 +19,10 @@ public final class RequestProducerIds {
 
     public static boolean contains(long producerId) {
         return producerId >= FIRST && producerId < FIRST + COUNT;
+    }
+
+    /** Returns whether a request wrote a batch. The ID alone could also be from a cluster that was mirrored. */
+    public static boolean isRequest(RecordBatch batch) {
+        return contains(batch.producerId()) && !batch.isTransactional() && batch.lastSequence() >= MIN_FINGERPRINT;
     }
 }

@@ -100,7 +100,7 @@ public final class CachedRemoteChunk {
         if (sizeBytes < firstBytes) {
             sizeBytes = minOneBatch ? firstBytes : 0;
         }
-        FileSlice slice = new FileSlice(file, from, sizeBytes);
+        FileSlice slice = new FileSlice(file, from, sizeBytes, firstBytes);
         if (sizeBytes == 0) {
             slice.close();
             return Optional.of(RecordSlice.EMPTY);

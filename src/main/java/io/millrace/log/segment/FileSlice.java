@@ -1,5 +1,6 @@
 package io.millrace.log.segment;
 
+import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordSlice;
 import java.io.EOFException;
 import java.io.IOException;
@@ -16,11 +17,13 @@ public final class FileSlice implements RecordSlice {
     private final SegmentFile file;
     private final int position;
     private final int sizeBytes;
+    private final int firstBatchBytes;
     private @Nullable FileChannel held;
     private boolean closed;
 
     /** Takes ownership of one reference to {@code file}. */
-    public FileSlice(SegmentFile file, int position, int sizeBytes) {
+    public FileSlice(SegmentFile file, int position, int sizeBytes, int firstBatchBytes) {
+        this.firstBatchBytes = firstBatchBytes;
         this.file = file;
         this.position = position;
         this.sizeBytes = sizeBytes;
@@ -93,13 +96,18 @@ public final class FileSlice implements RecordSlice {
     }
 
     @Override
+    public boolean startsWithEmptyBatch() {
+        return firstBatchBytes == RecordBatch.HEADER_BYTES;
+    }
+
+    @Override
     public RecordSlice prefix(int bytes) {
         if (bytes >= sizeBytes) {
             return this;
         }
         unhold();
         closed = true; // The new slice takes over the file reference.
-        return new FileSlice(file, position, bytes);
+        return new FileSlice(file, position, bytes, firstBatchBytes);
     }
 
     private EOFException truncatedError(int sliceOffset) {

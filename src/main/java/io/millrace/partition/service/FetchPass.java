@@ -8,6 +8,7 @@ import io.millrace.common.text.EmbeddedMessage;
 import io.millrace.common.text.FileErrorMessages;
 import io.millrace.log.LogPosition;
 import io.millrace.log.SegmentDeletedException;
+import io.millrace.log.record.EmptyBatches;
 import io.millrace.log.record.RecordSlice;
 import io.millrace.metadata.RemoteLogRange;
 import io.millrace.partition.HostedPartition;
@@ -223,7 +224,7 @@ final class FetchPass {
         }
     }
 
-    /** Adds the outcome of a partition and returns {@link #DONE}, or returns the end of a gap in remote storage. */
+    /** Adds the outcome of a partition and returns {@link #DONE}, or returns the end of a gap in remote storage or of empty batches. */
     private long readRecords(HostedPartition hosted, PartitionSnapshot snapshot, long offset, int partitionMaxBytes)
             throws IOException {
         LogPosition bound = bound(command.isolation(), snapshot);
@@ -253,8 +254,47 @@ final class FetchPass {
             return DONE;
         }
         RecordSlice records = slice.orElseThrow();
-        addResult(snapshot, records, aborted(hosted, records, offset, bound), Optional.empty());
-        return DONE;
+        long next = skipEmptyBatches(hosted, snapshot, records, offset);
+        if (next == DONE) {
+            addResult(snapshot, records, aborted(hosted, records, offset, bound), Optional.empty());
+        }
+        return next;
+    }
+
+    /** Returns {@link #DONE} if a slice can be sent. Otherwise closes it, and returns the later offset to read from instead. */
+    private long skipEmptyBatches(HostedPartition hosted, PartitionSnapshot snapshot, RecordSlice records, long offset)
+            throws IOException {
+        long next = DONE;
+        try {
+            if (records.startsWithEmptyBatch()) {
+                next = EmptyBatches.skip(offset, (from, maxBytes) -> readAhead(hosted, snapshot, from, maxBytes));
+            }
+        } catch (IOException | RuntimeException | Error failure) {
+            records.close();
+            throw failure;
+        }
+        if (next <= offset) {
+            return DONE;
+        }
+        records.close();
+        return next;
+    }
+
+    /** Returns an empty slice in place of an error, which the consumer gets when it reaches that offset. */
+    private RecordSlice readAhead(HostedPartition hosted, PartitionSnapshot snapshot, long offset, int maxBytes)
+            throws IOException {
+        Optional<RemoteLogRange> range =
+                hosted.remoteRange().filter(known -> offset < snapshot.logStartOffset() && known.contains(offset));
+        if (range.isEmpty() || readSource.isEmpty()) {
+            return hosted.log()
+                    .read(offset, maxBytes, bound(command.isolation(), snapshot), true)
+                    .fold(slice -> slice, error -> RecordSlice.EMPTY);
+        }
+        ReadSource.ReadResult result = readSource.get().read(hosted, range.get(), offset, maxBytes, true);
+        if (result instanceof ReadSource.Gap gap) {
+            return readAhead(hosted, snapshot, gap.endOffset(), maxBytes);
+        }
+        return result instanceof ReadSource.Records records ? records.slice() : RecordSlice.EMPTY;
     }
 
     /**
@@ -262,7 +302,8 @@ final class FetchPass {
      * does not wait for the minimum size of the response.
      */
     private long readRemote(
-            HostedPartition hosted, PartitionSnapshot snapshot, long offset, int maxBytes, boolean first) {
+            HostedPartition hosted, PartitionSnapshot snapshot, long offset, int maxBytes, boolean first)
+            throws IOException {
         Optional<RemoteLogRange> range = hosted.remoteRange().filter(known -> known.contains(offset));
         if (range.isEmpty() || readSource.isEmpty()) {
             addError(new OperationError(
@@ -281,6 +322,10 @@ final class FetchPass {
             return gap.endOffset();
         }
         if (answer instanceof ReadSource.Records records) {
+            long next = skipEmptyBatches(hosted, snapshot, records.slice(), offset);
+            if (next != DONE) {
+                return next;
+            }
             mustRespondNow |= records.slice().sizeBytes() > 0;
             boolean committed = command.isolation() == FetchIsolation.LAST_STABLE_OFFSET;
             addResult(snapshot, records.slice(), committed ? records.aborted() : List.of(), Optional.empty());

@@ -19,6 +19,7 @@ import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordBatchBuilder;
 import io.millrace.log.record.RecordReader;
 import io.millrace.log.record.RecordSlice;
+import io.millrace.log.record.RequestProducerIds;
 import io.millrace.testkit.ManualClock;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -90,6 +91,16 @@ final class CompactedLog implements AutoCloseable {
 
     void put(String key, @Nullable String value) throws IOException {
         put(-1, false, new String[] {key}, new String[] {value});
+    }
+
+    /** Appends the batch of a request with an idempotency key, or retries it. */
+    AppendOutcome request(long keyHash, String key) throws IOException {
+        ByteBuffer batch = RecordBatchBuilder.uncompressed()
+                .producer(RequestProducerIds.ofHash(keyHash), (short) 1, RequestProducerIds.MIN_FINGERPRINT)
+                .append(clock.nowMs(), bytes(key), bytes("v"))
+                .build();
+        return log.append(
+                ByteBuffer.allocateDirect(batch.remaining()).put(batch).flip(), 0, AppendOrigin.CLIENT);
     }
 
     long end(long producerId, ControlRecord.Type type) throws IOException {

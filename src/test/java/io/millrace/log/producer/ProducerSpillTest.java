@@ -22,6 +22,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
@@ -236,5 +237,33 @@ class ProducerSpillTest {
         assertThat(manager.activeProducers()).allMatch(producer -> producer.producerId() == 7);
         manager.expire(nowMs + EXPIRATION_MS);
         assertThat(manager.findProducer(RequestProducerIds.ofHash(0))).isEmpty();
+    }
+
+    @Test
+    void requestsTakeLittleHeapAndFewSnapshotsEvenIfThereIsHeapToSpare() throws Exception {
+        HeapAccount ample = account(1 << 30);
+        ProducerStateManager manager = manager("requests", new ProducerMemory(ample));
+        int count = 100_000;
+        long maxHeapBytes = (long) ProducerTable.MAX_REQUESTS_ON_HEAP * ProducerState.SMALL_HEAP_BYTES + 2L * count;
+
+        for (int request = 0; request < count; request++) {
+            manager.append(batch(RequestProducerIds.ofHash(request), 0, 1, false));
+            if (++nextOffset % 20_000 == 0) {
+                manager.takeSnapshot();
+                manager.snapshots().deleteSuperseded(nextOffset - 1);
+            }
+        }
+
+        assertThat(ample.usedBytes()).isLessThan(maxHeapBytes);
+        assertThat(LongStream.rangeClosed(1, 5)
+                        .map(n -> n * 20_000)
+                        .filter(offset -> Files.exists(manager.snapshots().file(offset))))
+                .containsExactly(60_000L, 80_000L, 100_000L);
+        manager.truncateAndReload(0, 80_000, 0);
+        assertThat(ample.usedBytes()).isLessThan(2L * count);
+        for (int request = 0; request < count; request += 997) {
+            assertThat(manager.findProducer(RequestProducerIds.ofHash(request)).isPresent())
+                    .isEqualTo(request < 80_000);
+        }
     }
 }

@@ -1,0 +1,45 @@
+package io.millrace.http.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.millrace.http.RequestRejectedException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class IdempotencyKeyTest {
+    @Test
+    void aRetryFindsTheFirstAttemptInEitherSpelling() {
+        List<String> headers = List.of("a\"b\\c", "\"a\\\"b\\\\c\"");
+        for (boolean finalized : List.of(false, true)) {
+            for (String first : headers) {
+                for (String retry : headers) {
+                    assertThat(IdempotencyKey.parse(retry).spellings(finalized))
+                            .contains(IdempotencyKey.parse(first).stored(finalized));
+                }
+            }
+        }
+    }
+
+    @Test
+    void aQuotedKeyIsStoredAndFoundAsVersion04DoesIt() {
+        IdempotencyKey key = IdempotencyKey.parse("\"k\"");
+
+        assertThat(key.stored(false)).isEqualTo("\"k\"");
+        assertThat(key.spellings(true)).startsWith("\"k\"");
+    }
+
+    @Test
+    void otherQuotesArePartOfTheKey() {
+        for (String header : List.of("\"", "\"\"", "\"k", "\"a\"b\"", "\"a\\b\"")) {
+            assertThat(IdempotencyKey.parse(header).bare()).isEqualTo(header);
+        }
+    }
+
+    @Test
+    void theLengthLimitExcludesTheQuotes() {
+        assertThat(IdempotencyKey.parse('"' + "k".repeat(255) + '"').bare()).hasSize(255);
+        assertThatThrownBy(() -> IdempotencyKey.parse('"' + "k".repeat(256) + '"'))
+                .isInstanceOf(RequestRejectedException.class);
+    }
+}
