@@ -3,6 +3,7 @@ package io.millrace.junit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -31,7 +32,9 @@ public final class NodeJson {
         }
         if (value instanceof String string) {
             return string.chars()
-                    .mapToObj(c -> c < ' ' || c == '"' || c == '\\' ? "\\u%04x".formatted(c) : String.valueOf((char) c))
+                    .mapToObj(c -> c < ' ' || c == '"' || c == '\\'
+                            ? String.format(Locale.ROOT, "\\u%04x", c)
+                            : String.valueOf((char) c))
                     .collect(Collectors.joining("", "\"", "\""));
         }
         return value.toString();

@@ -21,7 +21,7 @@ public final class TopicNames {
             return Optional.of("Topic name '" + name + "' is invalid: it is a reserved directory name.");
         }
         if (name.length() > MAX_LENGTH) {
-            return Optional.of("Topic name '%s...' is %d characters long, but the maximum is %d."
+            return Optional.of("Topic name '%s...' is %s characters long, but the maximum is %s."
                     .formatted(name.substring(0, 20), name.length(), MAX_LENGTH));
         }
         if (!ALLOWED.matcher(name).matches()) {

@@ -3,6 +3,7 @@ package io.millrace.monitoring;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.text.Amounts;
 import io.millrace.monitoring.KeyRanking.Ranking;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -68,7 +69,7 @@ public record HotPartition(
                         + " partition. Split that key in the producer, if its records need no common order."
                 : "No key has more than %s of its latest records. More partitions would spread the keys, if the producers"
                         + " partition by key hash.";
-        return remedy.formatted(percent(top))
+        return String.format(Locale.ROOT, remedy, percent(top))
                 + " Adding partitions moves keys to other partitions, so a key's new records can be consumed before its"
                 + " older ones.";
     }

@@ -55,7 +55,7 @@ public record QuorumStatus(List<Integer> connected, List<Integer> unreachable) {
     /** What a lost quorum means and what to do about it. */
     public String message() {
         int nodes = connected.size() + unreachable.size();
-        return ("No quorum: writes are rejected. This broker can reach %d of %d brokers and needs %d, so"
+        return ("No quorum: writes are rejected. This broker can reach %s of %s brokers and needs %s, so"
                         + " acks=all writes and metadata changes fail. Start or reconnect %s %s.")
                 .formatted(
                         connected.size(),

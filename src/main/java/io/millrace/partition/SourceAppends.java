@@ -50,7 +50,7 @@ final class SourceAppends {
                 && log.logEnd().offset() > log.logStartOffset()) {
             return Outcome.refused(
                     OperationError.Reason.OFFSET_OUT_OF_RANGE,
-                    ("%s ends at offset %d, but the source has offsets %d to %d. Following it would discard the state in"
+                    ("%s ends at offset %s, but the source has offsets %s to %s. Following it would discard the state in"
                                     + " this topic. Promote the topic, or delete it to mirror it again.")
                             .formatted(
                                     log.topicPartition(),

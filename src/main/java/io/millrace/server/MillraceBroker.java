@@ -169,7 +169,7 @@ public final class MillraceBroker implements RunningNode {
             TimedWait.call("the broker to stop", UNDO_TIMEOUT, steps::undo);
         } catch (WaitTimeoutException stillRunning) {
             throw new IOException(
-                    "Broker %d failed to start (%s), and then failed to stop %s. %s"
+                    "Broker %s failed to start (%s), and then failed to stop %s. %s"
                             .formatted(config.nodeId(), cause.getMessage(), steps.undoing(), stillRunning.getMessage()),
                     stillRunning);
         }

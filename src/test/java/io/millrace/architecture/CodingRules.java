@@ -104,6 +104,19 @@ final class CodingRules {
             .orShould()
             .callMethod(Thread.class, "sleep", long.class);
 
+    /** Error Prone finds the implicit uses. The listed classes show a time to the user, or read one that the user typed. */
+    @ArchTest
+    static final ArchRule nothingDependsOnTheLocaleOrTheTimeZone = noClasses()
+            .that()
+            .haveNameNotMatching(".*\\.(LogLine|StartPosition)")
+            .should()
+            .accessTargetWhere(DescribedPredicate.<JavaAccess<?>>describe(
+                    "it reads or sets a default of the JVM",
+                    access -> access.getTarget()
+                            .getFullName()
+                            .matches("java\\.\\w+\\.(Locale|TimeZone|ZoneId|Clock)\\.([gs]etDefault|systemDefault).*")))
+            .because("stored names and wire text must be the same everywhere, also in an application's JVM");
+
     @ArchTest
     static final ArchRule deadlinesDoNotUseTheWallClock = noClasses()
             .that()

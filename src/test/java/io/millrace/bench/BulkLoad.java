@@ -8,6 +8,7 @@ import java.io.OutputStream;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -37,8 +38,14 @@ public final class BulkLoad {
                 long answers = send(node, topic, records, reader);
                 double seconds = (System.nanoTime() - started) / 1e9;
                 System.out.printf(
+                        Locale.ROOT,
                         "%s: %,d records of %,d B, %,d answers, %.1f s, %,.0f records/s%n",
-                        phase, records, VALUE_BYTES, answers, seconds, answers / seconds);
+                        phase,
+                        records,
+                        VALUE_BYTES,
+                        answers,
+                        seconds,
+                        answers / seconds);
             }
         } finally {
             reader.shutdown();

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
@@ -89,8 +90,13 @@ public final class CompilerAges {
         double turned = records * RECORD_BYTES / 1e9;
         gigabytes += turned;
         System.out.printf(
+                Locale.ROOT,
                 "%s, after %.0f GB: %.0f MB/s, %.2f CPU-s per GB, %d MB%n",
-                name, gigabytes, turned * 1_000 / wrote, (cpuSeconds() - cpuBefore) / turned, residentMegabytes());
+                name,
+                gigabytes,
+                turned * 1_000 / wrote,
+                (cpuSeconds() - cpuBefore) / turned,
+                residentMegabytes());
     }
 
     private static long atTheEnd(KafkaConsumer<byte[], byte[]> consumer) {

@@ -5,6 +5,7 @@ import io.millrace.testkit.WireClient;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -95,7 +96,7 @@ public final class CoordinatorLoad {
         double seconds = (System.nanoTime() - beginNanos) / 1e9;
         sockets.forEach(WireClient::close);
         double commits = COMMIT_ROUNDS * 0.75 * COMMIT_SOCKETS * IN_FLIGHT;
-        System.out.printf("offset commits: %.0f a second%n", commits / seconds);
+        System.out.printf(Locale.ROOT, "offset commits: %.0f a second%n", commits / seconds);
     }
 
     private OffsetCommitRequestData commitRequest(long offset) {
@@ -146,6 +147,7 @@ public final class CoordinatorLoad {
     public static void print(String what, double[] millis, int warmUp) {
         double[] sorted = Arrays.stream(millis).skip(warmUp).sorted().toArray();
         System.out.printf(
+                Locale.ROOT,
                 "%s: p50 %.2f, p99 %.2f, mean %.2f%n",
                 what,
                 sorted[sorted.length / 2],

@@ -11,6 +11,7 @@ import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -41,7 +42,7 @@ public final class FailoverTime {
         try (FatJarCluster nodes = new FatJarCluster(Path.of(args[0]), NODES, Map.of())) {
             long beganNanos = System.nanoTime();
             nodes.start(1, 2, 3);
-            System.out.printf("three nodes were ready after %.1f s%n", secondsSince(beganNanos));
+            System.out.printf(Locale.ROOT, "three nodes were ready after %.1f s%n", secondsSince(beganNanos));
             FailoverTime time = new FailoverTime(nodes);
             time.create(partitions);
             for (int round = 0; round < Integer.parseInt(args[2]); round++) {
@@ -73,8 +74,11 @@ public final class FailoverTime {
                     () -> describe(admin).stream()
                             .noneMatch(partition -> partition.leader() == null || isLedBy(partition, victim)));
             System.out.printf(
+                    Locale.ROOT,
                     "node %d led %d partitions; all are led again after %.2f s%n",
-                    victim, led, secondsSince(killedNanos));
+                    victim,
+                    led,
+                    secondsSince(killedNanos));
             for (int node = 1; node <= NODES; node++) {
                 if (node != victim) {
                     timeline(nodes.node(node), node, killedAt);
@@ -102,7 +106,7 @@ public final class FailoverTime {
                     }
                 });
         System.out.printf(
-                "  node %d: saw it leave %s ms, began %d terms from %s to %s ms%n",
+                "  node %s: saw it leave %s ms, began %s terms from %s to %s ms%n",
                 nodeId,
                 left,
                 terms.size(),

@@ -12,6 +12,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -68,8 +69,14 @@ public final class HttpBatchLoad {
                     double http = load.rate((topic, until) -> load.sendHttp(topic, until, false));
                     double idempotent = load.rate((topic, until) -> load.sendHttp(topic, until, true));
                     System.out.printf(
+                            Locale.ROOT,
                             "%s, records/s: Kafka protocol %,.0f, HTTP %,.0f (%.2f), with Idempotency-Key %,.0f (%.2f)%n",
-                            round, kafka, http, http / kafka, idempotent, idempotent / kafka);
+                            round,
+                            kafka,
+                            http,
+                            http / kafka,
+                            idempotent,
+                            idempotent / kafka);
                 }
             }
         }

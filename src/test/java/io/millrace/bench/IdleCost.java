@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -48,7 +49,7 @@ public final class IdleCost {
             long emptyBytes = cost.measure("no topics", window);
             cost.fill(topics, partitions);
             long fullBytes = cost.measure(topics * partitions + " replicas per broker", window);
-            System.out.printf("heap per replica: %d bytes%n", (fullBytes - emptyBytes) / topics / partitions);
+            System.out.printf("heap per replica: %s bytes%n", (fullBytes - emptyBytes) / topics / partitions);
         }
     }
 
@@ -80,12 +81,12 @@ public final class IdleCost {
         long cpuBefore = cpuNanos();
         Await.passing(window);
         double percent = 100.0 * (cpuNanos() - cpuBefore) / NODES / (System.nanoTime() - beganNanos);
-        System.out.printf("%s: %.1f%% of a core per broker%n", state, percent);
+        System.out.printf(Locale.ROOT, "%s: %.1f%% of a core per broker%n", state, percent);
         long heapBytes = 0;
         for (int id = 1; id <= NODES; id++) {
             heapBytes += liveHeapBytes(id) / NODES;
         }
-        System.out.printf("%s: %.1f MB of live heap per broker%n", state, heapBytes / 1e6);
+        System.out.printf(Locale.ROOT, "%s: %.1f MB of live heap per broker%n", state, heapBytes / 1e6);
         return heapBytes;
     }
 

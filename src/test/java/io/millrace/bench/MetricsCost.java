@@ -8,6 +8,7 @@ import io.millrace.monitoring.RequestMetrics;
 import io.millrace.monitoring.prometheus.Telemetry;
 import java.lang.management.ManagementFactory;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.UnaryOperator;
 
 /** Prints the CPU time and heap that it costs to record a request, and to export series with and without meters. */
@@ -37,7 +38,8 @@ public final class MetricsCost {
         recordRequests(meters);
         double nanos = THREADS.getCurrentThreadCpuTime() - startNanos;
         double bytes = THREADS.getCurrentThreadAllocatedBytes() - startBytes;
-        System.out.printf("%s: %.0f ns and %.2f B per request%n", variant, nanos / REQUESTS, bytes / REQUESTS);
+        System.out.printf(
+                Locale.ROOT, "%s: %.0f ns and %.2f B per request%n", variant, nanos / REQUESTS, bytes / REQUESTS);
     }
 
     private static void recordRequests(RequestMeters meters) {
@@ -53,8 +55,13 @@ public final class MetricsCost {
         double firstMs = scrapeMs(scraper, 1);
         double laterMs = scrapeMs(scraper, SCRAPES);
         System.out.printf(
+                Locale.ROOT,
                 "%s, %d series: first scrape %.0f ms, later scrapes %.0f ms, %d B retained per series%n",
-                variant, SERIES, firstMs, laterMs, (liveHeapBytes() - startBytes) / SERIES);
+                variant,
+                SERIES,
+                firstMs,
+                laterMs,
+                (liveHeapBytes() - startBytes) / SERIES);
         scrapeMs(scraper, 1); // Keeps the meters reachable during the measurement above.
         telemetry.close();
     }

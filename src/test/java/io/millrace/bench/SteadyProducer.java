@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -45,7 +46,7 @@ public final class SteadyProducer implements AutoCloseable {
     public record Latency(double p50Ms, double p99Ms, long acknowledged) {
         @Override
         public String toString() {
-            return "p50 %.2f ms, p99 %.2f ms of %d".formatted(p50Ms, p99Ms, acknowledged);
+            return String.format(Locale.ROOT, "p50 %.2f ms, p99 %.2f ms of %d", p50Ms, p99Ms, acknowledged);
         }
     }
 

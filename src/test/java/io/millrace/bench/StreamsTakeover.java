@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -62,7 +63,11 @@ public final class StreamsTakeover {
         }
         seconds.sort(null);
         System.out.printf(
+                Locale.ROOT,
                 "%s: others have the tasks after %.1f s (median), %.1f to %.1f s%n",
-                broker, seconds.get(seconds.size() / 2), seconds.get(0), seconds.get(seconds.size() - 1));
+                broker,
+                seconds.get(seconds.size() / 2),
+                seconds.get(0),
+                seconds.get(seconds.size() - 1));
     }
 }

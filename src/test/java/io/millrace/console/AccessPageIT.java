@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -73,7 +74,10 @@ class AccessPageIT {
             List<AclBinding> rules = new ArrayList<>();
             for (int number = 0; number < MANY; number++) {
                 rules.add(new AclBinding(
-                        new ResourcePattern(ResourceType.TOPIC, "topic-%05d".formatted(number), PatternType.LITERAL),
+                        new ResourcePattern(
+                                ResourceType.TOPIC,
+                                String.format(Locale.ROOT, "topic-%05d", number),
+                                PatternType.LITERAL),
                         new AccessControlEntry("User:" + STRANGE, "*", AclOperation.READ, AclPermissionType.ALLOW)));
             }
             admin.createAcls(rules).all().get();

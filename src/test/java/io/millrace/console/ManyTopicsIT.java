@@ -8,6 +8,7 @@ import io.millrace.testkit.ConsoleExtension;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.Slack;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
@@ -34,7 +35,8 @@ class ManyTopicsIT {
     static void create(FatJarNode node) throws Exception {
         try (Admin admin = Clients.admin(node.bootstrap())) {
             admin.createTopics(IntStream.range(0, TOPICS)
-                            .mapToObj(number -> new NewTopic("thousandth-%04d".formatted(number), 1, (short) 1))
+                            .mapToObj(number ->
+                                    new NewTopic(String.format(Locale.ROOT, "thousandth-%04d", number), 1, (short) 1))
                             .toList())
                     .all()
                     .get();
@@ -55,7 +57,7 @@ class ManyTopicsIT {
                 .min()
                 .orElseThrow();
 
-        System.out.printf("console: list of %d topics there after %.2f s%n", TOPICS, best);
+        System.out.printf(Locale.ROOT, "console: list of %d topics there after %.2f s%n", TOPICS, best);
         assertThat(best * 1_000)
                 .isLessThan((double) Slack.of(Duration.ofSeconds(1)).toMillis());
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.testkit.ClientSession;
 import io.millrace.testkit.Clients;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
@@ -43,7 +44,11 @@ final class AbortedTransactions implements Crowd {
             producer.commitTransaction();
         }
         verify(cluster);
-        return "%,d aborted transactions in each of %d partitions, none visible".formatted(transactions, PARTITIONS);
+        return String.format(
+                Locale.ROOT,
+                "%,d aborted transactions in each of %d partitions, none visible",
+                transactions,
+                PARTITIONS);
     }
 
     private static KafkaProducer<String, String> producer(CrowdCluster cluster, String id) {

@@ -3,6 +3,7 @@ package io.millrace.crowd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.memory.HeapUse;
+import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -72,7 +73,7 @@ public final class Admissions {
     /** Checks that at least {@code floor} were accepted, and describes the outcome. */
     public String summary(int floor, String what) {
         assertThat(accepted.size()).as("%s accepted; errors: %s", what, errors).isGreaterThanOrEqualTo(floor);
-        String summary = "%,d %s accepted".formatted(accepted.size(), what);
+        String summary = String.format(Locale.ROOT, "%,d %s accepted", accepted.size(), what);
         return errors.isEmpty() ? summary : summary + ", then " + String.join(", ", errors) + " at " + setting;
     }
 }

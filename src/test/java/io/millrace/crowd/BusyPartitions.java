@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.testkit.Await;
 import io.millrace.testkit.Clients;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
@@ -26,7 +27,7 @@ final class BusyPartitions implements Crowd {
         cluster.createTopic(TOPIC, partitions, Map.of());
         RecordWriter.fill(cluster, TOPIC, batches, 1, RECORD_BYTES);
         verify(cluster);
-        return "%,d partitions written and read".formatted(partitions);
+        return String.format(Locale.ROOT, "%,d partitions written and read", partitions);
     }
 
     @Override

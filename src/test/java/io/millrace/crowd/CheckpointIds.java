@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.apache.kafka.common.message.DescribeTransactionsRequestData;
 import org.apache.kafka.common.message.DescribeTransactionsResponseData;
@@ -73,14 +74,15 @@ final class CheckpointIds implements Crowd {
                 "compaction has caught up",
                 () -> metric(cluster, "millrace_compaction_backlog_bytes") <= MAX_BACKLOG_BYTES * producerIds.length);
         assertThat(metric(cluster, "millrace_compaction_failing_partitions")).isZero();
-        return "%,d transactional IDs accepted in %d s and listed in %d s; they take %s of %s of live heap; compaction backlog %s"
-                .formatted(
-                        producerIds.length,
-                        creation.toSeconds(),
-                        listing.toSeconds(),
-                        Amounts.bytes(metric(cluster, "millrace_heap_used_bytes{use=\"transactions\"}")),
-                        Amounts.bytes(metric(cluster, "millrace_heap_live_bytes")),
-                        Amounts.bytes(metric(cluster, "millrace_compaction_backlog_bytes")));
+        return String.format(
+                Locale.ROOT,
+                "%,d transactional IDs accepted in %d s and listed in %d s; they take %s of %s of live heap; compaction backlog %s",
+                producerIds.length,
+                creation.toSeconds(),
+                listing.toSeconds(),
+                Amounts.bytes(metric(cluster, "millrace_heap_used_bytes{use=\"transactions\"}")),
+                Amounts.bytes(metric(cluster, "millrace_heap_live_bytes")),
+                Amounts.bytes(metric(cluster, "millrace_compaction_backlog_bytes")));
     }
 
     private void initAll(CrowdClient client, int from, int to) {

@@ -6,6 +6,7 @@ import io.millrace.testkit.Await;
 import io.millrace.testkit.Clients;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -55,8 +56,12 @@ final class ClientMetrics implements Crowd {
         try (CrowdSockets sockets = new CrowdSockets(cluster, 1)) {
             long exported = sockets.metric("kafka_client_crowd_metric_0");
             assertThat(exported).isBetween(100L, 1_000L);
-            return "%,d clients pushed %d metrics each; those of %,d are exported"
-                    .formatted(clients, METRICS, exported);
+            return String.format(
+                    Locale.ROOT,
+                    "%,d clients pushed %d metrics each; those of %,d are exported",
+                    clients,
+                    METRICS,
+                    exported);
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.memory.HeapUse;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
@@ -40,7 +41,8 @@ final class CommittedOffsets implements Crowd {
         // The groups have lag, which the broker watches.
         RecordWriter.fill(cluster, topic, 1, 10, 10);
         CrowdClient.forEach(cluster, groups, admissions::isAtBound, this::commit);
-        return admissions.summary(floor, "groups with %,d committed offsets each".formatted(partitions));
+        return admissions.summary(
+                floor, String.format(Locale.ROOT, "groups with %,d committed offsets each", partitions));
     }
 
     private void commit(CrowdClient client, int index) {

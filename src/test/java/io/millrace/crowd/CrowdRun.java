@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -42,8 +43,13 @@ final class CrowdRun {
                 String outcome = crowd.getValue().run(cluster);
                 cluster.nodes().forEach(CrowdRun::checkMonitoring);
                 Duration slowest = bystanders.takeSlowest();
-                report.accept("%s: %s; %d s; slowest bystander round trip %,d ms"
-                        .formatted(crowd.getKey(), outcome, secondsSince(startNanos), slowest.toMillis()));
+                report.accept(String.format(
+                        Locale.ROOT,
+                        "%s: %s; %d s; slowest bystander round trip %,d ms",
+                        crowd.getKey(),
+                        outcome,
+                        secondsSince(startNanos),
+                        slowest.toMillis()));
                 assertThat(slowest).as("bystanders beside " + crowd.getKey()).isLessThan(ROUND_TRIP_LIMIT);
             }
             bystanders.stop();
@@ -59,7 +65,7 @@ final class CrowdRun {
             }
             cluster.nodes().forEach(CrowdRun::checkMonitoring);
             stop(cluster);
-            report.accept("stopped in %d s, restarted in %d s, nothing lost".formatted(stopSeconds, restartSeconds));
+            report.accept("stopped in %s s, restarted in %s s, nothing lost".formatted(stopSeconds, restartSeconds));
         }
     }
 

@@ -9,6 +9,7 @@ import java.io.InputStreamReader;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -46,7 +47,8 @@ final class LargeHttpBodies implements Crowd {
             });
         }
         assertThat(stored).hasPositiveValue();
-        return "%,d of %,d bodies stored, the others rejected with 503".formatted(stored.get(), clients);
+        return String.format(
+                Locale.ROOT, "%,d of %,d bodies stored, the others rejected with 503", stored.get(), clients);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.millrace.testkit.Await;
 import io.millrace.testkit.HttpProbe;
 import java.net.Socket;
 import java.net.SocketException;
+import java.util.Locale;
 
 /** HTTP clients that send 90 KB of headers and stay connected: half of them never finish the request. */
 final class LargeHttpHeaders implements Crowd {
@@ -41,8 +42,11 @@ final class LargeHttpHeaders implements Crowd {
                     count -> count >= clients - 250);
             assertThat(resets).isLessThan(clients - 100);
             assertThat(http.get("/health/live").status()).isEqualTo(200);
-            return "%,d HTTP clients sent 90 KB of headers; at least %,d were disconnected"
-                    .formatted(clients, rejections);
+            return String.format(
+                    Locale.ROOT,
+                    "%,d HTTP clients sent 90 KB of headers; at least %,d were disconnected",
+                    clients,
+                    rejections);
         }
     }
 

@@ -6,6 +6,7 @@ import io.millrace.testkit.Await;
 import io.millrace.testkit.WireClient;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -52,7 +53,7 @@ final class LargeRequests implements Crowd {
                     Await.PATIENCE,
                     () -> cluster.recordCount(topic) == producers);
         }
-        return "%,d requests of %,d bytes at once, all stored".formatted(producers, recordBytes);
+        return String.format(Locale.ROOT, "%,d requests of %,d bytes at once, all stored", producers, recordBytes);
     }
 
     static void expectSuccess(WireClient client) {

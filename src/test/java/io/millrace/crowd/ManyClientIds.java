@@ -6,6 +6,7 @@ import io.millrace.testkit.Clients;
 import io.millrace.testkit.WireClient;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.message.FetchRequestData;
@@ -43,7 +44,7 @@ final class ManyClientIds implements Crowd {
                     .isPositive();
         });
         setDefaultQuota(cluster, null);
-        return "%,d client IDs fetched under a default quota".formatted(clientIds);
+        return String.format(Locale.ROOT, "%,d client IDs fetched under a default quota", clientIds);
     }
 
     private static void setDefaultQuota(CrowdCluster cluster, @Nullable Double bytesPerSecond) throws Exception {

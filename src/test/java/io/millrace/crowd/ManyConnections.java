@@ -7,6 +7,7 @@ import io.millrace.testkit.WireClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.message.FetchResponseData;
@@ -58,7 +59,8 @@ final class ManyConnections implements Crowd {
             }
         }
         assertThat(accepted).isGreaterThanOrEqualTo(required);
-        return "%,d of %,d connections accepted, %,d with a fetch session".formatted(accepted, offered, sessions);
+        return String.format(
+                Locale.ROOT, "%,d of %,d connections accepted, %,d with a fetch session", accepted, offered, sessions);
     }
 
     @Override

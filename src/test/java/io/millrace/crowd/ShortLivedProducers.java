@@ -2,6 +2,7 @@ package io.millrace.crowd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,8 +36,10 @@ final class ShortLivedProducers implements Crowd {
             writer.write(client, batch);
         });
         verify(cluster);
-        return "%,d producer entries accepted, retries of the oldest not duplicated"
-                .formatted((long) producers * PARTITIONS);
+        return String.format(
+                Locale.ROOT,
+                "%,d producer entries accepted, retries of the oldest not duplicated",
+                (long) producers * PARTITIONS);
     }
 
     @Override

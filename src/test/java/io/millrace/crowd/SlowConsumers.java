@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.testkit.WireClient;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
@@ -49,8 +50,12 @@ final class SlowConsumers implements Crowd {
             for (int i = consumers - 1; i >= 0; i -= consumers / SAMPLE) {
                 expectRecords(clients.get(i));
             }
-            return "%,d consumers did not read their fetch of %,d bytes; their responses held %,d bytes"
-                    .formatted(consumers, (long) partitions * recordsPerPartition * RECORD_BYTES, heldBytes);
+            return String.format(
+                    Locale.ROOT,
+                    "%,d consumers did not read their fetch of %,d bytes; their responses held %,d bytes",
+                    consumers,
+                    (long) partitions * recordsPerPartition * RECORD_BYTES,
+                    heldBytes);
         }
     }
 

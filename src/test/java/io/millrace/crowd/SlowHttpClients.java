@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.Socket;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /** HTTP clients that request a stream, a page of records or a console file, and read nothing, beside a stream that is read. */
@@ -44,7 +45,8 @@ final class SlowHttpClients implements Crowd {
                     .count();
 
             assertThat(events).isEqualTo(BATCHES * RECORDS_PER_BATCH);
-            return "%,d HTTP clients did not read; another stream got all %,d records".formatted(clients, events);
+            return String.format(
+                    Locale.ROOT, "%,d HTTP clients did not read; another stream got all %,d records", clients, events);
         }
     }
 

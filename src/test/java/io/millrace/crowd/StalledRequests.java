@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /** Producers that stall in the middle of a 1 MB request, while another sends such requests. Then they send the rest. */
@@ -51,8 +52,11 @@ final class StalledRequests implements Crowd {
                     index -> LargeRequests.expectSuccess(clients.get(index).send(rest)));
             Await.slowlyUntil(
                     "the spool is empty", Await.PATIENCE, () -> sockets.metric("millrace_request_spool_bytes") == 0);
-            return "%,d stalled requests finished later; another 1 MB request took at most %,d ms"
-                    .formatted(producers, Duration.ofNanos(slowestNanos).toMillis());
+            return String.format(
+                    Locale.ROOT,
+                    "%,d stalled requests finished later; another 1 MB request took at most %,d ms",
+                    producers,
+                    Duration.ofNanos(slowestNanos).toMillis());
         }
     }
 

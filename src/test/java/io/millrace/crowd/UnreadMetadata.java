@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.testkit.WireClient;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
@@ -40,8 +41,12 @@ final class UnreadMetadata implements Crowd {
             var response = (MetadataResponseData) sockets.kafka(false).ask(ApiKeys.METADATA, VERSION, allTopics);
 
             assertThat(response.topics().find(TOPIC).partitions()).hasSize(partitions);
-            return "%,d clients did not read the metadata of %,d partitions; their responses held %,d bytes"
-                    .formatted(clients, partitions, sockets.metric("millrace_response_bytes"));
+            return String.format(
+                    Locale.ROOT,
+                    "%,d clients did not read the metadata of %,d partitions; their responses held %,d bytes",
+                    clients,
+                    partitions,
+                    sockets.metric("millrace_response_bytes"));
         }
     }
 

@@ -138,7 +138,7 @@ final class Batches {
     }
 
     static String describe(Session session, RecordBatch batch) {
-        return "last=%d %s %s max=%s producer=%s/%d/%d%s%s epoch=%s%s"
+        return "last=%s %s %s max=%s producer=%s/%s/%s%s%s epoch=%s%s"
                 .formatted(
                         batch.lastOffset(),
                         batch.compressionType(),

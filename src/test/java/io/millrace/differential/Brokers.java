@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -120,7 +121,7 @@ final class Brokers implements AutoCloseable {
 
     /** A session on Kafka and one on Millrace, with names that were not used before. */
     List<Session> newSessions() {
-        String prefix = "s%06d-".formatted(names.incrementAndGet());
+        String prefix = String.format(Locale.ROOT, "s%06d-", names.incrementAndGet());
         long startMs = System.currentTimeMillis();
         return List.of(
                 new Session(true, kafka.port(), prefix, startMs), new Session(false, millrace.port(), prefix, startMs));

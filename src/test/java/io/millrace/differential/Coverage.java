@@ -36,9 +36,9 @@ final class Coverage {
     public synchronized String toString() {
         StringBuilder text = new StringBuilder("Steps by operation and error code:\n");
         outcomes.forEach((operation, counts) -> text.append("  %-24s %s\n".formatted(operation, counts)));
-        keys.forEach((operation, names) -> text.append("Keys in %s: %d\n".formatted(operation, names.size())));
+        keys.forEach((operation, names) -> text.append("Keys in %s: %s\n".formatted(operation, names.size())));
         text.append("Listed differences:\n");
-        allowances.forEach((row, count) -> text.append("  %6d  %s\n".formatted(count, row)));
+        allowances.forEach((row, count) -> text.append("  %6s  %s\n".formatted(count, row)));
         return text.toString();
     }
 }

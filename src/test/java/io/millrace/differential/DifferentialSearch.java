@@ -69,8 +69,8 @@ public final class DifferentialSearch {
             seed += SEQUENCES_PER_ROUND;
         } while (System.nanoTime() < endNanos);
         System.out.print(coverage);
-        System.out.printf("Did not repeat: %d %s%n", unrepeated.size(), unrepeated);
-        System.out.printf("Unlisted differences: %d %s%n", confirmed.size(), confirmed.keySet());
+        System.out.printf("Did not repeat: %s %s%n", unrepeated.size(), unrepeated);
+        System.out.printf("Unlisted differences: %s %s%n", confirmed.size(), confirmed.keySet());
         return confirmed.isEmpty();
     }
 
@@ -127,7 +127,7 @@ public final class DifferentialSearch {
                 .toList());
         kill = !kill;
         System.out.printf(
-                "Seeds from %d: %d sequences, %d steps and %d restarts so far; %d unlisted differences, %d that did not repeat%n",
+                "Seeds from %s: %s sequences, %s steps and %s restarts so far; %s unlisted differences, %s that did not repeat%n",
                 firstSeed, sequences, coverage.steps(), brokers.restarts(), confirmed.size(), unrepeated.size());
     }
 

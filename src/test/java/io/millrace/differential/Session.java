@@ -185,7 +185,7 @@ final class Session implements AutoCloseable {
             if (ms >= startMs && ms <= System.currentTimeMillis()) {
                 return "now";
             }
-            return ms <= 0 ? value : "start%+d".formatted(ms - startMs);
+            return ms <= 0 ? value : String.format(Locale.ROOT, "start%+d", ms - startMs);
         }
         if (field.equals("producerId")) {
             return aliases.getOrDefault("producer " + value, value);

@@ -203,9 +203,9 @@ final class Balancing {
                         TreeMap::new,
                         Collectors.counting()));
         System.out.printf(
-                "the balancer ended %d moves, and %d of %d faults began during a move%n",
+                "the balancer ended %s moves, and %s of %s faults began during a move%n",
                 endedMoves.size(), faultsDuringMoves, faults);
-        counts.forEach((kind, count) -> System.out.printf("%8d %s%n", count, kind));
+        counts.forEach((kind, count) -> System.out.printf("%8s %s%n", count, kind));
         return endedMoves.isEmpty() && MODE.equalsIgnoreCase("on") && cluster.size() > cluster.replicas()
                 ? List.of("the balancer made no move, so the run did not test it")
                 : List.of();

@@ -28,7 +28,7 @@ class CommandsInOutagesIT {
             HttpProbe http = new HttpProbe(survivor.http());
             cluster.createTopics(new NewTopic("orders", Map.of(0, List.of(1), 1, List.of(2), 2, List.of(3))));
             for (int partition = 0; partition < 3; partition++) {
-                run(survivor, 0, "produce orders record-%d --partition %d".formatted(partition, partition));
+                run(survivor, 0, "produce orders record-%s --partition %s".formatted(partition, partition));
             }
 
             cluster.node(3).kill();

@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
@@ -172,6 +173,7 @@ class CoordinatorFailoverIT {
             Instant written = Instant.now();
             members.read(120);
             System.out.printf(
+                    Locale.ROOT,
                     "all was written %.1f s and read over HTTP %.1f s after the kill of node %d%n",
                     Duration.between(killed, written).toMillis() / 1e3,
                     Duration.between(killed, Instant.now()).toMillis() / 1e3,

@@ -55,7 +55,7 @@ final class DiskFaults {
     /** The disk of a node takes seconds to say that something is on it. */
     static Fault lateForces(Duration lasts) {
         return new Fault(
-                "forces of %d s for %d s".formatted(LATE_FORCE.toSeconds(), lasts.toSeconds()),
+                "forces of %s s for %s s".formatted(LATE_FORCE.toSeconds(), lasts.toSeconds()),
                 lasts,
                 Duration.ofSeconds(30),
                 (cluster, random) -> {
@@ -78,7 +78,7 @@ final class DiskFaults {
     /** The disk of a node fails now and then; file systems may refuse every write after that, until somebody mounts them again. */
     static Fault failingWrites(Duration lasts) {
         return new Fault(
-                "one write in %d fails, %d s".formatted(ONE_WRITE_IN, lasts.toSeconds()),
+                "one write in %s fails, %s s".formatted(ONE_WRITE_IN, lasts.toSeconds()),
                 lasts,
                 Duration.ofSeconds(30),
                 (cluster, random) -> {

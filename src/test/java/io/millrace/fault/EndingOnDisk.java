@@ -215,7 +215,7 @@ final class EndingOnDisk implements AutoCloseable {
         if (furthest == null) {
             return "nothing";
         }
-        return "%s on %d of %d disks, markers on %d of %d partitions"
+        return "%s on %s of %s disks, markers on %s of %s partitions"
                 .formatted(furthest.state(), disksWithDecision(), disks.size(), markers(), partitions.size());
     }
 

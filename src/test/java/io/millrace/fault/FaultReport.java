@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -39,7 +40,7 @@ final class FaultReport {
 
     /** Prints a violation when it is found, long before the table. Any thread may call it. */
     static void announce(Object violation) {
-        System.out.printf("%tT VIOLATION %s%n", Instant.now().atZone(ZoneId.systemDefault()), violation);
+        System.out.printf(Locale.ROOT, "%tT VIOLATION %s%n", Instant.now().atZone(ZoneId.systemDefault()), violation);
     }
 
     /** Adds a strike on brokers with the normal failure detection timeout. */
@@ -76,8 +77,12 @@ final class FaultReport {
         verdict.examples().forEach(violation -> complaints.add(violation.toString()));
         rows.forEach((name, row) -> {
             if (row.tooLongMs > 0) {
-                complaints.add("%s: a partition was silent for %.1f s, more than %.1f s"
-                        .formatted(name, row.tooLongMs / 1e3, row.silenceMaxMs / 1e3));
+                complaints.add(String.format(
+                        Locale.ROOT,
+                        "%s: a partition was silent for %.1f s, more than %.1f s",
+                        name,
+                        row.tooLongMs / 1e3,
+                        row.silenceMaxMs / 1e3));
             }
             if (row.aim.missedAlways()) {
                 complaints.add(name + ": it never struck at the state that it is for, so it has shown nothing");
@@ -89,18 +94,19 @@ final class FaultReport {
     /** The table. */
     String table() {
         StringBuilder table = new StringBuilder();
-        table.append("acknowledged %d, lost %d, duplicated %d, other violations %d%n"
+        table.append("acknowledged %s, lost %s, duplicated %s, other violations %s%n"
                 .formatted(verdict.acknowledged(), verdict.count(Kind.LOST), verdict.count(Kind.DUPLICATED), others()));
         table.append("%-38s %6s %14s %14s %14s %10s%n"
                 .formatted("fault", "times", "silence p99 s", "silence max s", "full ISR max s", "hits"));
-        rows.forEach((name, row) -> table.append("%-38s %6d %14.1f %14.1f %14.1f %10s%n"
-                .formatted(
-                        name,
-                        row.silencesMs.size(),
-                        Outages.percentile(row.silencesMs, 99) / 1e3,
-                        Outages.percentile(row.silencesMs, 100) / 1e3,
-                        Outages.percentile(row.recoveriesMs, 100) / 1e3,
-                        row.aim)));
+        rows.forEach((name, row) -> table.append(String.format(
+                Locale.ROOT,
+                "%-38s %6d %14.1f %14.1f %14.1f %10s%n",
+                name,
+                row.silencesMs.size(),
+                Outages.percentile(row.silencesMs, 99) / 1e3,
+                Outages.percentile(row.silencesMs, 100) / 1e3,
+                Outages.percentile(row.recoveriesMs, 100) / 1e3,
+                row.aim)));
         return table.toString();
     }
 

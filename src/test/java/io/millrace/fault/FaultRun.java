@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.random.RandomGenerator;
 
 /** Lets one fault after the other strike a cluster under load, and judges at the end. Owned by one thread. */
@@ -43,9 +44,9 @@ final class FaultRun {
         Duration backoff = failureDetectionBackoff();
         if (!backoff.isZero()) {
             System.out.printf(
-                    "failure detection has backed off, so %d s more silence is allowed%n", backoff.toSeconds());
+                    "failure detection has backed off, so %s s more silence is allowed%n", backoff.toSeconds());
         }
-        System.out.printf("%tT %s%n", Instant.now().atZone(ZoneId.systemDefault()), fault.name());
+        System.out.printf(Locale.ROOT, "%tT %s%n", Instant.now().atZone(ZoneId.systemDefault()), fault.name());
         long beganMs = WatchedLoad.nowMs();
         Fault.Remedy remedy = fault.strike().on(cluster, random);
         Await.passing(fault.lasts());
@@ -59,8 +60,11 @@ final class FaultRun {
         load.awaitFlow(FLOW_RECORDS);
         struck.add(new Struck(fault, beganMs, healedMs, inSyncMs, WatchedLoad.nowMs(), backoff));
         System.out.printf(
+                Locale.ROOT,
                 "%s: struck %.1f s ago, in sync %.1f s after it was put right%n",
-                fault.name(), (WatchedLoad.nowMs() - beganMs) / 1e3, (inSyncMs - healedMs) / 1e3);
+                fault.name(),
+                (WatchedLoad.nowMs() - beganMs) / 1e3,
+                (inSyncMs - healedMs) / 1e3);
         System.out.println("silent: " + load.silences(TOLD_SILENCE_MS, beganMs, WatchedLoad.nowMs()));
         long allowedMs = Slack.of(fault.silenceMax()).plus(backoff).toMillis();
         load.silences(allowedMs, beganMs, WatchedLoad.nowMs())

@@ -121,7 +121,7 @@ public final class FaultSuite {
         int nodes = Integer.parseInt(args[4]);
         checkSelection(names, nodes);
         System.out.printf(
-                "faults %s for %s, seed %d, %d nodes, transport %s, in %s%n",
+                "faults %s for %s, seed %s, %s nodes, transport %s, in %s%n",
                 names, duration, seed, nodes, FaultCluster.TRANSPORT, home);
         System.out.printf("to end early, with a verdict: touch %s%n", home.resolve(ENOUGH));
         boolean kept;

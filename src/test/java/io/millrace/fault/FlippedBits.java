@@ -110,7 +110,7 @@ final class FlippedBits {
             file.seek(position);
             file.write(value ^ (1 << random.nextInt(Byte.SIZE)));
         }
-        System.out.printf("flipped a bit in byte %d of %s%n", position, path);
+        System.out.printf("flipped a bit in byte %s of %s%n", position, path);
         return position;
     }
 

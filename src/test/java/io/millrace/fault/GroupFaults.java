@@ -105,7 +105,7 @@ final class GroupFaults {
     }
 
     private static void tell(Duration took, String since) {
-        System.out.printf("stable %.1f s after %s%n", took.toMillis() / 1e3, since);
+        System.out.printf(Locale.ROOT, "stable %.1f s after %s%n", took.toMillis() / 1e3, since);
     }
 
     /** What is done with a group. */

@@ -110,7 +110,7 @@ final class Inventory {
             long end = consumer.endOffsets(List.of(partition)).get(partition);
             Await.until(partition + " is read to its end " + end, ClientSession.PATIENCE, () -> {
                 consumer.poll(Duration.ofMillis(100))
-                        .forEach(record -> records.add("%d %s=%s at %d in epoch %s"
+                        .forEach(record -> records.add("%s %s=%s at %s in epoch %s"
                                 .formatted(
                                         record.offset(),
                                         record.key(),

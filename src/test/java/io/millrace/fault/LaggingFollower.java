@@ -18,14 +18,14 @@ import org.apache.kafka.common.TopicPartition;
  * Stateless.
  */
 final class LaggingFollower {
-    private static final String TOPIC = "bulk-%d";
+    private static final String TOPIC = "bulk-%s";
     private static final int PARTITIONS = 3;
     private static final int RECORD_BYTES = 64_000;
 
     private LaggingFollower() {}
 
     static Fault behindBy(int megabytes) {
-        String name = "follower %d MB behind".formatted(megabytes);
+        String name = "follower %s MB behind".formatted(megabytes);
         return new Fault(name, Duration.ZERO, Duration.ofSeconds(10), (cluster, random) -> {
             String topic = TOPIC.formatted(random.nextInt(Integer.MAX_VALUE));
             create(cluster, topic);

@@ -35,7 +35,7 @@ final class MetadataStorm {
     private MetadataStorm() {}
 
     static Fault of(int topics) {
-        String name = "storm of %d topics".formatted(topics);
+        String name = "storm of %s topics".formatted(topics);
         return new Fault(name, Duration.ZERO, Duration.ofSeconds(15), (cluster, random) -> {
             int victim = 1 + random.nextInt(cluster.size());
             List<String> names =

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -75,7 +76,7 @@ class OldFormatsIT {
         Files.write(withoutTimestamps, first.bytes());
         // Kafka takes the file's time for that of its records, and looks no further when it is late enough.
         Files.setLastModifiedTime(withoutTimestamps, FileTime.fromMillis(FIRST_MS - 10 * STEP_MS));
-        Files.write(partition.resolve("%020d.log".formatted(first.nextOffset())), second.bytes());
+        Files.write(partition.resolve(String.format(Locale.ROOT, "%020d.log", first.nextOffset())), second.bytes());
         return (int) second.nextOffset();
     }
 

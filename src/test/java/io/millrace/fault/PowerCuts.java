@@ -96,7 +96,7 @@ public final class PowerCuts {
     }
 
     private String summary() {
-        return "%d cuts, %d more during recovery, %d replays of a write-ahead log, %d records checked; %s"
+        return "%s cuts, %s more during recovery, %s replays of a write-ahead log, %s records checked; %s"
                 .formatted(cuts, cutsInRecovery, brokerLog.replays(), recordsChecked, totals);
     }
 
@@ -201,7 +201,7 @@ public final class PowerCuts {
         List<Violation> found = new ArrayList<>(check.violations());
         found.addAll(others);
         if (!found.isEmpty()) {
-            throw new AssertionError("after a crash at time %d with loss %s, see %s:%n%s"
+            throw new AssertionError("after a crash at time %s with loss %s, see %s:%n%s"
                     .formatted(
                             restart.time,
                             restart.crash.loss(),

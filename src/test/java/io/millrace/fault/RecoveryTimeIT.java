@@ -9,6 +9,7 @@ import io.millrace.testkit.Slack;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Future;
@@ -49,7 +50,8 @@ class RecoveryTimeIT {
 
             node.start();
 
-            System.out.printf("%d partitions, %d GB: ready in %.2f s%n", PARTITIONS, GIGABYTES, node.readySeconds());
+            System.out.printf(
+                    Locale.ROOT, "%d partitions, %d GB: ready in %.2f s%n", PARTITIONS, GIGABYTES, node.readySeconds());
             assertThat(node.readySeconds())
                     .isLessThan((double) Slack.of(Duration.ofSeconds(5)).toSeconds());
             try (ClientSession session = new ClientSession(node)) {

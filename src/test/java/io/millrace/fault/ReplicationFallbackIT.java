@@ -73,7 +73,7 @@ class ReplicationFallbackIT {
 
     private static void awaitTransport(FatJarNode follower, int leaderId, String transport) {
         String sample =
-                "millrace_replication_transport{leader=\"%d\",transport=\"%s\"} 1".formatted(leaderId, transport);
+                "millrace_replication_transport{leader=\"%s\",transport=\"%s\"} 1".formatted(leaderId, transport);
         Await.slowlyUntil(sample, Await.PATIENCE, () -> metrics(follower).contains(sample));
     }
 

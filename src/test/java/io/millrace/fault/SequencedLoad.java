@@ -98,9 +98,9 @@ public final class SequencedLoad implements AutoCloseable {
         var unused = producer.send(record, (metadata, failure) -> {
             outstanding.release();
             if (failure != null) {
-                fault("%s: record %d failed: %s".formatted(partition, sequence, failure));
+                fault("%s: record %s failed: %s".formatted(partition, sequence, failure));
             } else if (kind == Kind.IDEMPOTENT && metadata.hasOffset() && metadata.offset() != sequence) {
-                fault("%s: record %d was acknowledged at offset %d".formatted(partition, sequence, metadata.offset()));
+                fault("%s: record %s was acknowledged at offset %s".formatted(partition, sequence, metadata.offset()));
             }
             acknowledged.incrementAndGet();
         });
@@ -148,7 +148,7 @@ public final class SequencedLoad implements AutoCloseable {
                 Long.parseLong(record.value().substring(0, record.value().length() - filler.length()));
         boolean again = kind == Kind.PLAIN && sequence < expected;
         if (sequence != expected && !again) {
-            throw new AssertionError("%s-%d: offset %d holds record %d, not %d"
+            throw new AssertionError("%s-%s: offset %s holds record %s, not %s"
                     .formatted(record.topic(), record.partition(), record.offset(), sequence, expected));
         }
         return Math.max(expected, sequence + 1);

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import org.apache.kafka.clients.admin.Admin;
@@ -77,6 +78,7 @@ public final class StreamsFailover {
     private static void awaitOrders(Orders orders, int count) {
         long beganNanos = System.nanoTime();
         Await.until(count + " orders are counted", PATIENCE, orders::counted, counted -> counted >= count);
-        System.out.printf("%d orders are counted after %.1f s%n", count, (System.nanoTime() - beganNanos) / 1e9);
+        System.out.printf(
+                Locale.ROOT, "%d orders are counted after %.1f s%n", count, (System.nanoTime() - beganNanos) / 1e9);
     }
 }

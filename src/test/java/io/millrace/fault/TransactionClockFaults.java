@@ -7,6 +7,7 @@ import io.millrace.fault.TransactionParts.Part;
 import io.millrace.fault.clock.ClockShift;
 import io.millrace.testkit.ExactlyOncePipeline.Step;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.random.RandomGenerator;
 
 /**
@@ -39,7 +40,7 @@ final class TransactionClockFaults {
             boolean killed = random.nextBoolean();
             int node = parts.nodeOf(part, random);
             System.out.printf(
-                    "%s, node %d, has its clock moved by %s when a transaction is %s%s%n",
+                    "%s, node %s, has its clock moved by %s when a transaction is %s%s%n",
                     part, node, shift, step, killed ? ", and is killed" : "");
             jump(cluster, random, node, shift, step, killed);
             return steps.afterwards(() -> {
@@ -62,7 +63,7 @@ final class TransactionClockFaults {
             cluster.node(node).kill();
         }
         Duration took = abandoned.awaitStable();
-        System.out.printf("abandoned transactions were over after %.1f s%n", took.toMillis() / 1e3);
+        System.out.printf(Locale.ROOT, "abandoned transactions were over after %.1f s%n", took.toMillis() / 1e3);
         assertThat(abandoned.shown())
                 .as("records of transactions that nobody ended")
                 .isEmpty();

@@ -58,14 +58,14 @@ final class TransactionCuts {
 
     private static String name(Part other, Duration lasts) {
         String words = other.name().toLowerCase(Locale.ROOT).replace('_', ' ');
-        return "coordinator apart from %s %d s".formatted(words, lasts.toSeconds());
+        return "coordinator apart from %s %s s".formatted(words, lasts.toSeconds());
     }
 
     private Remedy cut(FaultCluster cluster, RandomGenerator random, int one, int other, Duration lasts)
             throws Exception {
         Direction direction = anyOf(random, Direction.values());
         Step step = anyOf(random, Step.values());
-        System.out.printf("%d and %d are cut apart, %s, when a transaction is %s%n", one, other, direction, step);
+        System.out.printf("%s and %s are cut apart, %s, when a transaction is %s%n", one, other, direction, step);
         Remedy[] mend = new Remedy[1];
         steps.at(step, random, new Aim(), () -> mend[0] = NetworkFaults.apart(cluster, one, other, direction));
         Await.passing(lasts);

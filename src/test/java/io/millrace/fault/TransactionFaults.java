@@ -70,7 +70,7 @@ final class TransactionFaults {
             Part part = anyOf(random, Part.COORDINATOR, Part.PARTITION_LEADER, Part.GROUP_COORDINATOR);
             Step step = anyOf(random, Step.values());
             int node = parts.nodeOf(part, random);
-            System.out.printf("%s, node %d, is cut off when a transaction is %s%n", part, node, step);
+            System.out.printf("%s, node %s, is cut off when a transaction is %s%n", part, node, step);
             Remedy[] mend = new Remedy[1];
             steps.at(step, random, aim, () -> mend[0] = NetworkFaults.isolate(cluster, node));
             Await.passing(lasts);

@@ -4,6 +4,7 @@ import io.millrace.fault.EndingOnDisk.Moment;
 import io.millrace.fault.Fault.Remedy;
 import io.millrace.testkit.ExactlyOncePipeline;
 import io.millrace.testkit.ExactlyOncePipeline.Step;
+import java.util.Locale;
 import java.util.random.RandomGenerator;
 
 /** Blows at the steps of the transactions of a load, and how it goes on after them. Stateless but for the load. */
@@ -45,8 +46,10 @@ final class TransactionSteps {
             long healedMs = WatchedLoad.nowMs();
             load.awaitCommits(COMMITS_AFTERWARDS);
             System.out.printf(
+                    Locale.ROOT,
                     "%d transactions within %.1f s after it%n",
-                    COMMITS_AFTERWARDS, (WatchedLoad.nowMs() - healedMs) / 1e3);
+                    COMMITS_AFTERWARDS,
+                    (WatchedLoad.nowMs() - healedMs) / 1e3);
         };
     }
 

@@ -7,6 +7,7 @@ import io.millrace.testkit.Await;
 import io.millrace.testkit.Slack;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 import org.apache.kafka.clients.admin.Admin;
@@ -88,7 +89,7 @@ final class Turmoil {
             Await.until("group " + name + " is served", Slack.of(CALM), () -> isServed(name));
         }
         long tookMs = WatchedLoad.nowMs() - calmSinceMs;
-        System.out.printf("  all was served %.1f s after the turmoil%n", tookMs / 1e3);
+        System.out.printf(Locale.ROOT, "  all was served %.1f s after the turmoil%n", tookMs / 1e3);
         if (tookMs > WORTH_A_LOOK_MS) {
             System.out.println("  what the nodes said is in " + cluster.keepStory("slow-" + calmSinceMs + ".out"));
         }

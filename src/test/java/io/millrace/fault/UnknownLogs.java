@@ -35,7 +35,7 @@ final class UnknownLogs {
             after.writeTo(left, Loss.SOME, random, UnknownLogs::isNeeded);
             List<String> unknown = in(left);
             if (!unknown.isEmpty()) {
-                System.out.printf("UNKNOWN to the metadata after a cut at entry %d: %s%n", moment, unknown);
+                System.out.printf("UNKNOWN to the metadata after a cut at entry %s: %s%n", moment, unknown);
                 found++;
             }
             PowerCuts.delete(left);

@@ -14,6 +14,7 @@ import io.millrace.testkit.Clients;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
@@ -168,7 +169,7 @@ public final class WatchedLoad implements AutoCloseable {
                 if (forOthers != null) {
                     forOthers.unknown(process, partition, sequence);
                 }
-                failures.add("%s: record %d was given up: %s".formatted(history.partition(), sequence, failure));
+                failures.add("%s: record %s was given up: %s".formatted(history.partition(), sequence, failure));
                 return;
             }
             long offset = metadata.hasOffset() ? metadata.offset() : Sightings.NO_OFFSET;
@@ -311,11 +312,12 @@ public final class WatchedLoad implements AutoCloseable {
         List<String> silences = new ArrayList<>();
         for (PartitionHistory history : histories) {
             for (Silence silence : Outages.longerThan(leastMs, history.acknowledged(), fromMs, toMs)) {
-                silences.add("%s from %.1f to %.1f s"
-                        .formatted(
-                                history.partition(),
-                                (silence.fromMs() - fromMs) / 1e3,
-                                (silence.toMs() - fromMs) / 1e3));
+                silences.add(String.format(
+                        Locale.ROOT,
+                        "%s from %.1f to %.1f s",
+                        history.partition(),
+                        (silence.fromMs() - fromMs) / 1e3,
+                        (silence.toMs() - fromMs) / 1e3));
             }
         }
         return silences;

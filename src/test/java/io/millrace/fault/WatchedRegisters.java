@@ -142,7 +142,7 @@ final class WatchedRegisters implements AutoCloseable {
         long acknowledged = histories.values().stream()
                 .mapToLong(RegisterHistory::acknowledged)
                 .sum();
-        System.out.printf("%d changes acknowledged, %d given up%n", acknowledged, failures.get());
+        System.out.printf("%s changes acknowledged, %s given up%n", acknowledged, failures.get());
         List<Violation> untested = histories.entrySet().stream()
                 .filter(register -> register.getValue().acknowledged() == 0)
                 .map(register ->

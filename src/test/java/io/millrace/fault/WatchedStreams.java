@@ -138,7 +138,7 @@ final class WatchedStreams implements AutoCloseable {
                             "\n", instances.stream().map(ChildProcess::story).toList()));
         }
         System.out.printf(
-                "%d orders through an application whose instances were killed %d times%n", written.get(), kills);
+                "%s orders through an application whose instances were killed %s times%n", written.get(), kills);
         return new Verdict(written.get(), Map.of(), List.of()).and(violations);
     }
 

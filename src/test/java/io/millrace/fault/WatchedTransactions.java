@@ -322,7 +322,7 @@ final class WatchedTransactions implements AutoCloseable {
         watchStableOffsets();
         history.committed().addAll(CommittedReader.read(cluster.bootstrap(), OUTPUT, PARTITIONS));
         System.out.printf(
-                "%d transactions committed, %d records shown%n",
+                "%s transactions committed, %s records shown%n",
                 history.commits(), history.committed().size());
         return TransactionChecker.check(history, STALL_MAX_MS);
     }

@@ -71,7 +71,7 @@ class LogInterleavingTest {
             run(scenario, schedule);
         }
         System.out.printf(
-                "%s: all %d interleavings with one preemption, %d of %d with two%n",
+                "%s: all %s interleavings with one preemption, %s of %s with two%n",
                 scenario.name(), once.size(), sample.size(), twice.size());
     }
 

@@ -118,7 +118,7 @@ class FollowerReadIT {
     }
 
     private static void readUntil(KafkaConsumer<String, String> consumer, List<String> read, int count) {
-        Await.until("%d records are read".formatted(count), () -> {
+        Await.until("%s records are read".formatted(count), () -> {
             poll(consumer, read);
             return read.size() >= count;
         });

@@ -11,6 +11,7 @@ import io.millrace.testkit.Rounds;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -127,8 +128,11 @@ class GroupScaleIT {
     private void print(String what) {
         List<Double> sorted = stableMs.stream().sorted().toList();
         System.out.printf(
+                Locale.ROOT,
                 "%s: p50 %.0f ms, p99 %.0f ms%n",
-                what, sorted.get(sorted.size() / 2), sorted.get(sorted.size() * 99 / 100));
+                what,
+                sorted.get(sorted.size() / 2),
+                sorted.get(sorted.size() * 99 / 100));
     }
 
     @Test
@@ -144,8 +148,11 @@ class GroupScaleIT {
             long beatNanos = System.nanoTime();
 
             System.out.printf(
+                    Locale.ROOT,
                     "%d groups of one member: %.0f ms until all are stable, %.0f ms for a heartbeat of each%n",
-                    GROUPS, (joinedNanos - beginNanos) / 1e6, (beatNanos - joinedNanos) / 1e6);
+                    GROUPS,
+                    (joinedNanos - beginNanos) / 1e6,
+                    (beatNanos - joinedNanos) / 1e6);
             assertThat(members).allSatisfy(member -> assertThat(member.owned()).containsExactly(0));
             wire.leave(members);
         }

@@ -42,7 +42,7 @@ public final class ModelSearch {
         }
         search.findings.forEach(finding -> System.out.println("Found: " + finding));
         System.out.printf(
-                "%s: %d sequences from seed %d on %s brokers, %d findings%n",
+                "%s: %s sequences from seed %s on %s brokers, %s findings%n",
                 search.findings.isEmpty() ? "PASSED" : "FAILED",
                 search.sequences,
                 search.firstSeed,
@@ -65,7 +65,7 @@ public final class ModelSearch {
                                     .toList());
             sequences += round.size();
             System.out.printf(
-                    "%s, %d s: %d sequences, %d failures%n",
+                    "%s, %s s: %s sequences, %s failures%n",
                     brokers, Duration.ofNanos(System.nanoTime() - startNanos).toSeconds(), sequences, failures.size());
         } while (replay.isEmpty() && System.nanoTime() - startNanos < time.toNanos());
         failures.sort(Comparator.comparingInt(failure -> failure.steps().size()));

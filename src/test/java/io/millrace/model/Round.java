@@ -9,6 +9,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -112,7 +113,8 @@ final class Round {
 
         private void record(Step step, String events) {
             executed.add(step);
-            trace.append("  %1$tT.%1$tL %2$-20s %3$s%n".formatted(System.currentTimeMillis(), step, events));
+            trace.append(String.format(
+                    Locale.ROOT, "  %1$tT.%1$tL %2$-20s %3$s%n", System.currentTimeMillis(), step, events));
         }
     }
 }

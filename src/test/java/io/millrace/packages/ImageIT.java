@@ -50,7 +50,7 @@ class ImageIT {
                 "KAFKA_CONTROLLER_QUORUM_VOTERS",
                 "5@localhost:" + (port + 2),
                 "KAFKA_LISTENERS",
-                "PLAINTEXT://localhost:%d,BROKER://localhost:%d,CONTROLLER://localhost:%d"
+                "PLAINTEXT://localhost:%s,BROKER://localhost:%s,CONTROLLER://localhost:%s"
                         .formatted(port, port + 1, port + 2),
                 "KAFKA_LOG_DIRS",
                 data.toString(),

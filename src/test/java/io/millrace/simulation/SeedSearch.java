@@ -62,7 +62,7 @@ public final class SeedSearch {
             events += result.events();
             result.kind().ifPresent(kind -> report(scenario, kind, count == 1));
             if (done % PROGRESS_SEEDS == 0 || done == count) {
-                output.accept("%d of %d seeds, %d failed, %d events, %d s"
+                output.accept("%s of %s seeds, %s failed, %s events, %s s"
                         .formatted(
                                 done,
                                 count,

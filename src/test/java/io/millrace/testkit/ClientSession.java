@@ -130,7 +130,7 @@ public final class ClientSession implements AutoCloseable {
         long deadlineNanos = System.nanoTime() + PATIENCE.toNanos();
         while (records.size() < count) {
             if (System.nanoTime() > deadlineNanos) {
-                throw new AssertionError("only %d of %d records came".formatted(records.size(), count));
+                throw new AssertionError("only %s of %s records came".formatted(records.size(), count));
             }
             consumer.poll(Duration.ofMillis(200)).forEach(records::add);
         }

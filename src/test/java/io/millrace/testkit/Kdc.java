@@ -30,11 +30,11 @@ public final class Kdc implements AutoCloseable {
               qualify_shortname = ""
               udp_preference_limit = 1
             [kdcdefaults]
-              kdc_listen = 127.0.0.1:%2$d
-              kdc_tcp_listen = 127.0.0.1:%2$d
+              kdc_listen = 127.0.0.1:%2$s
+              kdc_tcp_listen = 127.0.0.1:%2$s
             [realms]
               %1$s = {
-                kdc = 127.0.0.1:%2$d
+                kdc = 127.0.0.1:%2$s
                 database_name = %3$s/principals
                 key_stash_file = %3$s/stash
               }

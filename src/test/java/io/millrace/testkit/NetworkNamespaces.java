@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -44,8 +45,9 @@ public final class NetworkNamespaces implements AutoCloseable {
     private static final Path IPV6_INTERFACES = Path.of("/proc/net/if_inet6");
     private static final String NOBODY = "02:00:00:00:00:ff";
 
-    private final String name = "mr%04x".formatted(ThreadLocalRandom.current().nextInt(0x10000));
-    private final String subnet = "250.%d.%d."
+    private final String name =
+            String.format(Locale.ROOT, "mr%04x", ThreadLocalRandom.current().nextInt(0x10000));
+    private final String subnet = "250.%s.%s."
             .formatted(
                     ThreadLocalRandom.current().nextInt(256),
                     ThreadLocalRandom.current().nextInt(256));

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
 
@@ -55,7 +56,7 @@ final class SharedClasses {
             jar.transferTo(OutputStream.nullOutputStream());
         }
         long modifiedMs = Files.getLastModifiedTime(FatJarNode.JAR).toMillis();
-        return "%x-%x-%s".formatted(checksum.getValue(), modifiedMs, Runtime.version());
+        return String.format(Locale.ROOT, "%x-%x-%s", checksum.getValue(), modifiedMs, Runtime.version());
     }
 
     private static boolean create(Path archive) throws IOException, InterruptedException {

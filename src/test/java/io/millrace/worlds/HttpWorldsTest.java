@@ -153,7 +153,7 @@ class HttpWorldsTest {
                         done.add(method + " " + path);
                     }
                     if (!isSame(one, other) && !(method.equals("get") && becomesSame(request))) {
-                        findings.add("%s %s: %s %s%n   heard %d %s%n   and   %d %s"
+                        findings.add("%s %s: %s %s%n   heard %s %s%n   and   %s %s"
                                 .formatted(
                                         method,
                                         path,

@@ -167,11 +167,11 @@ class KafkaWorldsTest {
                 .filter(difference -> !isAsInKafka(key, version, difference))
                 .toList();
         if (!differences.isEmpty()) {
-            findings.add("%s v%d %s%n   asked %s%n   heard %s%n   and   %s"
+            findings.add("%s v%s %s%n   asked %s%n   heard %s%n   and   %s"
                     .formatted(key, version, differences, inFull, one, other));
         }
         if (one.isPresent() && ErrorNumbers.in(one.get()).contains(Errors.UNKNOWN_SERVER_ERROR.code())) {
-            findings.add("%s v%d is answered with an error of the node%n   asked %s".formatted(key, version, inFull));
+            findings.add("%s v%s is answered with an error of the node%n   asked %s".formatted(key, version, inFull));
         }
         if (key == ApiKeys.JOIN_GROUP && seed.isPresent()) {
             leave(inFull.getString("group_id"));

@@ -132,7 +132,7 @@ final class ClusterRecoverCommand implements Callable<Integer> {
                 .filter(broker -> lost.contains(broker.nodeId()))
                 .forEach(broker -> listeningEndpoint(broker)
                         .ifPresent(endpoint -> plan.add(
-                                "Broker %d may not be lost: %s:%d accepts connections. Stop it unless it is a replacement with empty disks."
+                                "Broker %s may not be lost: %s:%s accepts connections. Stop it unless it is a replacement with empty disks."
                                         .formatted(broker.nodeId(), endpoint.host(), endpoint.port()))));
         plan.add("Never restart the lost brokers with their old disks. They could form a second cluster (split"
                 + " brain).");

@@ -195,7 +195,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
     }
 
     private static String quorumSummary(Quorum quorum) {
-        return "Metadata quorum: high watermark %d, %d of %d voters reachable, %d required%s"
+        return "Metadata quorum: high watermark %s, %s of %s voters reachable, %s required%s"
                 .formatted(
                         quorum.highWatermark(),
                         quorum.reachableVoters(),
@@ -247,7 +247,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
     static String voterCountAdvice(int voters) {
         return voters % 2 == 1
                 ? ""
-                : ". An odd number of brokers is recommended: %d brokers tolerate %s, and %d would tolerate %d"
+                : ". An odd number of brokers is recommended: %s brokers tolerate %s, and %s would tolerate %s"
                         .formatted(
                                 voters,
                                 voters == 2 ? "no failures" : DisplayFormat.count(voters / 2 - 1, "failure"),
@@ -279,7 +279,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
             console.println(count + ", leader and ISR state unknown");
             return;
         }
-        console.println("%s, %d without a leader, %d under-replicated"
+        console.println("%s, %s without a leader, %s under-replicated"
                 .formatted(
                         count,
                         partitions.offline().size(),

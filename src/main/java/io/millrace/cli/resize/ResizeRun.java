@@ -151,7 +151,7 @@ final class ResizeRun {
         plan.topics().stream()
                 .limit(MAX_SHOWN)
                 .forEach(topic -> lines.add(
-                        "  %s: replication factor %d to %d".formatted(topic.topic(), topic.from(), topic.to())));
+                        "  %s: replication factor %s to %s".formatted(topic.topic(), topic.from(), topic.to())));
         int moreTopics = plan.changingTopics() - MAX_SHOWN;
         if (moreTopics > 0) {
             lines.add("  and " + DisplayFormat.count(moreTopics, "more topic"));

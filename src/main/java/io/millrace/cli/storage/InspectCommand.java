@@ -87,7 +87,7 @@ public final class InspectCommand implements Callable<Integer> {
             console.println("");
             console.println("Set aside ('millrace log-dir recover' brings a log back as a topic):");
             found.setAside()
-                    .forEach(log -> console.println("  %s: %s of %s-%d, since %s, because %s."
+                    .forEach(log -> console.println("  %s: %s of %s-%s, since %s, because %s."
                             .formatted(
                                     log.path(),
                                     DisplayFormat.bytes((double) log.sizeBytes()),

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Locale;
 
 /**
  * Escapes untrusted bytes for a terminal: control characters other than line breaks and tabs are shown like {@code
@@ -42,7 +43,7 @@ final class TerminalBytes extends FilterOutputStream {
     }
 
     private void writeEscaped(int control) throws IOException {
-        out.write(String.format("\\u%04x", control).getBytes(US_ASCII));
+        out.write(String.format(Locale.ROOT, "\\u%04x", control).getBytes(US_ASCII));
     }
 
     @Override

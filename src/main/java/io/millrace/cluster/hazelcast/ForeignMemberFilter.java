@@ -26,7 +26,7 @@ final class ForeignMemberFilter {
             return true;
         }
         process = incarnation;
-        why = ("broker %d has the data of cluster %s, but this broker has the data of cluster %s: start"
+        why = ("broker %s has the data of cluster %s, but this broker has the data of cluster %s: start"
                         + " every broker with a data directory of this cluster, or give the clusters different names"
                         + " (cluster.name)")
                 .formatted(sender, theirs, here);

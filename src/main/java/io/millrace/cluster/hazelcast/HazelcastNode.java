@@ -126,7 +126,7 @@ public final class HazelcastNode implements AutoCloseable {
             throw new IOException("Cannot load the file specified by cluster.config: " + wrong.getMessage(), wrong);
         } catch (HazelcastException | IllegalStateException failed) {
             throw new IOException(
-                    ("Cannot listen for other brokers on %s:%d (%s). Check whether the port is in use, or set"
+                    ("Cannot listen for other brokers on %s:%s (%s). Check whether the port is in use, or set"
                                     + " cluster.listen to a different address.")
                             .formatted(settings.host(), settings.port(), failed.getMessage()),
                     failed);
@@ -158,7 +158,7 @@ public final class HazelcastNode implements AutoCloseable {
             elder = membership.olderDuplicateOf(settings.nodeId());
         }
         if (elder.isPresent()) {
-            throw new IOException("Node ID %d is already in use by the broker at %s. Set node.id to a different value."
+            throw new IOException("Node ID %s is already in use by the broker at %s. Set node.id to a different value."
                     .formatted(settings.nodeId(), elder.get().getAddress()));
         }
         log.info(

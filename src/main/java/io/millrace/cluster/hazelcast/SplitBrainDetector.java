@@ -93,7 +93,7 @@ final class SplitBrainDetector {
         splitSinceMs = splitSinceMs == NEVER ? nowMs : splitSinceMs;
         if (nowMs - splitSinceMs >= timeout.toMillis()) {
             onPersistentSplit.accept(
-                    "%d brokers are reachable but have not joined this broker's cluster of %d members for %d s"
+                    "%s brokers are reachable but have not joined this broker's cluster of %s members for %s s"
                             .formatted(answering, here, (nowMs - splitSinceMs) / 1_000));
         }
     }

@@ -38,10 +38,10 @@ record GroupBounds(String name, String minKey, OptionalInt min, String maxKey, O
         int value = Integer.parseInt(text.trim());
         if (min.isPresent() && value < min.getAsInt()) {
             return Optional.of(
-                    "%s must be at least %d (%s), but is %d.".formatted(name, min.getAsInt(), minKey, value));
+                    "%s must be at least %s (%s), but is %s.".formatted(name, min.getAsInt(), minKey, value));
         }
         if (max.isPresent() && value > max.getAsInt()) {
-            return Optional.of("%s must be at most %d (%s), but is %d.".formatted(name, max.getAsInt(), maxKey, value));
+            return Optional.of("%s must be at most %s (%s), but is %s.".formatted(name, max.getAsInt(), maxKey, value));
         }
         return Optional.empty();
     }

@@ -54,7 +54,7 @@ public final class GroupOverrides {
         return TYPES.stream()
                 .filter(type -> group.integer(type + HEARTBEAT_INTERVAL) >= group.integer(type + SESSION_TIMEOUT))
                 .findFirst()
-                .map(type -> "%s (%d) must be less than %s (%d)."
+                .map(type -> "%s (%s) must be less than %s (%s)."
                         .formatted(
                                 type + HEARTBEAT_INTERVAL,
                                 group.integer(type + HEARTBEAT_INTERVAL),

@@ -123,8 +123,8 @@ public record TierSettings(
     private Optional<String> retentionMismatchError(String localName, long local, String name, long whole) {
         return copyDisabled && local != SAME_AS_TOTAL_RETENTION && local != whole
                 ? Optional.of(
-                        ("With remote.log.copy.disable=true, segments are no longer uploaded, so %s (%d) must be equal"
-                                        + " to %s (%d), or -2.")
+                        ("With remote.log.copy.disable=true, segments are no longer uploaded, so %s (%s) must be equal"
+                                        + " to %s (%s), or -2.")
                                 .formatted(localName, local, name, whole))
                 : Optional.empty();
     }
@@ -132,7 +132,7 @@ public record TierSettings(
     private static Optional<String> lagTooLargeError(String lagName, long lag, String localName, long local) {
         return local != UNLIMITED && lag > local
                 ? Optional.of(
-                        ("%s (%d) must not be greater than %s (%d), because local segments are deleted only after they"
+                        ("%s (%s) must not be greater than %s (%s), because local segments are deleted only after they"
                                         + " are uploaded.")
                                 .formatted(lagName, lag, localName, local))
                 : Optional.empty();
@@ -142,7 +142,7 @@ public record TierSettings(
         boolean longer =
                 whole != UNLIMITED && local != SAME_AS_TOTAL_RETENTION && (local == UNLIMITED || local > whole);
         return longer
-                ? Optional.of("%s (%d) must not be greater than %s (%d).".formatted(localName, local, name, whole))
+                ? Optional.of("%s (%s) must not be greater than %s (%s).".formatted(localName, local, name, whole))
                 : Optional.empty();
     }
 }

@@ -79,7 +79,7 @@ public final class TopicConfig {
         }
         TopicConfig config = of(broker, overrides);
         if (config.minCompactionLagMs() > config.maxCompactionLagMs()) {
-            return Optional.of("min.compaction.lag.ms (%d) must not be greater than max.compaction.lag.ms (%d)."
+            return Optional.of("min.compaction.lag.ms (%s) must not be greater than max.compaction.lag.ms (%s)."
                     .formatted(config.minCompactionLagMs(), config.maxCompactionLagMs()));
         }
         return config.scheduleConflict()

@@ -1,5 +1,7 @@
 package io.millrace.common.text;
 
+import java.util.Locale;
+
 /**
  * Escapes untrusted text for a single line of a log or terminal. Line breaks, cursor movements, terminal control codes
  * and bidirectional marks are written as Java and JSON escapes, such as {@code \n} or {@code \u001b}. Stateless.
@@ -33,7 +35,7 @@ public final class OneLine {
             case '\n' -> shown.append("\\n");
             case '\r' -> shown.append("\\r");
             case '\t' -> shown.append("\\t");
-            default -> shown.append(String.format("\\u%04x", (int) letter));
+            default -> shown.append(String.format(Locale.ROOT, "\\u%04x", (int) letter));
         }
     }
 

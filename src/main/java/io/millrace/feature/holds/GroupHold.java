@@ -99,7 +99,7 @@ final class GroupHold implements PartitionHold {
         if (settings().groups().stream().allMatch(group -> offsetOf(group) >= endOffset)) {
             return;
         }
-        String description = "Retention deleted the records of %s before offset %d without waiting for %s, because %s."
+        String description = "Retention deleted the records of %s before offset %s without waiting for %s, because %s."
                 .formatted(partitionLog.topicPartition(), endOffset, HoldSettings.GROUPS_KEY, reason);
         log.warn("{}", description);
         loss = Optional.of(new Loss(description, clock.monotonicMs()));

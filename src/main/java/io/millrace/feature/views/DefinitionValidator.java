@@ -113,7 +113,7 @@ final class DefinitionValidator implements ViewValidator {
                 .run(queue, () -> CelFilters.compile(expression))
                 .compose(compilation -> {
                     if (compilation instanceof FilterCompilation.Invalid invalid) {
-                        return Future.succeededFuture(Optional.of("line %d, column %d: %s"
+                        return Future.succeededFuture(Optional.of("line %s, column %s: %s"
                                 .formatted(invalid.line(), invalid.column(), invalid.message())));
                     }
                     RecordFilter filter = ((FilterCompilation.Compiled) compilation).filter();

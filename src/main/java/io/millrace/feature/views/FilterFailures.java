@@ -74,7 +74,7 @@ final class FilterFailures {
         int unlisted = byPartition.size() - MAX_LISTED_PARTITIONS;
         return byPartition.entrySet().stream()
                 .limit(MAX_LISTED_PARTITIONS)
-                .map(each -> "offsets %d to %d of partition %d"
+                .map(each -> "offsets %s to %s of partition %s"
                         .formatted(each.getValue().first(), each.getValue().last(), each.getKey()))
                 .collect(Collectors.joining(
                         ", ", "", unlisted > 0 ? ", and " + Amounts.count(unlisted, "other partition") : ""));

@@ -76,7 +76,7 @@ public final class AuthorizerComparison implements AlertSource {
     private LocalAlert alert(Configs other, String difference) {
         return LocalAlert.failure(
                 "authorizer_mismatch",
-                "Broker %d differs from broker %d in %s. Set the same authorizer configs on all brokers."
+                "Broker %s differs from broker %s in %s. Set the same authorizer configs on all brokers."
                         .formatted(own.broker(), other.broker(), difference));
     }
 

@@ -171,7 +171,7 @@ public final class LocalAlertDetector {
         return Optional.of(Alerts.of(
                 "damaged_records",
                 Alerts.CRITICAL,
-                "Broker %d has corrupt records in %s. In %s %s"
+                "Broker %s has corrupt records in %s. In %s %s"
                         .formatted(
                                 nodeId,
                                 Alerts.summarizeNames(List.copyOf(damaged.keySet())),

@@ -43,7 +43,7 @@ final class ProduceStatus {
         outcomes.forEach(outcome -> offsets.add(outcome instanceof Outcome.Done ? location(outcome) : null));
         return new Problem(
                         worst.code() == ProblemCode.DISK_FULL ? ProblemCode.DISK_FULL : ProblemCode.NOT_ACKNOWLEDGED,
-                        "%d of %d records were not acknowledged: %s A retry can store records twice, unless every attempt has the same Idempotency-Key."
+                        "%s of %s records were not acknowledged: %s A retry can store records twice, unless every attempt has the same Idempotency-Key."
                                 .formatted(
                                         problems.size(), outcomes.size(), EmbeddedMessage.asSentence(worst.detail())))
                 .toReplyWith(ApiJson.write(new PartialBatch(offsets)));

@@ -118,7 +118,7 @@ public final class RoutedAppends {
         return unknown
                 ? Outcome.refused(
                         Reason.NOT_ENOUGH_REPLICAS_AFTER_APPEND,
-                        "%s-%d was moved off broker %d before the records were acknowledged. They may have been written."
+                        "%s-%s was moved off broker %s before the records were acknowledged. They may have been written."
                                 .formatted(command.topic(), command.partition(), nodeId))
                 : outcome;
     }

@@ -57,7 +57,7 @@ public record RecordPages(
             if (page.count() == 0 && ++emptyReads[0] == MAX_EMPTY_READS) {
                 throw new RequestRejectedException(
                         ProblemCode.TIMED_OUT,
-                        "Found no record from offset %d of %s-%d. Continue at offset %d."
+                        "Found no record from offset %s of %s-%s. Continue at offset %s."
                                 .formatted(fromOffset, partition.topic(), partition.partition(), next));
             }
             return Future.succeededFuture(page.count() > 0 ? SequentialReads.Step.STOP : next);

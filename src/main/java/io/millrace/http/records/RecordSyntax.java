@@ -15,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -59,8 +60,11 @@ public final class RecordSyntax {
             if (codePoint >= Character.MIN_SURROGATE && codePoint <= Character.MAX_SURROGATE) {
                 throw new RequestRejectedException(
                         ProblemCode.BAD_RECORD,
-                        "The %s contains the unpaired surrogate U+%X, which UTF-8 cannot represent. Send bytes as base64."
-                                .formatted(field, codePoint));
+                        String.format(
+                                Locale.ROOT,
+                                "The %s contains the unpaired surrogate U+%X, which UTF-8 cannot represent. Send bytes as base64.",
+                                field,
+                                codePoint));
             }
             at += Character.charCount(codePoint);
         }

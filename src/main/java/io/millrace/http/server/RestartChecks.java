@@ -92,7 +92,7 @@ public final class RestartChecks {
         if (isActive(image) && active < brokers && active - 1 <= brokers / 2) {
             return HealthCheck.unhealthy(
                     SAFE_TO_STOP,
-                    "the metadata quorum needs this broker, because only %d of %d brokers are active"
+                    "the metadata quorum needs this broker, because only %s of %s brokers are active"
                             .formatted(active, brokers));
         }
         int unreplicated = scan(image).unreplicated();

@@ -88,7 +88,7 @@ public final class BalancePlanner {
                     draft.waitFor(
                             Cause.STALE_REPORT,
                             broker,
-                            "Broker %d %s Until it reports, only required moves among other brokers start."
+                            "Broker %s %s Until it reports, only required moves among other brokers start."
                                     .formatted(broker.id, problem));
                     complete = false;
                 }

@@ -3,6 +3,7 @@ package io.millrace.metadata.balance;
 import io.millrace.metadata.balance.BalancePlan.Cause;
 import io.millrace.metadata.balance.Move.Kind;
 import io.millrace.metadata.balance.Move.Reason;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -57,10 +58,14 @@ final class Evacuation {
                     Cause.NO_TARGET,
                     from,
                     stuck,
-                    ("%s No broker can take its replicas. A target must be running, neither cordoned nor draining, lack"
+                    String.format(
+                            Locale.ROOT,
+                            "%s No broker can take its replicas. A target must be running, neither cordoned nor draining, lack"
                                     + " a replica of the partition, be in a suitable rack, and stay below %.0f%% disk usage."
-                                    + " Add such a broker or free disk space.%s")
-                            .formatted(why, maxDiskPercent(reason), otherDirectoryHint(from, reason)));
+                                    + " Add such a broker or free disk space.%s",
+                            why,
+                            maxDiskPercent(reason),
+                            otherDirectoryHint(from, reason)));
         }
     }
 

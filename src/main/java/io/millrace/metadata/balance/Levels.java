@@ -119,7 +119,7 @@ final class Levels {
 
     /** For example {@code Broker 1 has 40 replicas and broker 4 has 0 replicas; the mean is 30.} */
     String compare(Measure measure, Broker from, Broker to) {
-        return "%s and broker %d %s; %s."
+        return "%s and broker %s %s; %s."
                 .formatted(
                         describe(measure, from),
                         to.id,

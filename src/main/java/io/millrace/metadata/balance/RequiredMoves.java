@@ -85,16 +85,16 @@ final class RequiredMoves {
         if (isDead(to)) {
             draft.cancel(
                     move,
-                    "Its target, broker %d, has been down for %s.".formatted(to.id, Amounts.duration(downMs(to))));
+                    "Its target, broker %s, has been down for %s.".formatted(to.id, Amounts.duration(downMs(to))));
         } else if ((to.cordoned || to.registration.draining()) && move.reason() != Reason.BROKER_DOWN) {
             // A lost replica is restored first, and moves on afterward.
-            draft.cancel(move, "Its target, broker %d, is now cordoned or draining.".formatted(to.id));
+            draft.cancel(move, "Its target, broker %s, is now cordoned or draining.".formatted(to.id));
         } else if (!move.reason().required() && keepsDeadReplica(move)) {
             draft.cancel(move, "Another replica is on a dead broker, and is replaced first.");
         } else if (fullDirs.blocks(to)) {
             draft.cancel(
                     move,
-                    "A disk of its target, broker %d, has become more than %d%% full."
+                    "A disk of its target, broker %s, has become more than %s%% full."
                             .formatted(to.id, fleet.settings.diskHighPercent()));
         }
     }
@@ -104,7 +104,7 @@ final class RequiredMoves {
     }
 
     private void replaceIfDead(Broker broker) {
-        String down = "Broker %d has been down for %s.".formatted(broker.id, Amounts.duration(downMs(broker)));
+        String down = "Broker %s has been down for %s.".formatted(broker.id, Amounts.duration(downMs(broker)));
         if (isDead(broker)) {
             evacuate(broker, Reason.BROKER_DOWN, down, partition -> true);
         } else if (fleet.settings.mode() == BalanceSettings.Mode.OFF) {
@@ -126,7 +126,7 @@ final class RequiredMoves {
             return;
         }
         String why =
-                "Log directory %s of broker %d is %s full. It exceeded %d%%, so replicas leave until it is below %d%%."
+                "Log directory %s of broker %s is %s full. It exceeded %s%%, so replicas leave until it is below %s%%."
                         .formatted(
                                 logDir.path(),
                                 broker.id,
@@ -155,7 +155,7 @@ final class RequiredMoves {
         evacuate(
                 broker,
                 Reason.SAME_RACK,
-                "Broker %d shares rack %s with another replica of the same partition."
+                "Broker %s shares rack %s with another replica of the same partition."
                         .formatted(broker.id, broker.registration.rack().orElseThrow()),
                 partition -> fleet.usesRack(partition, broker.rack, broker)
                         && Arrays.stream(racks).anyMatch(rack -> !fleet.usesRack(partition, rack, broker)));
@@ -173,7 +173,7 @@ final class RequiredMoves {
                 evacuate(
                         broker,
                         Reason.CORDONED,
-                        "Log directory %s of broker %d is cordoned.".formatted(logDir.path(), broker.id),
+                        "Log directory %s of broker %s is cordoned.".formatted(logDir.path(), broker.id),
                         partition -> broker.disks.dirOf(fleet.partitions.id(partition)) == cordoned);
             }
         }

@@ -103,7 +103,7 @@ final class TopicSpread {
             draft.waitForMovesInFlight();
             return;
         }
-        String why = "Broker %d has %s of this topic and broker %d has %d; no broker should have more than %d."
+        String why = "Broker %s has %s of this topic and broker %s has %s; no broker should have more than %s."
                 .formatted(
                         from.id,
                         Amounts.count(fleet.topicReplicas(partition, from), "replica"),

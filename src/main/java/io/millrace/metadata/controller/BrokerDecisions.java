@@ -67,7 +67,7 @@ public final class BrokerDecisions {
         if (!cluster.isEmpty() && !start.clusterId().isEmpty() && !cluster.equals(start.clusterId())) {
             return reject(
                     Reason.INCONSISTENT_CLUSTER_ID,
-                    ("The log directories of broker %d belong to cluster %s, but this is cluster %s. Set log.dirs"
+                    ("The log directories of broker %s belong to cluster %s, but this is cluster %s. Set log.dirs"
                                     + " to different directories, or set 'cluster' to the addresses of the cluster that they belong"
                                     + " to.")
                             .formatted(start.nodeId(), start.clusterId(), cluster));
@@ -82,9 +82,9 @@ public final class BrokerDecisions {
         if (onlyHere > 0 && !restored) {
             return reject(
                     Reason.INVALID_REQUEST,
-                    ("Broker %d is starting with new log directories, but its previous directories hold the only"
+                    ("Broker %s is starting with new log directories, but its previous directories hold the only"
                                     + " up-to-date replicas of %s. Start it with the previous directories. If they are"
-                                    + " lost, you must first accept the loss of that data: run 'millrace broker replace-disk %d', or reset"
+                                    + " lost, you must first accept the loss of that data: run 'millrace broker replace-disk %s', or reset"
                                     + " each partition under 'Replace a lost disk' on the broker's console page."
                                     + " Alternatively, run 'millrace partition reassign' to move them to a running broker, then"
                                     + " 'millrace partition elect --unclean'. Data in remote storage is kept.")
@@ -203,7 +203,7 @@ public final class BrokerDecisions {
                     ? unknownBroker(nodeId)
                     : reject(
                             Reason.BROKER_ID_NOT_REGISTERED,
-                            "Broker %d is not registered, but partitions still list it. Run 'millrace broker retire %d'."
+                            "Broker %s is not registered, but partitions still list it. Run 'millrace broker retire %s'."
                                     .formatted(nodeId, nodeId));
         }
         if (broker.reachable() || live.contains(nodeId)) {
@@ -213,14 +213,14 @@ public final class BrokerDecisions {
         if (replicas > 0) {
             return reject(
                     Reason.INVALID_REQUEST,
-                    "Broker %d still hosts replicas of %s. Reassign them first with 'millrace broker drain %d'."
+                    "Broker %s still hosts replicas of %s. Reassign them first with 'millrace broker drain %s'."
                             .formatted(nodeId, Amounts.count(replicas, "partition"), nodeId));
         }
         Set<Integer> remaining = new TreeSet<>(state.image().voters());
         if (remaining.remove(nodeId) && !Majority.isReached(remaining, live)) {
             return reject(
                     Reason.INVALID_REQUEST,
-                    "Without broker %d, the metadata quorum needs %d of brokers %s. Start those that are down first."
+                    "Without broker %s, the metadata quorum needs %s of brokers %s. Start those that are down first."
                             .formatted(nodeId, Majority.needed(remaining), remaining));
         }
         List<MetadataChange> changes = new ArrayList<>(List.of(new BrokerUnregistered(nodeId)));

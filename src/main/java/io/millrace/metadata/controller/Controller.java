@@ -303,7 +303,7 @@ public final class Controller {
     private <T> Decision<List<Outcome<T>>> rejectAll(List<?> commands, long partitions) {
         Outcome<T> refused = Outcome.refused(
                 Reason.POLICY_VIOLATION,
-                ("Too many partitions in one request: %d, but the maximum is %d. A broker can host at most %d"
+                ("Too many partitions in one request: %s, but the maximum is %s. A broker can host at most %s"
                                 + " replicas in total (%s).")
                         .formatted(
                                 partitions,

@@ -134,7 +134,7 @@ final class ReassignmentDecisions {
         if (!anyCount && target.size() != settled.size()) {
             return Outcome.refused(
                     Reason.INVALID_REPLICATION_FACTOR,
-                    "The replication factor would change from %d to %d, which the request does not allow."
+                    "The replication factor would change from %s to %s, which the request does not allow."
                             .formatted(settled.size(), target.size()));
         }
         List<Integer> adding = without(target, settled);

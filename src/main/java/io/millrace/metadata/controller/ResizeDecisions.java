@@ -116,7 +116,7 @@ public final class ResizeDecisions {
         return raises && factor > plan.eligibleBrokers().size()
                 ? error(
                         Reason.INVALID_REPLICATION_FACTOR,
-                        "Replication factor %d is larger than the number of brokers that are neither draining nor cordoned: %s. Add brokers first."
+                        "Replication factor %s is larger than the number of brokers that are neither draining nor cordoned: %s. Add brokers first."
                                 .formatted(factor, plan.eligibleBrokers()))
                 : Optional.empty();
     }
@@ -165,11 +165,11 @@ public final class ResizeDecisions {
             wanted = Math.min(current, image.brokers().size() - resize.leaving().size());
         }
         if (wanted != current && config.explicit(DefaultReplication.KEY).isPresent()) {
-            notes.add("%s is configured as %d. Change it to %d for new topics."
+            notes.add("%s is configured as %s. Change it to %s for new topics."
                     .formatted(DefaultReplication.KEY, current, wanted));
         } else if (wanted != current) {
             changes.add(DefaultReplication.set(wanted));
-            notes.add("The default replication factor of new topics changes from %d to %d.".formatted(current, wanted));
+            notes.add("The default replication factor of new topics changes from %s to %s.".formatted(current, wanted));
         }
     }
 

@@ -126,7 +126,7 @@ final class TopicDecisions {
         if (command.count() <= present) {
             return Outcome.refused(
                     Reason.INVALID_PARTITIONS,
-                    "Topic '%s' currently has %d partitions; %d would not be an increase."
+                    "Topic '%s' currently has %s partitions; %s would not be an increase."
                             .formatted(topic.name(), present, command.count()));
         }
         Optional<OperationError> stateLoss = InternalTopicDecisions.expansionError(topic);

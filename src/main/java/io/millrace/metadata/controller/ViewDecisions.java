@@ -211,7 +211,7 @@ final class ViewDecisions {
         }
         return Optional.of(new OperationError(
                 reason,
-                ("View %s has the partitions and replicas of topic %s: %s with replication factor %d. Omit the partition count,"
+                ("View %s has the partitions and replicas of topic %s: %s with replication factor %s. Omit the partition count,"
                                 + " the replication factor and the replica assignment.")
                         .formatted(command.name(), topic.name(), Amounts.count(partitions, "partition"), replicas)));
     }

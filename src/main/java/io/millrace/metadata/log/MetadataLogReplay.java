@@ -133,13 +133,13 @@ final class MetadataLogReplay {
             votedTerm = vote.term();
         } else if (frame instanceof MetadataLogFrame.Commit commit) {
             if (commit.version() != tail.last().version() + 1) {
-                throw unusable("has version %d out of order after entry %s at byte %d"
+                throw unusable("has version %s out of order after entry %s at byte %s"
                         .formatted(commit.version(), tail.last(), position));
             }
             tail = withCommit(tail, commit.changes());
         } else if (frame instanceof MetadataLogFrame.Replicated replicated) {
             if (!replicated.entry().base().equals(tail.last())) {
-                throw unusable("has entry %s out of order after entry %s at byte %d"
+                throw unusable("has entry %s out of order after entry %s at byte %s"
                         .formatted(replicated.entry().id(), tail.last(), position));
             }
             tail = tail.with(replicated.entry());

@@ -15,7 +15,7 @@ public interface InitialVoters {
     static InitialVoters atLeast(int count) {
         return nodes -> nodes.size() >= count
                 ? ""
-                : "%d brokers are required to bootstrap a cluster, but only brokers %s have joined"
+                : "%s brokers are required to bootstrap a cluster, but only brokers %s have joined"
                         .formatted(count, nodes);
     }
 }

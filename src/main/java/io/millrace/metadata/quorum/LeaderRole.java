@@ -94,7 +94,7 @@ final class LeaderRole {
         if (quorumState.isLeader() && quorumState.role().pending().isEmpty()) {
             if (slowLeaderCheck.isSlowAt(quorumLog.tail().last())) {
                 resign(
-                        "this broker resigned as quorum leader, because writing its metadata log took %d ms, much longer than on the other brokers"
+                        "this broker resigned as quorum leader, because writing its metadata log took %s ms, much longer than on the other brokers"
                                 .formatted(slowLeaderCheck.lastWriteMs()));
                 return;
             }

@@ -17,7 +17,7 @@ public final class Majority {
 
     /** Returns a sentence fragment that reports the missing majority and tells the operator what to do. */
     static String describeMissing(Set<Integer> voters, Set<Integer> here) {
-        return ("a quorum requires %d of voters %s, but only %s are available. Start the other brokers. If"
+        return ("a quorum requires %s of voters %s, but only %s are available. Start the other brokers. If"
                         + " their disks are permanently lost, see 'millrace cluster recover'")
                 .formatted(needed(voters), new TreeSet<>(voters), new TreeSet<>(here));
     }

@@ -127,7 +127,7 @@ public final class QuorumNode {
         if (leaderTracker.hasLeader(quorumState.nowMs())) {
             return followerRole.isCaughtUp()
                     ? ""
-                    : "this broker has not caught up with the metadata log of leader %d"
+                    : "this broker has not caught up with the metadata log of leader %s"
                             .formatted(leaderTracker.leader());
         }
         return quorumState.waitReason().isEmpty() ? "the metadata quorum has no leader" : quorumState.waitReason();

@@ -69,7 +69,7 @@ final class PendingCommand<R> {
         if (++conflicts >= ClusterStore.MAX_CONFLICTS) {
             reject(
                     Reason.TIMED_OUT,
-                    "Other brokers changed the metadata %d times while this change was waiting for its turn. %s"
+                    "Other brokers changed the metadata %s times while this change was waiting for its turn. %s"
                             .formatted(conflicts, ChangeOutcomes.NOT_APPLIED));
         }
     }

@@ -127,9 +127,9 @@ public final class PartitionAdminService {
             return removal;
         }
         String message =
-                ("Broker %1$d may hold data that the remaining brokers lack. %2$s Start the brokers that are down and"
-                                + " run 'millrace broker drain %1$d --wait'. If the data is permanently lost, run"
-                                + " 'millrace broker remove %1$d --accept-data-loss'.")
+                ("Broker %1$s may hold data that the remaining brokers lack. %2$s Start the brokers that are down and"
+                                + " run 'millrace broker drain %1$s --wait'. If the data is permanently lost, run"
+                                + " 'millrace broker remove %1$s --accept-data-loss'.")
                         .formatted(nodeId, String.join(" ", obstacles));
         return new Decision<>(List.of(), Outcome.refused(Reason.INVALID_REQUEST, message));
     }

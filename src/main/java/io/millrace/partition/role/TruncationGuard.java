@@ -53,8 +53,8 @@ public final class TruncationGuard {
         if (leaderLacksRecords
                 && !leadership.mayLoseRecordsOf(partitionLog.epochOf(first).orElse(FetchPoint.NO_EPOCH))) {
             String description =
-                    ("The leader of %s, broker %d, does not have the committed offsets %d to %d, although it was elected cleanly."
-                                    + " Broker %d keeps its log and has stopped replicating. Copy %s, and see 'A leader without committed records' in docs/reference/cluster.md")
+                    ("The leader of %s, broker %s, does not have the committed offsets %s to %s, although it was elected cleanly."
+                                    + " Broker %s keeps its log and has stopped replicating. Copy %s, and see 'A leader without committed records' in docs/reference/cluster.md")
                             .formatted(
                                     partitionLog.topicPartition(),
                                     leadership.leader(),

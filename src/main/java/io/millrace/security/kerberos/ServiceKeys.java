@@ -68,7 +68,7 @@ final class ServiceKeys {
                 .orElseGet(() -> ofService.stream().anyMatch(key -> key.getKeyType() == ticket.encryptionType())
                         ? "the key of %s in the broker's keytab differs from the KDC's. Export the keytab again"
                                 .formatted(ticket.service())
-                        : "the broker's keytab has no key of encryption type %d for %s. Export the keytab again"
+                        : "the broker's keytab has no key of encryption type %s for %s. Export the keytab again"
                                 .formatted(ticket.encryptionType(), ticket.service()));
     }
 
@@ -80,7 +80,7 @@ final class ServiceKeys {
         if (keys.stream().anyMatch(key -> key.getVersionNumber() == wanted)) {
             return Optional.empty();
         }
-        return Optional.of("the ticket needs key version %d of %s, but the broker's keytab has version %s. %s"
+        return Optional.of("the ticket needs key version %s of %s, but the broker's keytab has version %s. %s"
                 .formatted(
                         wanted,
                         ticket.service(),

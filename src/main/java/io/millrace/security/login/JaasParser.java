@@ -133,7 +133,7 @@ public final class JaasParser {
 
     private IllegalArgumentException expected(String what) {
         String[] lines = text.substring(0, position).split("\\R", -1);
-        return new IllegalArgumentException("expected %s at line %d, column %d"
+        return new IllegalArgumentException("expected %s at line %s, column %s"
                 .formatted(what, lines.length, lines[lines.length - 1].length() + 1));
     }
 }

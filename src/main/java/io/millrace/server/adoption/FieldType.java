@@ -92,7 +92,7 @@ interface FieldType {
     private static byte[] take(ByteBuffer in, int sizeBytes) throws CorruptRecordException {
         if (sizeBytes < 0 || sizeBytes > in.remaining()) {
             throw new CorruptRecordException(
-                    "a field has a size of %d bytes, but only %d bytes remain".formatted(sizeBytes, in.remaining()));
+                    "a field has a size of %s bytes, but only %s bytes remain".formatted(sizeBytes, in.remaining()));
         }
         byte[] bytes = new byte[sizeBytes];
         in.get(bytes);

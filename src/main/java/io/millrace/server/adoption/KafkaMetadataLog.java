@@ -85,7 +85,7 @@ public record KafkaMetadataLog(Path directory, List<Path> snapshots, List<Path> 
             begin = offsetOf(latest);
         }
         if (!segments.isEmpty() && offsetOf(segments.get(0)) > begin) {
-            throw new CorruptRecordException("%s starts after offset %d, so the records in between are missing"
+            throw new CorruptRecordException("%s starts after offset %s, so the records in between are missing"
                     .formatted(segments.get(0).getFileName(), begin));
         }
         for (Path segment : segments) {
@@ -141,7 +141,7 @@ public record KafkaMetadataLog(Path directory, List<Path> snapshots, List<Path> 
         OptionalLong behind = TornWriteDetector.nextValidOffset(segment, offsetOf(segment));
         if (behind.isPresent()) {
             throw new CorruptRecordException(
-                    "%s is corrupt before offset %d".formatted(segment.getFileName(), behind.getAsLong()));
+                    "%s is corrupt before offset %s".formatted(segment.getFileName(), behind.getAsLong()));
         }
     }
 
@@ -204,7 +204,7 @@ public record KafkaMetadataLog(Path directory, List<Path> snapshots, List<Path> 
             }
         } catch (CorruptRecordException notUnderstood) {
             throw new CorruptRecordException(
-                    "the record at offset %d of %s cannot be parsed: %s"
+                    "the record at offset %s of %s cannot be parsed: %s"
                             .formatted(offset, file.getFileName(), notUnderstood.getMessage()),
                     notUnderstood);
         }

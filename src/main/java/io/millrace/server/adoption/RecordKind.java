@@ -128,7 +128,7 @@ record RecordKind(int number, String name, int latestVersion, List<Field> fields
 
     private Map<String, String> read(ByteBuffer value, int version) throws CorruptRecordException {
         if (version > latestVersion) {
-            throw new CorruptRecordException("it is a %s of version %d, but Kafka 4.4 supports only versions up to %d"
+            throw new CorruptRecordException("it is a %s of version %s, but Kafka 4.4 supports only versions up to %s"
                     .formatted(name, version, latestVersion));
         }
         Map<String, String> read = new HashMap<>();
@@ -139,7 +139,7 @@ record RecordKind(int number, String name, int latestVersion, List<Field> fields
         }
         FieldType.readTaggedFields(value, tagged, read);
         if (value.hasRemaining()) {
-            throw new CorruptRecordException("it is a %s with %d trailing bytes".formatted(name, value.remaining()));
+            throw new CorruptRecordException("it is a %s with %s trailing bytes".formatted(name, value.remaining()));
         }
         return read;
     }

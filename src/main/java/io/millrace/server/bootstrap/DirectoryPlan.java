@@ -101,7 +101,7 @@ public record DirectoryPlan(DirectoryContents own, Map<Path, String> foreign, Li
                         .identity()
                         .filter(found -> found.nodeId() != own.nodeId()
                                 || !found.clusterId().equals(own.clusterId()))
-                        .map(found -> "it belongs to broker %d of cluster %s, but this is broker %d of cluster %s"
+                        .map(found -> "it belongs to broker %s of cluster %s, but this is broker %s of cluster %s"
                                 .formatted(found.nodeId(), found.clusterId(), own.nodeId(), own.clusterId())));
     }
 

@@ -92,7 +92,7 @@ final class KafkaDirectories {
         List<TopicPartition> elsewhere = metadata.partitionsNotOn(nodeId);
         if (!elsewhere.isEmpty()) {
             throw new StorageException(
-                    ("Cannot import Kafka broker %d from %s: it was part of a multi-broker cluster, and %d"
+                    ("Cannot import Kafka broker %s from %s: it was part of a multi-broker cluster, and %s"
                                     + " partitions, such as %s, have replicas only on other brokers. Nothing was changed. Restart"
                                     + " the Kafka brokers, move all partitions to this broker with kafka-reassign-partitions.sh,"
                                     + " and stop them again.")

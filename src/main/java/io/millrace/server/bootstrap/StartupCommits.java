@@ -57,7 +57,7 @@ final class StartupCommits {
         }
         ClusterImage image = state.image();
         throw new StorageException(
-                "The metadata changed %d times while broker %d was starting (version %d). Start the broker again."
+                "The metadata changed %s times while broker %s was starting (version %s). Start the broker again."
                         .formatted(ClusterStore.MAX_CONFLICTS, nodeId, image.version()));
     }
 }

@@ -112,7 +112,7 @@ public final class MajorityMonitor implements ImageListener, Supplier<Optional<O
         error = separated
                 ? Optional.of(new OperationError(
                         OperationError.Reason.SEPARATED,
-                        ("this broker can reach only %d of %d brokers, so leadership may have moved: refresh metadata"
+                        ("this broker can reach only %s of %s brokers, so leadership may have moved: refresh metadata"
                                         + " from another broker")
                                 .formatted(seen, nodes)))
                 : Optional.empty();

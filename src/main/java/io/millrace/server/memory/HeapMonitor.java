@@ -129,7 +129,7 @@ public final class HeapMonitor implements AutoCloseable {
 
     private String reason(String largestUses) {
         return ("Millrace is exiting because its heap of %s is full%s. No acknowledged record is lost."
-                        + " Restart it with at least MILLRACE_HEAP=%dm (java -Xmx%dm).")
+                        + " Restart it with at least MILLRACE_HEAP=%sm (java -Xmx%sm).")
                 .formatted(Amounts.bytes(budget.maxHeapBytes()), largestUses, recommendedMb, recommendedMb);
     }
 

@@ -82,7 +82,7 @@ public final class OfflineRepairs implements LogDirRepairs {
         List<String> plan = new ArrayList<>(List.of("The next start of broker " + nodeId + " will create the topic "
                 + topic + ", with one replica and unlimited retention:"));
         for (SetAsideLog log : logs) {
-            plan.add("  %s-%d: %s of %s, from %s"
+            plan.add("  %s-%s: %s of %s, from %s"
                     .formatted(
                             topic,
                             logs.indexOf(log),

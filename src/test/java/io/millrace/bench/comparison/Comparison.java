@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
@@ -123,7 +124,7 @@ public final class Comparison implements AutoCloseable {
                                 options.warmup().dividedBy(ROW_WARMUP_DIVISOR),
                                 options.duration())
                         : measureFloor(row);
-                progress("%s, round %d of %d, %s: %s"
+                progress("%s, round %s of %s, %s: %s"
                         .formatted(
                                 row.name(), round, options.rounds(), columns().get(index), describe(row, result)));
                 results.get(index).add(result);
@@ -174,14 +175,14 @@ public final class Comparison implements AutoCloseable {
     }
 
     private String describeRun() throws IOException, InterruptedException {
-        return "Brokers: %d, replication factor %d, on %d CPUs that they share with the clients; %s.%s%n"
+        return "Brokers: %s, replication factor %s, on %s CPUs that they share with the clients; %s.%s%n"
                         .formatted(
                                 options.nodes(),
                                 options.replicationFactor(),
                                 Runtime.getRuntime().availableProcessors(),
                                 javaVersion(),
                                 options.settings().isEmpty() ? "" : " Millrace settings: " + options.settings() + ".")
-                + "Records of 1 KB unless stated, with acks=all. Medians of %d rounds of %d s. CPU time is that of all brokers."
+                + "Records of 1 KB unless stated, with acks=all. Medians of %s rounds of %s s. CPU time is that of all brokers."
                         .formatted(options.rounds(), options.duration().toSeconds());
     }
 
@@ -194,7 +195,7 @@ public final class Comparison implements AutoCloseable {
 
     private void progress(String message) {
         long seconds = (System.nanoTime() - startNanos) / 1_000_000_000;
-        PROGRESS.printf("%d:%02d %s%n", seconds / 60, seconds % 60, message);
+        PROGRESS.printf(Locale.ROOT, "%d:%02d %s%n", seconds / 60, seconds % 60, message);
     }
 
     @Override

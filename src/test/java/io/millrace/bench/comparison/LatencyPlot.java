@@ -22,7 +22,7 @@ final class LatencyPlot {
         svg.append(text(
                 LEFT, 20, "black", title + ": the slowest request of every " + Meter.TIMELINE_STEP.toMillis() + " ms"));
         for (int ms = 1; ms <= MAX_MS; ms *= 10) {
-            svg.append("<path d=\"M%d %dh%d\" stroke=\"#ddd\"/>\n".formatted(LEFT, y(ms), WIDTH));
+            svg.append("<path d=\"M%s %sh%s\" stroke=\"#ddd\"/>\n".formatted(LEFT, y(ms), WIDTH));
             svg.append(text(5, y(ms) + 4, "black", ms + " ms"));
         }
         double seconds = rounds.get(0).seconds();

@@ -221,7 +221,7 @@ class HazelcastClusterStoreIT {
             nanos[i] = System.nanoTime() - begin;
         }
         Arrays.sort(nanos);
-        System.out.printf("commit p50 %d us, p99 %d us%n", nanos[250] / 1000, nanos[495] / 1000);
+        System.out.printf("commit p50 %s us, p99 %s us%n", nanos[250] / 1000, nanos[495] / 1000);
     }
 
     private interface Step {
@@ -231,7 +231,7 @@ class HazelcastClusterStoreIT {
     private static void timed(String what, Step step) throws Exception {
         long begin = System.nanoTime();
         step.run();
-        System.out.printf("%s: %d ms%n", what, (System.nanoTime() - begin) / 1_000_000);
+        System.out.printf("%s: %s ms%n", what, (System.nanoTime() - begin) / 1_000_000);
     }
 
     private interface Launch {

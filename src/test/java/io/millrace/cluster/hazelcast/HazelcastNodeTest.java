@@ -169,7 +169,7 @@ class HazelcastNodeTest {
 
         assertThat(node.initialVoters().describeMissing(Set.of(1)))
                 .endsWith(
-                        "where 127.0.0.1:%1$d and localhost:%1$d resolve to the same address".formatted(ports.get(0)));
+                        "where 127.0.0.1:%1$s and localhost:%1$s resolve to the same address".formatted(ports.get(0)));
     }
 
     @Test

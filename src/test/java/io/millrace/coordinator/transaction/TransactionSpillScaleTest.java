@@ -12,6 +12,7 @@ import io.millrace.testkit.Rounds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -44,7 +45,8 @@ class TransactionSpillScaleTest {
                 accepted += decision.responses().get(0).outcome() instanceof Outcome.Done ? 1 : 0;
             }
             long heapBytes = heap.account().usedBytes();
-            System.out.printf("%,d IDs take %,d B of heap and %,d B of disk%n", IDS, heapBytes, pages.sizeBytes());
+            System.out.printf(
+                    Locale.ROOT, "%,d IDs take %,d B of heap and %,d B of disk%n", IDS, heapBytes, pages.sizeBytes());
 
             int firstKept = IDS / 10;
             long nowMs = firstKept - 1 + TransactionDriver.SETTINGS.idExpirationMs();

@@ -166,7 +166,7 @@ public record ChurnCheck(ChurnContents contents, List<Violation> violations) {
                         .ifPresent(offset -> found.add(new Violation(
                                 Kind.DIVERGED,
                                 partition.toString(),
-                                "the replicas in %s and %s differ at offset %d"
+                                "the replicas in %s and %s differ at offset %s"
                                         .formatted(brokers.get(0), other, offset))));
             }
         }

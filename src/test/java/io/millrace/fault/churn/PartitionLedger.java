@@ -91,7 +91,7 @@ final class PartitionLedger {
         if (read.logStartOffset() < certainStart) {
             found.add(violation(
                     Kind.RESURRECTED,
-                    "the log starts at %d, but records before %d were deleted"
+                    "the log starts at %s, but records before %s were deleted"
                             .formatted(read.logStartOffset(), certainStart)));
         }
         Map<Long, SentRecord> present = checkPresent(read, time, found);

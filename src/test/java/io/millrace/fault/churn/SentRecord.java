@@ -49,6 +49,6 @@ final class SentRecord {
 
     @Override
     public String toString() {
-        return "record %d (%s, key %s, %d bytes, offset %d)".formatted(id, writer, key, valueBytes, offset);
+        return "record %s (%s, key %s, %s bytes, offset %s)".formatted(id, writer, key, valueBytes, offset);
     }
 }

@@ -4,6 +4,7 @@ import io.millrace.fault.failover.FailoverRun.Measurement;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -56,6 +57,7 @@ public final class FailoverSuite {
                 .toList()) {
             for (Measurement measured : measure(home.resolve(name), name, overrides)) {
                 System.out.printf(
+                        Locale.ROOT,
                         "%-30s %-38s %5.1f s, limit %2d s%s%n",
                         name,
                         measured.what(),

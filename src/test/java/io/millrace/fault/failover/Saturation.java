@@ -46,7 +46,7 @@ final class Saturation {
                     .toList();
             demotions.forEach(System.out::println);
             System.out.printf(
-                    "saturation: %d of %d records acknowledged, %d MB/s for %d s, %s%n",
+                    "saturation: %s of %s records acknowledged, %s MB/s for %s s, %s%n",
                     acknowledged.sum(),
                     sent,
                     acknowledged.sum() * RECORD_BYTES / 1_000 / duration.toMillis(),

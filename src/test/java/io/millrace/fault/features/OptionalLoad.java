@@ -135,7 +135,7 @@ public abstract class OptionalLoad implements AutoCloseable {
         } catch (AssertionError timedOut) {
             violations.add(new Violation(Kind.LOST, topic, timedOut.toString()));
         }
-        System.out.printf("%s: %d records, %d violations%n", topic, acknowledged.size(), violations.size());
+        System.out.printf("%s: %s records, %s violations%n", topic, acknowledged.size(), violations.size());
         return new Verdict(acknowledged.size(), Map.of(), List.of()).and(violations);
     }
 
@@ -156,7 +156,7 @@ public abstract class OptionalLoad implements AutoCloseable {
             violations.add(new Violation(
                     Kind.LOST,
                     topic,
-                    "%d of %d records, from %d to %d"
+                    "%s of %s records, from %s to %s"
                             .formatted(
                                     missing.size(),
                                     acknowledged.size(),

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -142,7 +143,7 @@ public final class HistoryChecker {
     @FormatMethod
     private void report(Kind kind, String template, Object... numbers) {
         if (counts.merge(kind, 1, Integer::sum) <= MAX_OF_A_KIND) {
-            violations.add(new Violation(kind, history.partition(), String.format(template, numbers)));
+            violations.add(new Violation(kind, history.partition(), String.format(Locale.ROOT, template, numbers)));
         }
     }
 }

@@ -48,7 +48,7 @@ public final class JepsenHistory implements AutoCloseable {
         lock.lock();
         try {
             int process = idle.isEmpty() ? processes++ : idle.removeFirst();
-            line("invoke", "send", process, "[[:send %d %d]]".formatted(key, value));
+            line("invoke", "send", process, "[[:send %s %s]]".formatted(key, value));
             return process;
         } finally {
             lock.unlock();
@@ -60,7 +60,7 @@ public final class JepsenHistory implements AutoCloseable {
         lock.lock();
         try {
             String known = offset == Sightings.NO_OFFSET ? "nil" : Long.toString(offset);
-            line("ok", "send", process, "[[:send %d [%s %d]]]".formatted(key, known, value));
+            line("ok", "send", process, "[[:send %s [%s %s]]]".formatted(key, known, value));
             idle.addLast(process);
         } finally {
             lock.unlock();
@@ -71,7 +71,7 @@ public final class JepsenHistory implements AutoCloseable {
     public void unknown(int process, int key, long value) {
         lock.lock();
         try {
-            line("info", "send", process, "[[:send %d %d]]".formatted(key, value));
+            line("info", "send", process, "[[:send %s %s]]".formatted(key, value));
         } finally {
             lock.unlock();
         }
@@ -138,7 +138,7 @@ public final class JepsenHistory implements AutoCloseable {
 
     private void line(String type, String function, int process, String value) {
         out.printf(
-                "{:index %d, :time %d, :type :%s, :process %d, :f :%s, :value %s}%n",
+                "{:index %s, :time %s, :type :%s, :process %s, :f :%s, :value %s}%n",
                 lines++, nanos.getAsLong(), type, process, function, value);
     }
 

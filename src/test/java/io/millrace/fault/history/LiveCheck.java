@@ -39,7 +39,7 @@ public final class LiveCheck {
                 ? Optional.of(new Violation(
                         Kind.END_MOVED_BACK,
                         history.partition(),
-                        "the end offset went from %d to %d".formatted(list.offset(last - 1), list.offset(last))))
+                        "the end offset went from %s to %s".formatted(list.offset(last - 1), list.offset(last))))
                 : Optional.empty();
     }
 
@@ -48,7 +48,7 @@ public final class LiveCheck {
         return Optional.of(new Violation(
                 kind,
                 history.partition(),
-                "record %d was %s at offset %d, after record %d at offset %d"
+                "record %s was %s at offset %s, after record %s at offset %s"
                         .formatted(
                                 list.sequence(last),
                                 verb,

@@ -38,7 +38,7 @@ public final class ReplicaComparison {
                     .ifPresent(what -> violations.add(new Violation(
                             Kind.DIVERGED,
                             partition,
-                            "replicas of nodes %d and %d %s".formatted(first.getKey(), other.getKey(), what))));
+                            "replicas of nodes %s and %s %s".formatted(first.getKey(), other.getKey(), what))));
         }
         return violations;
     }

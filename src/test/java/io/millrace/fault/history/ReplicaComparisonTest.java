@@ -7,6 +7,7 @@ import io.millrace.fault.history.Violation.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,8 +44,8 @@ class ReplicaComparisonTest {
         Path directory = Files.createDirectory(home.resolve(name));
         int base = 0;
         for (String segment : segments) {
-            Files.writeString(directory.resolve("%020d.log".formatted(base)), segment);
-            Files.writeString(directory.resolve("%020d.index".formatted(base)), name);
+            Files.writeString(directory.resolve(String.format(Locale.ROOT, "%020d.log", base)), segment);
+            Files.writeString(directory.resolve(String.format(Locale.ROOT, "%020d.index", base)), name);
             base += segment.length();
         }
         return directory;

@@ -20,6 +20,7 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -74,11 +75,11 @@ final class Operator implements AutoCloseable {
         this.a = roles.get(0);
         this.b = roles.get(1);
         this.c = roles.get(2);
-        System.out.printf("  A is broker %d, B is %d, C is %d%n", a, b, c);
+        System.out.printf("  A is broker %s, B is %s, C is %s%n", a, b, c);
     }
 
     static void log(String step) {
-        System.out.printf("  %tT %s%n", Instant.now().atZone(ZoneId.systemDefault()), step);
+        System.out.printf(Locale.ROOT, "  %tT %s%n", Instant.now().atZone(ZoneId.systemDefault()), step);
     }
 
     /** Waits until every watched partition has acknowledged more records. */

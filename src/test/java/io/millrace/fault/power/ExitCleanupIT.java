@@ -49,7 +49,7 @@ class ExitCleanupIT {
                     .split(" ", -1);
             assertThat(inside(machine, "losetup --list; cat /proc/mounts")).contains("/dev/loop", home + "/root.disk");
 
-            inside(machine, "kill -s %s -- %s%d".formatted(signal, wholeGroup ? "-" : "", test.pid()));
+            inside(machine, "kill -s %s -- %s%s".formatted(signal, wholeGroup ? "-" : "", test.pid()));
             test.awaitExit(Await.PATIENCE);
 
             assertThat(processesIn(home)).as(test.story()).isEmpty();

@@ -9,6 +9,7 @@ import io.millrace.testkit.TableReader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -59,7 +60,7 @@ class TableCrashIT {
     private void produce(FatJarCluster cluster) throws Exception {
         try (KafkaProducer<String, String> producer = Clients.producer(cluster.bootstrap(), Map.of())) {
             for (int number = 0; number < RECORDS; number++) {
-                String value = "%05d".formatted(acknowledged.size());
+                String value = String.format(Locale.ROOT, "%05d", acknowledged.size());
                 producer.send(new ProducerRecord<>("orders", number % 2, null, value))
                         .get();
                 acknowledged.add(value);

@@ -131,7 +131,7 @@ class TableFailoverTest {
     /** Runs the command through another broker, with no time to wait, and returns its error output. */
     private static String failedDiskReplacement(ThreeHttpNodes nodes, int broker) {
         CapturedConsole console = new CapturedConsole("");
-        String line = "broker replace-disk %d -y --max-wait 0 --http %s -b 127.0.0.1:%d"
+        String line = "broker replace-disk %s -y --max-wait 0 --http %s -b 127.0.0.1:%s"
                 .formatted(broker, nodes.http(broker).uri(), nodes.kafkaPorts.get(broker % 3));
         assertThat(console.runner().run(line.split(" ", -1))).isOne();
         assertThat(console.out()).isEmpty();

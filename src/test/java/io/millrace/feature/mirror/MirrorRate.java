@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -131,7 +132,7 @@ public final class MirrorRate {
                 target.bootstrap.servers=%s
                 source->target.enabled=true
                 source->target.topics=%s
-                tasks.max=%d
+                tasks.max=%s
                 replication.factor=1
                 checkpoints.topic.replication.factor=1
                 heartbeats.topic.replication.factor=1
@@ -162,11 +163,17 @@ public final class MirrorRate {
             double seconds = (System.nanoTime() - beganNanos) / 1e9;
             double gigabytes = (records - first) * RECORD_BYTES / 1e9;
             String cpu = IntStream.range(0, working.size())
-                    .mapToObj(i -> "%.2f".formatted((cpuSeconds(working.get(i)) - before.get(i)) / gigabytes))
+                    .mapToObj(i -> String.format(
+                            Locale.ROOT, "%.2f", (cpuSeconds(working.get(i)) - before.get(i)) / gigabytes))
                     .collect(Collectors.joining(" + "));
             System.out.printf(
+                    Locale.ROOT,
                     "%s: %.0f MB/s, %s CPU-s per GB, %.2f GB in %.1f s%n",
-                    name, gigabytes * 1_000 / seconds, cpu, gigabytes, seconds);
+                    name,
+                    gigabytes * 1_000 / seconds,
+                    cpu,
+                    gigabytes,
+                    seconds);
         }
     }
 

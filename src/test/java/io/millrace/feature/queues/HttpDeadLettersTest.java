@@ -128,7 +128,7 @@ class HttpDeadLettersTest {
     private static void acknowledge(String group, long offset, String type) {
         post(
                 "/consumers/" + group + "/instances/c/acknowledgements",
-                "{\"acknowledgements\":[{\"topic\":\"%s\",\"partition\":0,\"offset\":%d,\"type\":\"%s\"}]}"
+                "{\"acknowledgements\":[{\"topic\":\"%s\",\"partition\":0,\"offset\":%s,\"type\":\"%s\"}]}"
                         .formatted(group, offset, type));
     }
 

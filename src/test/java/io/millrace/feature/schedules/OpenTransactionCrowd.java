@@ -8,6 +8,7 @@ import io.millrace.testkit.Await;
 import io.millrace.testkit.Clients;
 import io.millrace.testkit.HttpProbe;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Map;
 import org.apache.kafka.clients.producer.KafkaProducer;
 
@@ -54,11 +55,12 @@ final class OpenTransactionCrowd implements Crowd {
             long startNanos = System.nanoTime();
             producer.commitTransaction();
             Delivered.awaitPending(http, TOPIC, batches, LOAD_PATIENCE);
-            return "%,d batches scheduled %,d ms after their commit; %s"
-                    .formatted(
-                            batches,
-                            Duration.ofNanos(System.nanoTime() - startNanos).toMillis(),
-                            beside);
+            return String.format(
+                    Locale.ROOT,
+                    "%,d batches scheduled %,d ms after their commit; %s",
+                    batches,
+                    Duration.ofNanos(System.nanoTime() - startNanos).toMillis(),
+                    beside);
         }
     }
 

@@ -10,6 +10,7 @@ import io.millrace.testkit.HttpProbe;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -61,13 +62,14 @@ final class PendingRecordsCrowd implements Crowd {
                     .filter(line -> line.startsWith("millrace_schedule_index_bytes"))
                     .findFirst()
                     .orElseThrow();
-            return "%,d records pending, index of %,.0f MB; %,d others late by %,d ms (median), %,d ms (p99)"
-                    .formatted(
-                            count,
-                            Double.parseDouble(indexBytes.substring(indexBytes.lastIndexOf(' '))) / (1 << 20),
-                            probes,
-                            lateMs[probes / 2],
-                            lateMs[probes * 99 / 100]);
+            return String.format(
+                    Locale.ROOT,
+                    "%,d records pending, index of %,.0f MB; %,d others late by %,d ms (median), %,d ms (p99)",
+                    count,
+                    Double.parseDouble(indexBytes.substring(indexBytes.lastIndexOf(' '))) / (1 << 20),
+                    probes,
+                    lateMs[probes / 2],
+                    lateMs[probes * 99 / 100]);
         }
     }
 
@@ -99,8 +101,11 @@ final class PendingRecordsCrowd implements Crowd {
         long startNanos = System.nanoTime();
         Delivered.awaitPending(http, topic, count, LOAD_PATIENCE);
         System.out.printf(
+                Locale.ROOT,
                 "%s: loaded %,d pending records in %d s%n",
-                topic, count, Duration.ofNanos(System.nanoTime() - startNanos).toSeconds());
+                topic,
+                count,
+                Duration.ofNanos(System.nanoTime() - startNanos).toSeconds());
         assertThat(http.delete("/admin/schedules/" + topic + (withIds ? "?id=" : "/0/") + (withIds ? count / 2 : 0))
                         .status())
                 .isEqualTo(200);

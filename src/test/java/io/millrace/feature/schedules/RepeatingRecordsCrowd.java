@@ -8,6 +8,7 @@ import io.millrace.testkit.Await;
 import io.millrace.testkit.Clients;
 import io.millrace.testkit.HttpProbe;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Map;
 import org.apache.kafka.clients.producer.KafkaProducer;
 
@@ -55,8 +56,13 @@ final class RepeatingRecordsCrowd implements Crowd {
         long delivered = cluster.recordCount("repeated") - before;
         double seconds = (System.nanoTime() - startNanos) / 1e9;
         assertThat(delivered / seconds).isPositive().isLessThan(MAX_PER_SECOND);
-        return "%,d records repeat every 100 ms, %,.0f deliveries per second; one in another topic %.1f times per second; %s"
-                .formatted(count, delivered / seconds, ticks / seconds, beside);
+        return String.format(
+                Locale.ROOT,
+                "%,d records repeat every 100 ms, %,.0f deliveries per second; one in another topic %.1f times per second; %s",
+                count,
+                delivered / seconds,
+                ticks / seconds,
+                beside);
     }
 
     @Override

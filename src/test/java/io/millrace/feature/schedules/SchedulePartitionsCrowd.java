@@ -8,6 +8,7 @@ import io.millrace.testkit.Await;
 import io.millrace.testkit.Clients;
 import io.millrace.testkit.HttpProbe;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -32,7 +33,7 @@ final class SchedulePartitionsCrowd implements Crowd {
         cluster.createTopic(TOPIC, partitions, Map.of("schedule.target", TARGET));
         HttpProbe http = new HttpProbe(cluster.node(1).http());
         String records = IntStream.range(0, partitions)
-                .mapToObj(partition -> "{\"partition\":%d,\"value\":\"%s\",\"deliver_after\":\"1d\"}"
+                .mapToObj(partition -> "{\"partition\":%s,\"value\":\"%s\",\"deliver_after\":\"1d\"}"
                         .formatted(partition, "v".repeat(100)))
                 .collect(Collectors.joining(",", "{\"records\":[", "]}"));
         assertThat(http.postKafka("/topics/" + TOPIC, "json", records).status()).isEqualTo(200);
@@ -44,8 +45,11 @@ final class SchedulePartitionsCrowd implements Crowd {
                 LOAD_PATIENCE,
                 () -> Delivered.readAll(cluster.bootstrap(), TARGET).size(),
                 delivered -> delivered >= partitions);
-        return "%,d partitions, whose records were all delivered %,d ms after their due time"
-                .formatted(partitions, System.currentTimeMillis() - dueMs);
+        return String.format(
+                Locale.ROOT,
+                "%,d partitions, whose records were all delivered %,d ms after their due time",
+                partitions,
+                System.currentTimeMillis() - dueMs);
     }
 
     private void produce(CrowdCluster cluster, String header) {

@@ -4,6 +4,7 @@ import io.millrace.Millrace;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -35,17 +36,25 @@ public final class ResetTimes {
                 resetNanos[run] = System.nanoTime() - beforeNanos;
             }
         }
-        System.out.printf("%d tests with a reset each: %.1f s%n", tests, (System.nanoTime() - startNanos) / 1e9);
+        System.out.printf(
+                Locale.ROOT, "%d tests with a reset each: %.1f s%n", tests, (System.nanoTime() - startNanos) / 1e9);
         Arrays.sort(resetNanos);
         System.out.printf(
+                Locale.ROOT,
                 "Reset of %d topics and a group: median %.0f ms, slowest %.0f ms%n",
-                TOPICS, resetNanos[tests / 2] / 1e6, resetNanos[tests - 1] / 1e6);
+                TOPICS,
+                resetNanos[tests / 2] / 1e6,
+                resetNanos[tests - 1] / 1e6);
 
         startNanos = System.nanoTime();
         for (int run = 0; run < tests; run++) {
             testOnFreshBroker();
         }
-        System.out.printf("%d tests with a fresh broker each: %.1f s%n", tests, (System.nanoTime() - startNanos) / 1e9);
+        System.out.printf(
+                Locale.ROOT,
+                "%d tests with a fresh broker each: %.1f s%n",
+                tests,
+                (System.nanoTime() - startNanos) / 1e9);
     }
 
     private static void testOnFreshBroker() throws Exception {

@@ -76,7 +76,7 @@ final class EvolvingSchema {
             return "syntax = \"proto3\"; message Outer { int32 id = 1; Inner %s = 2; } message Inner { %s }"
                     .formatted(
                             current(parent),
-                            all.mapToObj(slot -> "%s %s = %d;"
+                            all.mapToObj(slot -> "%s %s = %s;"
                                             .formatted(
                                                     slot == SECRET ? "string" : "int32",
                                                     current(slots.get(slot)),

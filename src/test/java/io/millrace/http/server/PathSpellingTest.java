@@ -107,8 +107,9 @@ class PathSpellingTest {
     }
 
     private static List<String> spellings(String path, URI base) {
-        String escaped =
-                path.length() == 1 ? path : String.format("/%%%02x%s", (int) path.charAt(1), path.substring(2));
+        String escaped = path.length() == 1
+                ? path
+                : String.format(Locale.ROOT, "/%%%02x%s", (int) path.charAt(1), path.substring(2));
         List<String> spellings = new ArrayList<>(List.of(
                 path,
                 path + "/",

@@ -58,7 +58,7 @@ final class AdminExporter implements AutoCloseable {
 
     private void addPartition(Admin admin, TopicPartition id, TopicPartitionInfo partition, String group)
             throws Exception {
-        String labels = "topic=\"%s\",partition=\"%d\"".formatted(id.topic(), id.partition());
+        String labels = "topic=\"%s\",partition=\"%s\"".formatted(id.topic(), id.partition());
         long end = offset(admin, id, OffsetSpec.latest());
         add("topic_partition_current_offset", labels, end);
         add("topic_partition_oldest_offset", labels, offset(admin, id, OffsetSpec.earliest()));

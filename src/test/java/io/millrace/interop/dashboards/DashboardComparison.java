@@ -60,7 +60,7 @@ public final class DashboardComparison {
                         Files.createDirectory(home.resolve("millrace")),
                         Map.of("offsets.topic.num.partitions", "1", "group.alert.check.interval.ms", "1000"))) {
             kafka.launch(ChildProcess.smallJvm(
-                    "-Xmx512m", "-javaagent:%s=127.0.0.1:%d:%s".formatted(arguments[1], jmxPort, arguments[2])));
+                    "-Xmx512m", "-javaagent:%s=127.0.0.1:%s:%s".formatted(arguments[1], jmxPort, arguments[2])));
             millrace.start();
             runWorkload(millrace.bootstrap());
             ReferenceKafka.awaitBrokers(kafka.bootstrap(), 1);

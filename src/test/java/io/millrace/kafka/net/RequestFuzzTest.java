@@ -135,7 +135,7 @@ class RequestFuzzTest {
             for (int version = entry.minVersion(); version <= entry.maxVersion(); version++) {
                 byte[] valid = WireClient.frame(entry.key(), version, 42, SampleRequests.of(entry.key(), version));
                 for (int i = 0; i < MUTATIONS_PER_VERSION; i++) {
-                    String what = "seed %d: %s v%d, mutation %d".formatted(seed, entry.key(), version, i);
+                    String what = "seed %s: %s v%s, mutation %s".formatted(seed, entry.key(), version, i);
                     if (boundedExchange(what, mutate(valid, random)).isPresent()) {
                         answered++;
                     } else {
@@ -158,7 +158,7 @@ class RequestFuzzTest {
                 for (int i = 0; i < RANDOM_PER_VERSION; i++) {
                     byte[] body = SchemaRequests.random(entry.key(), version, random);
                     byte[] frame = WireClient.frame(entry.key(), version, 42, body);
-                    String what = "seed %d: %s v%d, request %d".formatted(seed, entry.key(), version, i);
+                    String what = "seed %s: %s v%s, request %s".formatted(seed, entry.key(), version, i);
 
                     Optional<byte[]> answer = boundedExchange(what, frame);
 
@@ -178,7 +178,7 @@ class RequestFuzzTest {
                 for (int array = 0; array < arrays; array++) {
                     for (int claimed : new int[] {Integer.MAX_VALUE - 1, 50_000_000, ABSURD_FRAME_BYTES + 1}) {
                         byte[] body = SchemaRequests.absurd(entry.key(), version, array, claimed, ABSURD_FRAME_BYTES);
-                        String what = "%s v%d, array %d claims %d".formatted(entry.key(), version, array, claimed);
+                        String what = "%s v%s, array %s claims %s".formatted(entry.key(), version, array, claimed);
 
                         Optional<byte[]> answer =
                                 boundedExchange(what, WireClient.frame(entry.key(), version, 42, body));
@@ -200,7 +200,7 @@ class RequestFuzzTest {
                 for (int array = 0; array < arrays; array++) {
                     for (int claimed : new int[] {250, 1_001, 20_000}) {
                         byte[] body = SchemaRequests.absurd(entry.key(), version, array, claimed, ABSURD_FRAME_BYTES);
-                        String what = "%s v%d, array %d has %d".formatted(entry.key(), version, array, claimed);
+                        String what = "%s v%s, array %s has %s".formatted(entry.key(), version, array, claimed);
 
                         boundedExchange(what, WireClient.frame(entry.key(), version, 42, body));
                     }
@@ -242,7 +242,7 @@ class RequestFuzzTest {
             byte[] body = SchemaRequests.random(entry.key(), entry.maxVersion(), random);
             byte[] frame = WireClient.frame(entry.key(), entry.maxVersion(), 42, body);
             for (int length = 4; length < frame.length; length++) {
-                String what = "seed 4711: %s cut to %d bytes".formatted(entry.key(), length);
+                String what = "seed 4711: %s cut to %s bytes".formatted(entry.key(), length);
                 if (boundedExchange(what, Arrays.copyOf(frame, length)).isEmpty()) {
                     refused++;
                 }

@@ -17,6 +17,7 @@ import io.millrace.metadata.balance.SimulatedCluster.Partition;
 import io.millrace.testkit.Rounds;
 import java.lang.management.ManagementFactory;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -220,7 +221,11 @@ class BalancePlannerTest {
         long bytes = threads.getCurrentThreadAllocatedBytes() - startBytes;
         long cpuMs = (threads.getCurrentThreadCpuTime() - startNanos) / 1_000_000;
         System.out.printf(
-                "A plan for %,d partitions: %d ms of CPU time, %d MB allocated%n", partitions, cpuMs, bytes / MB);
+                Locale.ROOT,
+                "A plan for %,d partitions: %d ms of CPU time, %d MB allocated%n",
+                partitions,
+                cpuMs,
+                bytes / MB);
         return bytes;
     }
 }

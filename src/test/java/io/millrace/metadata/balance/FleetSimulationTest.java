@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
@@ -66,6 +67,7 @@ class FleetSimulationTest {
         DoubleSummaryStatistics led =
                 traffic.values().stream().mapToDouble(sum -> sum).summaryStatistics();
         System.out.printf(
+                Locale.ROOT,
                 "%d racks, fullest disk %.0f%%, leader traffic %.2f to %.2f of the mean, moves %s%n",
                 racks,
                 fullest,

@@ -124,7 +124,7 @@ class ControllerScaleTest {
             }
         });
         long nanos = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - startNanos;
-        System.out.printf("%s: %d bytes, %d microseconds%n", what, bytes / repetitions, nanos / repetitions / 1_000);
+        System.out.printf("%s: %s bytes, %s microseconds%n", what, bytes / repetitions, nanos / repetitions / 1_000);
         return bytes / repetitions;
     }
 

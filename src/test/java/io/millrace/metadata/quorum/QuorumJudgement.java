@@ -98,7 +98,7 @@ final class QuorumJudgement {
         world.look();
         int commits = world.history.size();
         time.run(4_000);
-        check(world.history.terms() == terms, "elections because node %d did not reach the leader".formatted(other));
+        check(world.history.terms() == terms, "elections because node %s did not reach the leader".formatted(other));
         check(world.history.size() >= commits + 10, "no commits after a link was cut");
     }
 

@@ -40,7 +40,7 @@ final class SimulatedHistory {
             entryId = entry.base();
         }
         if (!entryId.equals(effective.get(entryId.version()))) {
-            throw new AssertionError("%s on node %d comes behind %s, and not behind %s"
+            throw new AssertionError("%s on node %s comes behind %s, and not behind %s"
                     .formatted(last, node, entryId, effective.get(entryId.version())));
         }
         path.values().forEach(one -> {
@@ -53,7 +53,7 @@ final class SimulatedHistory {
         });
         if (!state.equals(states.get(last))) {
             throw new AssertionError(
-                    "node %d has %s at %s instead of %s".formatted(node, state, last, states.get(last)));
+                    "node %s has %s at %s instead of %s".formatted(node, state, last, states.get(last)));
         }
     }
 

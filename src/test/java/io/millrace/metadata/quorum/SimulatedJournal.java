@@ -91,7 +91,7 @@ final class SimulatedJournal implements MetadataLog {
     private void advanceTo(MetadataLogState next, Runnable updateRetained) throws IOException {
         if (!next.last().isAfter(tail.last()) || next.last().term() < votedTerm) {
             throw new AssertionError(
-                    "a log at %s with a vote in term %d moves to %s".formatted(tail.last(), votedTerm, next.last()));
+                    "a log at %s with a vote in term %s moves to %s".formatted(tail.last(), votedTerm, next.last()));
         }
         write(
                 () -> {

@@ -165,7 +165,7 @@ final class SimulatedLife implements QuorumNode.Environment {
 
     void receive(int from, Message message) {
         if (olderVersion && CATCH_UP_MESSAGES.contains(message.getClass())) {
-            throw new AssertionError("node %d cannot read %s".formatted(id, message));
+            throw new AssertionError("node %s cannot read %s".formatted(id, message));
         }
         long receivedAtMs = nowMs();
         act(() -> node.onMessage(from, message, receivedAtMs));
@@ -179,7 +179,7 @@ final class SimulatedLife implements QuorumNode.Environment {
 
     @Override
     public String toString() {
-        return "%n%d: %s%s, journal %s promised %d, sees %s; %s"
+        return "%n%s: %s%s, journal %s promised %s, sees %s; %s"
                 .formatted(
                         id,
                         node.isLeader() ? "leads, " : "",

@@ -95,7 +95,7 @@ public final class Squeeze implements Action.Interruptible {
             Await.passing(Duration.ofMillis(1_200));
 
             long lostBytes = givenUp(Reason.HELD) - heldBefore;
-            String outcome = "%d bytes were missing, holds gave up %d, and %s stay restorable"
+            String outcome = "%s bytes were missing, holds gave up %s, and %s stay restorable"
                     .formatted(missingBytes, lostBytes, restorable());
             life.log(outcome);
             long segmentBytes = of(Reason.HELD).stream()

@@ -16,7 +16,7 @@ public final class HttpRead implements Action {
         int partition = life.anyPartition(random);
         Reading reading = new Reading(life.model(), Action.anyIsolation(random)).onlyPartition(partition);
         Http http = life.http(random);
-        String path = "/topics/%s/partitions/%d/records?timeout=300&isolation_level=%s&max_bytes=%d&offset="
+        String path = "/topics/%s/partitions/%s/records?timeout=300&isolation_level=%s&max_bytes=%s&offset="
                 .formatted(life.topic(), partition, reading.isolation(), Action.oneOf(random, List.of(500, 1 << 20)));
         life.log(path);
         AtomicLong next = new AtomicLong();

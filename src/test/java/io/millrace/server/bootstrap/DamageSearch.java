@@ -32,7 +32,7 @@ public final class DamageSearch {
         });
         SmallInstallation.delete(directory);
         System.out.printf(
-                "%s: %d trials from seed %d, %d failures%n",
+                "%s: %s trials from seed %s, %s failures%n",
                 failures.isEmpty() ? "PASSED" : "FAILED", trials, firstSeed, failures.size());
         System.exit(failures.isEmpty() ? 0 : 1);
     }

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -124,7 +125,7 @@ class DamagedReplicaTest {
     private void produce() throws Exception {
         try (KafkaProducer<String, String> producer = Clients.producer(nodes.bootstrap(), Map.of())) {
             for (int record = 0; record < 4; record++) {
-                String value = "<record %02d>".formatted(acknowledged.size());
+                String value = String.format(Locale.ROOT, "<record %02d>", acknowledged.size());
                 producer.send(new ProducerRecord<>(ORDERS.topic(), value)).get();
                 acknowledged.add(value);
             }

@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -92,7 +93,7 @@ final class InstallationHistory {
     }
 
     static String value(int number) {
-        return "<record %04d>".formatted(number);
+        return String.format(Locale.ROOT, "<record %04d>", number);
     }
 
     /** Returns the values in the files whose path below {@code directory} does not match {@code except}. */

@@ -19,7 +19,7 @@ final class HeapKeys {
                         LONG,
                         "-1",
                         atLeast(-1),
-                        "The maximum heap that this broker uses for %s. If -1, the limit is %d%% of the heap."
+                        "The maximum heap that this broker uses for %s. If -1, the limit is %s%% of the heap."
                                 .formatted(use.description(), use.defaultPercent())))
                 .toList();
     }

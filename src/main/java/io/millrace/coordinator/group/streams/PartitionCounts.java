@@ -140,7 +140,7 @@ final class PartitionCounts {
                 .filter(topic -> topic.getValue() != sources)
                 .findFirst()
                 .map(topic ->
-                        "Number of partitions [%d] of repartition topic [%s] doesn't match number of partitions [%d] of the source topic."
+                        "Number of partitions [%s] of repartition topic [%s] doesn't match number of partitions [%s] of the source topic."
                                 .formatted(topic.getValue(), topic.getKey(), sources))
                 .orElseThrow();
     }

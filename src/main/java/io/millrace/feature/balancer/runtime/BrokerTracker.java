@@ -31,7 +31,7 @@ public final class BrokerTracker implements ImageListener {
     /** A broker with less than half of the mean number of replicas. Immutable. */
     public record Underloaded(int broker, int replicas, int meanReplicas) {
         public String message() {
-            return "Broker %d has %d replicas, and the mean is %d. Set balance=on to give it its share."
+            return "Broker %s has %s replicas, and the mean is %s. Set balance=on to give it its share."
                     .formatted(broker, replicas, meanReplicas);
         }
     }

@@ -41,7 +41,7 @@ final class Moves {
 
     /** Describes a move for the log. */
     static String describe(MoveRegistration move) {
-        return "Move of %s-%d from %s to %s %s. %s"
+        return "Move of %s-%s from %s to %s %s. %s"
                 .formatted(
                         move.topic(),
                         move.partition().partition(),

@@ -52,7 +52,7 @@ public final class Comparisons {
                 ? Optional.empty()
                 : Optional.of(Difference.different(
                         Check.RECORDS,
-                        "%s has %s here and %d at the source."
+                        "%s has %s here and %s at the source."
                                 .formatted(topic, Amounts.count(here, "partition"), source)));
     }
 
@@ -66,7 +66,7 @@ public final class Comparisons {
         return RecordChecksum.firstMismatch(here, source, compacted)
                 .map(offset -> Difference.different(
                         Check.RECORDS,
-                        "%s has a different record at offset %d here than at the source."
+                        "%s has a different record at offset %s here than at the source."
                                 .formatted(partition, offset)));
     }
 
@@ -139,7 +139,7 @@ public final class Comparisons {
         }
         String translated = offset.expected().contains(offset.origin())
                 ? ""
-                : " The matching offset %s is %d."
+                : " The matching offset %s is %s."
                         .formatted(direction.target, offset.expected().start());
         return Optional.of(Difference.different(Check.OFFSETS, both + translated));
     }

@@ -185,7 +185,7 @@ public final class MirrorDecisions {
                 ? new Decision<>(List.of(new MirrorUnlinked(name)), Outcome.done(link))
                 : reject(
                         Reason.POLICY_VIOLATION,
-                        ("Link '%s' still has mirror topics (%d, including %s). Promote them with 'millrace mirror"
+                        ("Link '%s' still has mirror topics (%s, including %s). Promote them with 'millrace mirror"
                                         + " promote' or delete them first.")
                                 .formatted(name, following.size(), following.get(0)));
     }
@@ -348,7 +348,7 @@ public final class MirrorDecisions {
         if (here.partitions().size() > topic.partitions()) {
             return Outcome.refused(
                     Reason.INVALID_PARTITIONS,
-                    ("%s has %d partitions in this cluster and %d in the source cluster. The records in the extra"
+                    ("%s has %s partitions in this cluster and %s in the source cluster. The records in the extra"
                                     + " partitions would be lost.")
                             .formatted(here.name(), here.partitions().size(), topic.partitions()));
         }

@@ -126,8 +126,8 @@ final class Promotion {
 
     private static Report notCompared(Throwable failure, boolean reachable) {
         String timeout = reachable
-                ? "The verification did not finish within %d s.".formatted(FAILOVER_VERIFY_MS / 1_000)
-                : "The source did not respond within %d s.".formatted(PROBE_MS / 1_000);
+                ? "The verification did not finish within %s s.".formatted(FAILOVER_VERIFY_MS / 1_000)
+                : "The source did not respond within %s s.".formatted(PROBE_MS / 1_000);
         return Report.EMPTY.plus(Difference.unknown(
                 Check.RECORDS,
                 "Nothing could be compared. "

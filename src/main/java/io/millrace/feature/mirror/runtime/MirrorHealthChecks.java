@@ -65,7 +65,7 @@ public final class MirrorHealthChecks {
                         "mirror_behind",
                         link,
                         ("Link %s is lagging on %s, and %s has the highest time lag. A failover now would"
-                                        + " lose up to %d s of writes.")
+                                        + " lose up to %s s of writes.")
                                 .formatted(
                                         link,
                                         Amounts.count(behind.size(), "partition"),

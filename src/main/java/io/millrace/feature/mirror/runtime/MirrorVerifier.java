@@ -84,7 +84,7 @@ public final class MirrorVerifier {
         if (report.partitions() != partitions) {
             checked = checked.plus(Difference.unknown(
                     Check.RECORDS,
-                    "%d of %d partitions were compared. The others are new, or have no leader here."
+                    "%s of %s partitions were compared. The others are new, or have no leader here."
                             .formatted(report.partitions(), partitions)));
         }
         if (!mirrored.isEmpty() && scope.includes(Check.OFFSETS) && report.offsetsPartitions() != offsetsPartitions) {

@@ -105,7 +105,7 @@ final class RecordVerifier {
                         .orElse("");
                 differences.add(Difference.different(
                         Check.RECORDS,
-                        "%s ends at offset %d here and at %d at the source.%s"
+                        "%s ends at offset %s here and at %s at the source.%s"
                                 .formatted(hosted.topicPartition(), here, there, error)));
             }
             OffsetRange range = LedPartitions.tail(hosted, of(starts, hosted), Math.min(here, there));
@@ -158,7 +158,7 @@ final class RecordVerifier {
                 .firstUnstable()
                 .map(first -> Difference.different(
                         Check.PRODUCERS,
-                        "A transaction is open in %s at the source, from offset %d. Wait until its producer ends it or it times out."
+                        "A transaction is open in %s at the source, from offset %s. Wait until its producer ends it or it times out."
                                 .formatted(hosted.topicPartition(), first.offset())));
     }
 
@@ -174,7 +174,7 @@ final class RecordVerifier {
         long requiredMs = scope.quietMs().orElse(Math.max(stamped.requiredMs(), observed.requiredMs()));
         return Optional.of(Difference.different(
                 Check.PRODUCERS,
-                "A producer wrote to %s at the source within the last %d s, so it may still be running."
+                "A producer wrote to %s at the source within the last %s s, so it may still be running."
                         .formatted(hosted.topicPartition(), Math.round(requiredMs / 1e3))));
     }
 

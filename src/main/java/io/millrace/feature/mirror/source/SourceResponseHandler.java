@@ -157,7 +157,7 @@ final class SourceResponseHandler {
                 .markStalled(
                         end < point.fetchOffset()
                                 ? lost(mirror, end, point)
-                                : ("%s has leader epoch %d here, which is unknown to the source at %s, so the logs have"
+                                : ("%s has leader epoch %s here, which is unknown to the source at %s, so the logs have"
                                                 + " diverged. The local log is not truncated. Promote the topic to continue with its current"
                                                 + " records.")
                                         .formatted(
@@ -168,7 +168,7 @@ final class SourceResponseHandler {
     }
 
     private String lost(MirrorFetchState mirror, long end, FetchPoint point) {
-        return ("%s ends at offset %d at the source at %s and at %d here, so the source has lost records. The"
+        return ("%s ends at offset %s at the source at %s and at %s here, so the source has lost records. The"
                         + " local log is not truncated. Promote the topic to continue with its current records.")
                 .formatted(mirror.partition().topicPartition(), end, link.address(), point.fetchOffset());
     }
@@ -183,7 +183,7 @@ final class SourceResponseHandler {
                             if (outcome instanceof Outcome.Refused<Boolean> refused) {
                                 mirror.partition()
                                         .markStalled(
-                                                ("Failed to append the records that the source at %s returned for %s at offset %d. They will"
+                                                ("Failed to append the records that the source at %s returned for %s at offset %s. They will"
                                                                 + " be fetched again: %s")
                                                         .formatted(
                                                                 link.address(),

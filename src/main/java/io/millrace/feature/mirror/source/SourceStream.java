@@ -271,7 +271,7 @@ final class SourceStream implements Runnable {
                 AuthenticationException refused = network.authenticationException(lane.node());
                 onUnreachable(
                         refused == null
-                                ? "Broker %d of the source at %s is unreachable from this broker at %s:%d."
+                                ? "Broker %s of the source at %s is unreachable from this broker at %s:%s."
                                         .formatted(
                                                 broker,
                                                 link.address(),

@@ -184,7 +184,7 @@ public final class ApplyCommand implements Callable<Integer> {
             change.warnings().forEach(warning -> console.println("    ! " + warning));
         }
         if (!changes.isEmpty()) {
-            console.printlnAndFlush("Plan: %d to create, %d to update, %d to delete."
+            console.printlnAndFlush("Plan: %s to create, %s to update, %s to delete."
                     .formatted(
                             counts.getOrDefault("create", 0),
                             counts.getOrDefault("update", 0),

@@ -94,7 +94,7 @@ final class TopicPlanner {
             draft.error(new PlanError(
                     target,
                     topic.line(),
-                    "The topic has %d partitions, and the count cannot be reduced to %d. Set partitions to %d."
+                    "The topic has %s partitions, and the count cannot be reduced to %s. Set partitions to %s."
                             .formatted(present, wanted, present)));
         } else if (wanted > present) {
             draft.add(new Change(
@@ -112,8 +112,8 @@ final class TopicPlanner {
                 .ifPresent(other -> draft.error(new PlanError(
                         new Target("topic", topic.name(), "replicas"),
                         topic.line(),
-                        ("The topic has replication factor %d, not %d. Change it with 'millrace topic replicate',"
-                                        + " or set replicationFactor to %d.")
+                        ("The topic has replication factor %s, not %s. Change it with 'millrace topic replicate',"
+                                        + " or set replicationFactor to %s.")
                                 .formatted(factor, other, factor))));
     }
 }

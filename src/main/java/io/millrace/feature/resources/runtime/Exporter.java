@@ -276,7 +276,7 @@ public final class Exporter {
             lines.add("references:");
         }
         for (Reference reference : schema.references()) {
-            lines.add("  - {name: %s, subject: %s, version: %d}"
+            lines.add("  - {name: %s, subject: %s, version: %s}"
                     .formatted(quote(reference.name()), quote(reference.subject()), reference.version()));
         }
         schema.metadata().ifPresent(json -> lines.add("metadata: " + quote(json)));

@@ -207,7 +207,7 @@ public final class StartupApply implements AlertSource {
                 ? List.of()
                 : List.of(LocalAlert.warning(
                         "resources_not_applied",
-                        "Broker %d could not apply %s of its resource file, the first on line %d. See the broker's log."
+                        "Broker %s could not apply %s of its resource file, the first on line %s. See the broker's log."
                                 .formatted(
                                         broker.nodeId(),
                                         Amounts.count(errors.size(), "change"),

@@ -1,5 +1,6 @@
 package io.millrace.feature.resources.yaml;
 
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -84,6 +85,8 @@ public final class PlainScalars {
         if (character == '\n') {
             return "\\n";
         }
-        return Character.isBmpCodePoint(character) ? "\\u%04x".formatted(character) : "\\U%08x".formatted(character);
+        return Character.isBmpCodePoint(character)
+                ? String.format(Locale.ROOT, "\\u%04x", character)
+                : String.format(Locale.ROOT, "\\U%08x", character);
     }
 }

@@ -70,7 +70,7 @@ public sealed interface YamlNode {
     default int positive(String what, int max) {
         String text = text(what);
         if (!text.matches("[1-9][0-9]{0,9}") || Long.parseLong(text) > max) {
-            throw error("%s must be an integer between 1 and %d without leading zeros, not '%s'."
+            throw error("%s must be an integer between 1 and %s without leading zeros, not '%s'."
                     .formatted(what, max, text));
         }
         return Integer.parseInt(text);

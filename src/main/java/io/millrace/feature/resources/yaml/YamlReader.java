@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -78,7 +79,10 @@ public final class YamlReader {
                                     .filter(each -> each == '\n')
                                     .count()
                             + 1,
-                    "The character U+%04X is not allowed in YAML. Remove it.".formatted(unprintable.getCodePoint()));
+                    String.format(
+                            Locale.ROOT,
+                            "The character U+%04X is not allowed in YAML. Remove it.",
+                            unprintable.getCodePoint()));
         } catch (YamlEngineException unreadable) {
             throw new InvalidFileException(
                     reader.lastLine, "Invalid YAML: " + EmbeddedMessage.asSentence(unreadable.getMessage()));
@@ -117,8 +121,11 @@ public final class YamlReader {
             int space = found.group().charAt(0);
             return new InvalidFileException(
                     line,
-                    "The line has a %s (U+%04X), which YAML reads as text. Use ordinary spaces."
-                            .formatted(space == '\u00a0' ? "no-break space" : "special space", space));
+                    String.format(
+                            Locale.ROOT,
+                            "The line has a %s (U+%04X), which YAML reads as text. Use ordinary spaces.",
+                            space == '\u00a0' ? "no-break space" : "special space",
+                            space));
         });
     }
 
@@ -198,7 +205,7 @@ public final class YamlReader {
             }
             Entry earlier = entries.put(key.text(), new Entry(key, keysAndValues.get(index + 1)));
             if (earlier != null) {
-                throw key.error("Duplicate key '%s'. It is already set on line %d."
+                throw key.error("Duplicate key '%s'. It is already set on line %s."
                         .formatted(key.text(), earlier.key().line()));
             }
         }
@@ -226,7 +233,7 @@ public final class YamlReader {
         if (values > MAX_VALUES || characters > MAX_CHARACTERS) {
             throw new InvalidFileException(
                     line,
-                    ("With its aliases expanded, the file has more than %d keys and values or %d characters."
+                    ("With its aliases expanded, the file has more than %s keys and values or %s characters."
                                     + " Use fewer aliases, or split the file.")
                             .formatted(MAX_VALUES, MAX_CHARACTERS));
         }

@@ -158,7 +158,7 @@ public final class RecordValidation implements ScheduleValidator {
                         named -> named.orElse(0) < rules.targetPartitions()
                                 ? Optional.empty()
                                 : Optional.of(
-                                        "Partition %d of the target topic %s does not exist. The partition count is %d."
+                                        "Partition %s of the target topic %s does not exist. The partition count is %s."
                                                 .formatted(
                                                         named.orElse(0),
                                                         rules.settings().target(),

@@ -13,6 +13,7 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -94,8 +95,9 @@ final class WellKnownWriter {
 
     private static String duration(long seconds, long nanos) {
         String sign = seconds < 0 || nanos < 0 ? "-" : "";
-        String fraction =
-                nanos == 0 ? "" : String.format(".%09d", Math.abs(nanos)).replaceFirst("(000){1,2}$", "");
+        String fraction = nanos == 0
+                ? ""
+                : String.format(Locale.ROOT, ".%09d", Math.abs(nanos)).replaceFirst("(000){1,2}$", "");
         return sign + Long.toUnsignedString(Math.abs(seconds)) + fraction + "s";
     }
 

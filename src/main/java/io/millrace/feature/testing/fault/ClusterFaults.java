@@ -4,6 +4,7 @@ import io.millrace.feature.testing.common.BrokerCalls;
 import io.millrace.feature.testing.common.BrokerCalls.Call;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -41,7 +42,7 @@ public final class ClusterFaults {
 
     /** Completes when the fault has acted, or applies on every broker. After a failure, it applies on none. */
     public Future<FaultStatus> inject(FaultRule rule) {
-        String id = "%016x".formatted(random.nextLong());
+        String id = String.format(Locale.ROOT, "%016x", random.nextLong());
         InstalledFault fault = table.add(id, rule, Optional.empty());
         log.info("Injecting fault {}: {}", id, rule.describe());
         Future<Long> hits = rule.action().isImmediate()

@@ -72,7 +72,7 @@ public final class TopicStoreCommand implements Callable<Integer> {
                 bytes(stored.diskBytes())));
         showRequests(stored);
         for (Outage outage : stored.remoteErrors()) {
-            console.println("Broker %d has been unable to access remote storage for %s. %s"
+            console.println("Broker %s has been unable to access remote storage for %s. %s"
                     .formatted(
                             outage.broker(),
                             Amounts.duration(outage.seconds() * 1_000),

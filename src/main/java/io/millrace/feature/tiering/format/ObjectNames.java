@@ -3,6 +3,7 @@ package io.millrace.feature.tiering.format;
 import io.millrace.common.PartitionId;
 import io.millrace.metadata.RemoteLogRange;
 import java.util.HexFormat;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -50,7 +51,7 @@ public record ObjectNames(String prefix, String clusterId) {
 
     /** Key of a backup bundle. */
     public String bundle(int nodeId, BackupIndex.Bundle bundle) {
-        return bundles(nodeId) + "%019d-%s.bundle".formatted(bundle.sequence(), hex(bundle.random()));
+        return bundles(nodeId) + String.format(Locale.ROOT, "%019d-%s.bundle", bundle.sequence(), hex(bundle.random()));
     }
 
     /** Key prefix of the backup indexes of all brokers. */
@@ -65,7 +66,7 @@ public record ObjectNames(String prefix, String clusterId) {
 
     /** Key of a backup index. */
     public String index(int nodeId, long sequence, long random) {
-        return indexes(nodeId) + "%019d-%s.index".formatted(sequence, hex(random));
+        return indexes(nodeId) + String.format(Locale.ROOT, "%019d-%s.index", sequence, hex(random));
     }
 
     /** The node ID and sequence number in the key of a bundle or an index. */
@@ -98,8 +99,12 @@ public record ObjectNames(String prefix, String clusterId) {
 
     /** Returns the name, relative to the partition's prefix, of the manifest that a {@link RemoteLogRange} refers to. */
     public static String manifest(RemoteLogRange remoteRange) {
-        return "%010d-%019d-%s.manifest"
-                .formatted(remoteRange.leaderEpoch(), remoteRange.sequence(), hex(remoteRange.random()));
+        return String.format(
+                Locale.ROOT,
+                "%010d-%019d-%s.manifest",
+                remoteRange.leaderEpoch(),
+                remoteRange.sequence(),
+                hex(remoteRange.random()));
     }
 
     /** Builds the {@link RemoteLogRange} for a manifest name. The inverse of {@link #manifest}. */
@@ -119,22 +124,24 @@ public record ObjectNames(String prefix, String clusterId) {
 
     /** Returns the name of a segment, relative to the partition's prefix. */
     public static String segment(StoredSegment segment) {
-        return "%010d-%019d-%s.seg".formatted(segment.leaderEpoch(), segment.baseOffset(), hex(segment.random()));
+        return String.format(
+                Locale.ROOT, "%010d-%019d-%s.seg", segment.leaderEpoch(), segment.baseOffset(), hex(segment.random()));
     }
 
     /** Returns the name of the backup of a metadata version. The newest sorts last. */
     public static String metadata(long version, long random) {
-        return "%019d-%s.metadata".formatted(version, hex(random));
+        return String.format(Locale.ROOT, "%019d-%s.metadata", version, hex(random));
     }
 
     /** Returns the name of a log backup's manifest. The newest sorts last. */
     public static String backup(int term, long sequence, long random) {
-        return "%010d-%019d-%s.list".formatted(term, sequence, hex(random));
+        return String.format(Locale.ROOT, "%010d-%019d-%s.list", term, sequence, hex(random));
     }
 
     /** Returns the name of a part of a log backup. */
     public static String part(LogBackup.Part part) {
-        return "%010d-%019d-%s.piece".formatted(part.leaderEpoch(), part.baseOffset(), hex(part.random()));
+        return String.format(
+                Locale.ROOT, "%010d-%019d-%s.piece", part.leaderEpoch(), part.baseOffset(), hex(part.random()));
     }
 
     private static String hex(long random) {

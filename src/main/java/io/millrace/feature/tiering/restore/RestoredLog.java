@@ -52,7 +52,7 @@ final class RestoredLog {
             sizeBytes += segment.sizeBytes();
         }
         if (sizeBytes != backup.sizeBytes() || endOffset != backup.endOffset()) {
-            defects.add("it has %d bytes and ends at offset %d, but its backup recorded %d bytes and offset %d"
+            defects.add("it has %s bytes and ends at offset %s, but its backup recorded %s bytes and offset %s"
                     .formatted(sizeBytes, endOffset, backup.sizeBytes(), backup.endOffset()));
         }
         Optional<byte[]> correction = corrected.flatMap(CorrectedLog::correction);

@@ -157,7 +157,7 @@ final class UnreadableRanges {
         String remedy = hole.lost()
                 ? "Restore the original object, or resume at offset " + readableFrom(hole.hosted(), hole.from()) + "."
                 : UnreadableRange.NOT_LOST;
-        return "%s: offsets %d to %d in remote storage are unreadable. %s %s"
+        return "%s: offsets %s to %s in remote storage are unreadable. %s %s"
                 .formatted(hole.hosted().topicPartition(), hole.from(), end - 1, hole.reason(), remedy);
     }
 

@@ -93,7 +93,7 @@ final class EventBusLink {
         int length = reply.length() - BusRequest.REPLY_HEADER_BYTES;
         int sizeBytes = length < 0 ? -1 : reply.getInt(0);
         if (sizeBytes < 0 || sizeBytes > settings.maxReplyBytes()) {
-            close(new IOException("broker %d sent a response of %d bytes, but socket.request.max.bytes allows %d"
+            close(new IOException("broker %s sent a response of %s bytes, but socket.request.max.bytes allows %s"
                     .formatted(leaderId, sizeBytes, settings.maxReplyBytes())));
             return;
         }

@@ -30,7 +30,7 @@ public record BrokerRetirement(List<String> replaced, List<String> reduced) {
         if (image.brokers().containsKey(nodeId)) {
             return Outcome.refused(
                     Reason.INVALID_REQUEST,
-                    "Broker %d is registered in the cluster. Use 'millrace broker drain' and 'millrace broker remove'."
+                    "Broker %s is registered in the cluster. Use 'millrace broker drain' and 'millrace broker remove'."
                             .formatted(nodeId));
         }
         PlacementPlanner planner = PlacementPlanner.of(image);
@@ -64,7 +64,7 @@ public record BrokerRetirement(List<String> replaced, List<String> reduced) {
                 if (!planner.available().containsAll(added)) {
                     return Outcome.refused(
                             Reason.INVALID_REQUEST,
-                            "Broker %d is down, and partition %s needs it for its number of replicas or racks. Start it, or drain and remove it, and then try again."
+                            "Broker %s is down, and partition %s needs it for its number of replicas or racks. Start it, or drain and remove it, and then try again."
                                     .formatted(added.get(0), name));
                 }
                 counts.move(partition.targetReplicas(), chosen);
@@ -75,7 +75,7 @@ public record BrokerRetirement(List<String> replaced, List<String> reduced) {
         if (planned.isEmpty()) {
             return Outcome.refused(
                     Reason.BROKER_ID_NOT_REGISTERED,
-                    "No partition lists broker %d as a replica, so there is nothing to retire.".formatted(nodeId));
+                    "No partition lists broker %s as a replica, so there is nothing to retire.".formatted(nodeId));
         }
         planned.forEach(changes);
         return Outcome.done(new BrokerRetirement(replaced, reduced));

@@ -77,7 +77,7 @@ public final class Cordons {
         return entries(after).equals(List.of(ALL)) || entries(before).containsAll(entries(after))
                 ? Optional.empty()
                 : Optional.of(
-                        "Broker %d cannot check the paths in %s of broker %d. Send the request to broker %d, or use *."
+                        "Broker %s cannot check the paths in %s of broker %s. Send the request to broker %s, or use *."
                                 .formatted(startup.nodeId(), KEY, nodeId, nodeId));
     }
 

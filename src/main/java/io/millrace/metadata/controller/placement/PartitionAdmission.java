@@ -70,7 +70,7 @@ public final class PartitionAdmission {
         for (int node : image.brokers().keySet()) {
             if (!internal && added.bytesOn(node) > 0 && !fits(node, added)) {
                 return Optional.of(account.reject(
-                        "add %d replicas of topic '%s' to broker %d, which has %d (each takes about %d KB of heap)"
+                        "add %s replicas of topic '%s' to broker %s, which has %s (each takes about %s KB of heap)"
                                 .formatted(
                                         added.replicasOn(node),
                                         topic.get(),

@@ -141,7 +141,7 @@ public final class PlacementPlanner {
             return new Target(
                     current,
                     Optional.of(
-                            "Broker %d is down, and is needed for the number of replicas or racks. Start it, or retire it with 'millrace cluster shrink'."
+                            "Broker %s is down, and is needed for the number of replicas or racks. Start it, or retire it with 'millrace cluster shrink'."
                                     .formatted(down.get(0))));
         }
         if (chosen.size() < count) {

@@ -48,7 +48,7 @@ public final class ReplicaPlacement {
         if (replicationFactor > ring.size() + spare.size() || ring.isEmpty()) {
             return Outcome.refused(
                     Reason.INVALID_REPLICATION_FACTOR,
-                    ("Replication factor %d is larger than the number of available brokers: %d registered, %d"
+                    ("Replication factor %s is larger than the number of available brokers: %s registered, %s"
                                             + " ready for new partitions. Add brokers, or lower the replication factor or default.replication.factor.")
                                     .formatted(replicationFactor, registered.size(), ring.size())
                             + (cordoned.isEmpty()
@@ -167,7 +167,7 @@ public final class ReplicaPlacement {
         }
         return replicas.size() == replicationFactor
                 ? ""
-                : "it has %s, but other partitions have %d."
+                : "it has %s, but other partitions have %s."
                         .formatted(Amounts.count(replicas.size(), "replica"), replicationFactor);
     }
 

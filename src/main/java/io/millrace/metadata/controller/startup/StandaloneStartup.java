@@ -87,7 +87,7 @@ public final class StandaloneStartup {
         return image.brokers().isEmpty() || image.brokers().containsKey(nodeId)
                 ? Optional.empty()
                 : Optional.of(
-                        "The metadata log belongs to broker %s, but this broker has node.id=%d. Correct node.id or log.dirs."
+                        "The metadata log belongs to broker %s, but this broker has node.id=%s. Correct node.id or log.dirs."
                                 .formatted(Collections.min(image.brokers().keySet()), nodeId));
     }
 

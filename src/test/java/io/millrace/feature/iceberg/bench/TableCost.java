@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
@@ -95,8 +96,12 @@ public final class TableCost {
             }
             double[] times = cost.loads.build().sorted().toArray();
             System.out.printf(
+                    Locale.ROOT,
                     "loads that had all that was acknowledged: p50 %.0f ms, p99 %.0f ms; %d of %d had not%n",
-                    percentile(times, 0.5), percentile(times, 0.99), cost.late, times.length + cost.late);
+                    percentile(times, 0.5),
+                    percentile(times, 0.99),
+                    cost.late,
+                    times.length + cost.late);
             cost.fill();
         }
         System.exit(0); // Clients may have left threads.
@@ -145,6 +150,7 @@ public final class TableCost {
         written += topic.equals("plain") ? count : 0;
         Arrays.sort(latencies);
         System.out.printf(
+                Locale.ROOT,
                 "%-8s p50 %5.1f ms, p99 %6.1f ms, %5.2f CPU-s per GB, %d MB%n",
                 topic,
                 percentile(latencies, 0.5),
@@ -178,6 +184,7 @@ public final class TableCost {
             LockSupport.parkNanos(SECOND_NANOS / 4);
         }
         System.out.printf(
+                Locale.ROOT,
                 "a table of %.2f GB in %.1f s: %.1f CPU-s per GB%n",
                 written * 1e-6,
                 (System.nanoTime() - began) / 1e9,

@@ -19,6 +19,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 
@@ -59,17 +60,17 @@ public final class TableLoad {
         Random random = new Random(7);
         List<ByteBuffer> records = new ArrayList<>();
         for (int index = 0; index < 20_000; index++) {
-            String json =
-                    "{\"id\":%d,\"city\":\"city %d\",\"customer\":\"c%08x\",\"amount\":%d.25,\"count\":%d,\"paid\":%s,\"at\":%s,\"note\":%s}"
-                            .formatted(
-                                    index,
-                                    random.nextInt(1000),
-                                    random.nextInt(),
-                                    random.nextInt(100_000),
-                                    random.nextInt(10),
-                                    random.nextBoolean(),
-                                    Long.toString(1_790_000_000_000L + index),
-                                    random.nextInt(10) == 0 ? "\"as soon as possible\"" : "null");
+            String json = String.format(
+                    Locale.ROOT,
+                    "{\"id\":%s,\"city\":\"city %s\",\"customer\":\"c%08x\",\"amount\":%s.25,\"count\":%s,\"paid\":%s,\"at\":%s,\"note\":%s}",
+                    index,
+                    random.nextInt(1000),
+                    random.nextInt(),
+                    random.nextInt(100_000),
+                    random.nextInt(10),
+                    random.nextBoolean(),
+                    Long.toString(1_790_000_000_000L + index),
+                    random.nextInt(10) == 0 ? "\"as soon as possible\"" : "null");
             byte[] encoded = schema.encode(json, JsonNotation.PLAIN).orElseThrow();
             records.add(ByteBuffer.wrap(WireFormat.withId(1, encoded)));
         }
@@ -93,6 +94,7 @@ public final class TableLoad {
         }
         double seconds = (ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - start) / 1e9;
         System.out.printf(
+                Locale.ROOT,
                 "%s: %,d records of %d B in %.2f s: %,.0f a second, %.1f MB/s; %d B a record in the file%n",
                 type,
                 count,

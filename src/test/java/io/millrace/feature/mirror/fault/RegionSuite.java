@@ -100,7 +100,7 @@ final class RegionSuite implements AutoCloseable {
                 .toList();
         Verdict verdict = judge(copy);
         System.out.printf(
-                "%s has taken over from %s without the last %d records: %s%n",
+                "%s has taken over from %s without the last %s records: %s%n",
                 copy, source, acknowledged - acknowledged(), verdict);
         source.start();
         swap();

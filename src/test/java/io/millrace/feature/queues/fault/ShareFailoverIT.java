@@ -186,7 +186,7 @@ class ShareFailoverIT {
                         .as("given up, though nothing is wrong with them")
                         .allSatisfy((value, reason) -> assertThat(reason).isEqualTo("delivery-limit"));
                 System.out.printf(
-                        "of %d records %d came again, and %d were given up for that%n",
+                        "of %s records %s came again, and %s were given up for that%n",
                         written.size(), history.repeated(), letters.size());
             } catch (AssertionError failed) {
                 System.err.println(cluster.story());

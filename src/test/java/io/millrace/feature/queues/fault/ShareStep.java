@@ -24,7 +24,7 @@ public record ShareStep(
 
     /** Shorter than what a pipe takes at once: a line of a process that is killed is there or not, and never torn. */
     public String line() {
-        return "%s %d %d %d %d %d %s".formatted(kind, sinceMicros, micros, partition, offset, deliveries, value);
+        return "%s %s %s %s %s %s %s".formatted(kind, sinceMicros, micros, partition, offset, deliveries, value);
     }
 
     /** The step that a line tells of; empty for what else a process may say. */

@@ -107,7 +107,7 @@ public final class WatchedShares implements FaultLoads.Load {
             violations.add(new Violation(Kind.LOST, TOPIC, "never settled: " + history.unanswered(written)));
         }
         history.settledTwice().forEach(twice -> violations.add(new Violation(Kind.DUPLICATED, TOPIC, twice)));
-        System.out.printf("%d jobs done, %d of them came again%n", written.size(), history.repeated());
+        System.out.printf("%s jobs done, %s of them came again%n", written.size(), history.repeated());
         close();
         return new Verdict(written.size(), Map.of(), List.of()).and(violations);
     }

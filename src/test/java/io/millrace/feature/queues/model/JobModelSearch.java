@@ -39,7 +39,7 @@ public final class JobModelSearch {
         }
         search.findings.forEach((rule, count) -> System.out.println("Found " + count + " times: " + rule));
         System.out.printf(
-                "%s: %d queues with %d jobs from seed %d on %s brokers, %d restarts, %d findings%n",
+                "%s: %s queues with %s jobs from seed %s on %s brokers, %s restarts, %s findings%n",
                 search.findings.isEmpty() ? "PASSED" : "FAILED",
                 search.started.get(),
                 search.jobs.get(),
@@ -70,7 +70,7 @@ public final class JobModelSearch {
             while (!threads.awaitTermination(restartInterval.toMillis(), TimeUnit.MILLISECONDS)) {
                 if (System.nanoTime() < endNanos || !restarted) {
                     System.out.printf(
-                            "%s; %d queues, %d findings%n", brokers.restart(random), started.get(), findings.size());
+                            "%s; %s queues, %s findings%n", brokers.restart(random), started.get(), findings.size());
                     restarted = true;
                     restarts++;
                 }

@@ -6,6 +6,7 @@ import io.millrace.testkit.FatJarCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
@@ -40,8 +41,11 @@ public final class KeyOrderingFailover {
                 workers.awaitCompletion(sequences);
             }
             System.out.printf(
+                    Locale.ROOT,
                     "%,d records and %d leader kills: none lost, none out of order, %,d redelivered%n",
-                    sequences.receivedCount(), kills, sequences.redeliveries());
+                    sequences.receivedCount(),
+                    kills,
+                    sequences.redeliveries());
         }
     }
 
@@ -65,7 +69,7 @@ public final class KeyOrderingFailover {
                 .leaderId();
         workers.await("the workers are busy", () -> backlog(sequences) < RECORDS_PER_KILL * 3 / 4);
         cluster.node(leader).kill();
-        System.out.printf("Killed broker %d with a backlog of %,d records%n", leader, backlog(sequences));
+        System.out.printf(Locale.ROOT, "Killed broker %d with a backlog of %,d records%n", leader, backlog(sequences));
         workers.await("another leader delivers", () -> backlog(sequences) < RECORDS_PER_KILL / 2);
         cluster.start(leader);
         cluster.awaitInSync(NAME);

@@ -9,6 +9,7 @@ import io.millrace.testkit.HttpProbe;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
@@ -33,12 +34,18 @@ public final class KeyOrderingThroughput {
             double shareRate = shareGroupRate(broker.bootstrap(), sequences, records);
             double consumerRate = consumerGroupRate(broker.bootstrap(), Math.min(records, CONSUMER_GROUP_RECORDS));
             System.out.printf(
+                    Locale.ROOT,
                     "%,d records with %,d keys: none out of order, %,d redelivered%n",
-                    records, keys, sequences.redeliveries());
-            System.out.printf("Consumer group: %,.0f records/s%n", consumerRate);
+                    records,
+                    keys,
+                    sequences.redeliveries());
+            System.out.printf(Locale.ROOT, "Consumer group: %,.0f records/s%n", consumerRate);
             System.out.printf(
+                    Locale.ROOT,
                     "Share group of %d workers: %,.0f records/s (%.1f times)%n",
-                    WORKERS, shareRate, shareRate / consumerRate);
+                    WORKERS,
+                    shareRate,
+                    shareRate / consumerRate);
             assertThat(shareRate / consumerRate).isGreaterThanOrEqualTo(REQUIRED_FACTOR);
         }
     }

@@ -47,7 +47,7 @@ final class KeySequences {
         if (number == received[key]) {
             redeliveries++;
         } else if (number != received[key] + 1) {
-            throw new AssertionError("Record %d of key %d (offset %d) arrived after record %d."
+            throw new AssertionError("Record %s of key %s (offset %s) arrived after record %s."
                     .formatted(number, key, record.offset(), received[key]));
         }
         received[key] = number;

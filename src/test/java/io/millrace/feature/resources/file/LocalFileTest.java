@@ -97,7 +97,7 @@ class LocalFileTest {
     void rejectsAnAliasBomb() {
         StringBuilder bomb = new StringBuilder("a0: &a0 [x, x]\n");
         for (int level = 1; level < 60; level++) {
-            bomb.append("a%d: &a%d [*a%d, *a%d]\n".formatted(level, level, level - 1, level - 1));
+            bomb.append("a%s: &a%s [*a%s, *a%s]\n".formatted(level, level, level - 1, level - 1));
         }
 
         InvalidFileException invalid = catchThrowableOfType(InvalidFileException.class, () -> read(bomb.toString()));

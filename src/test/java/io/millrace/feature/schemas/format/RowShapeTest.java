@@ -57,7 +57,7 @@ class RowShapeTest {
             avro = "{\"type\":\"record\",\"name\":\"M" + level + "\",\"fields\":[{\"name\":\"a\",\"type\":" + avro
                     + "},{\"name\":\"b\",\"type\":\"" + (level == 1 ? "int" : "M" + (level - 1)) + "\"}]}";
             protobuf += "message M" + level + " { M" + (level - 1) + " a = 1; M" + (level - 1) + " b = 2; }";
-            json.append(",\"M%d\":{\"properties\":{\"a\":{\"$ref\":\"#/$defs/M%d\"},\"b\":{\"$ref\":\"#/$defs/M%d\"}}}"
+            json.append(",\"M%s\":{\"properties\":{\"a\":{\"$ref\":\"#/$defs/M%s\"},\"b\":{\"$ref\":\"#/$defs/M%s\"}}}"
                     .formatted(level, level - 1, level - 1));
         }
         String largeFirst = protobuf.replace("message M0 {", "message First { M14 all = 1; } message M0 {");

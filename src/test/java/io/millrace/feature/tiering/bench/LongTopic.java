@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -133,8 +134,12 @@ public final class LongTopic {
         if (count == all || count % (5L * RECORDS_A_GIGABYTE) == 0) {
             double seconds = (System.nanoTime() - beganNanos) / 1e9;
             System.out.printf(
+                    Locale.ROOT,
                     "%s: %d GB in %.0f s, %.0f MB/s%n",
-                    what, count / RECORDS_A_GIGABYTE, seconds, count * RECORD_BYTES / 1e6 / seconds);
+                    what,
+                    count / RECORDS_A_GIGABYTE,
+                    seconds,
+                    count * RECORD_BYTES / 1e6 / seconds);
         }
     }
 }

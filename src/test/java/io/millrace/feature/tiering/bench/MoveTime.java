@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
@@ -72,9 +73,10 @@ public final class MoveTime {
                         >= records * (PARTS - 1) / PARTS);
         List<Double> tieredSeconds = List.of(move(tiered, 2), move(tiered, 1), move(tiered, 2));
         double wholeSeconds = move(fill("whole"), 2);
-        System.out.printf("%.1f GB move in %.1f s%n", records * RECORD_BYTES / 1e9, wholeSeconds);
+        System.out.printf(Locale.ROOT, "%.1f GB move in %.1f s%n", records * RECORD_BYTES / 1e9, wholeSeconds);
         for (double seconds : tieredSeconds) {
-            System.out.printf("with a twentieth on the disk in %.2f s: 1/%.1f%n", seconds, wholeSeconds / seconds);
+            System.out.printf(
+                    Locale.ROOT, "with a twentieth on the disk in %.2f s: 1/%.1f%n", seconds, wholeSeconds / seconds);
         }
     }
 

@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import org.apache.kafka.clients.admin.Admin;
@@ -147,6 +148,7 @@ public final class TierRate {
                 Await.passing(BETWEEN_TURNS);
             }
             System.out.printf(
+                    Locale.ROOT,
                     "alone: acknowledged %s; read %s%nbeside %.0f MB/s of %s: acknowledged %s; read %s%n",
                     producer.latency("alone"),
                     producer.readLatency("alone"),
@@ -260,8 +262,13 @@ public final class TierRate {
         double seconds = since(beganNanos);
         double gigabytes = count * RECORD_BYTES / 1e9;
         System.out.printf(
+                Locale.ROOT,
                 "%s: %.2f GB in %.1f s, %.0f MB/s, %.2f CPU-s per GB%n",
-                what, gigabytes, seconds, gigabytes * 1_000 / seconds, (cpuSeconds() - cpuBefore) / gigabytes);
+                what,
+                gigabytes,
+                seconds,
+                gigabytes * 1_000 / seconds,
+                (cpuSeconds() - cpuBefore) / gigabytes);
     }
 
     private static double since(long beganNanos) {

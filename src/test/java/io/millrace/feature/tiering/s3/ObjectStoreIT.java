@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
@@ -96,7 +97,7 @@ class ObjectStoreIT {
         ObjectStore store = store(server.url(), StoreServer.SECRET_KEY);
         Files.createDirectories(server.object("list"));
         for (int number = 0; number < 1_005; number++) {
-            Files.writeString(server.object("list/%05d".formatted(number)), "x");
+            Files.writeString(server.object(String.format(Locale.ROOT, "list/%05d", number)), "x");
         }
 
         ObjectStore.Page first = store.page("list/", "").await();

@@ -124,7 +124,7 @@ public record FailbackTopics(Admin here, Admin there, Predicate<String> selected
                 // A broker that has not seen an earlier request yet still lists the old count.
                 if (!(failed.getCause() instanceof InvalidPartitionsException)) {
                     throw CommandFailure.failed(
-                            ("Failed to increase %s to %d partitions at the source: %s Add the partitions there, or grant"
+                            ("Failed to increase %s to %s partitions at the source: %s Add the partitions there, or grant"
                                             + " ALTER on the topic, and run the command again.")
                                     .formatted(
                                             topic,

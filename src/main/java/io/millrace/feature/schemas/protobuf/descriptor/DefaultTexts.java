@@ -6,6 +6,7 @@ import io.millrace.feature.schemas.protobuf.syntax.ProtoFile.Value;
 import io.millrace.feature.schemas.type.SchemaMismatchException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 
 /** Formats field defaults as descriptors store them. Stateless. */
 final class DefaultTexts {
@@ -56,7 +57,7 @@ final class DefaultTexts {
             } else if (each >= ' ' && each < 0x7f) {
                 escaped.append((char) each);
             } else {
-                escaped.append(String.format("\\%03o", each & 0xff));
+                escaped.append(String.format(Locale.ROOT, "\\%03o", each & 0xff));
             }
         }
         return escaped.toString();
