@@ -40,6 +40,7 @@ final class LayerRules {
             "partition",
             "coordinator",
             "monitoring",
+            "service",
             "kafka",
             "http",
             "cli",
