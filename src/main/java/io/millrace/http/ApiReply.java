@@ -5,6 +5,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -66,7 +67,8 @@ public record ApiReply(int status, String mediaType, Buffer body, Map<String, St
         throw new RequestRejectedException(
                 Arrays.stream(ProblemCode.values())
                         .filter(known -> known.code() == code)
-                        .findFirst()
+                        // The schema registry reuses codes.
+                        .min(Comparator.comparing(known -> !known.title().equals(problem.getString("title"))))
                         .orElse(ProblemCode.INTERNAL),
                 problem.getString("detail"));
     }

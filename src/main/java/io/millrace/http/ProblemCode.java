@@ -1,8 +1,5 @@
 package io.millrace.http;
 
-import java.util.EnumSet;
-import java.util.stream.Stream;
-
 /**
  * The errors of the HTTP API, each with an HTTP status and a more specific code. The first three digits of a code are
  * the status, and codes that Confluent's REST proxy defines keep their meaning. The constants from {@link
@@ -108,14 +105,6 @@ public enum ProblemCode {
     ProblemCode(int code, String title) {
         this.code = code;
         this.title = title;
-    }
-
-    /** Returns the constant for an error code in a schema registry response. */
-    public static ProblemCode ofRegistry(int code) {
-        return Stream.concat(EnumSet.range(SUBJECT_NOT_FOUND, NO_REGISTRY_LEADER).stream(), Stream.of(values()))
-                .filter(each -> each.code == code)
-                .findFirst()
-                .orElse(INTERNAL);
     }
 
     /** Returns the five-digit code, such as {@code 40401}. */

@@ -48,17 +48,24 @@ public final class CallerHeaders {
     }
 
     public static Caller read(ApiRequest request) {
-        Optional<TokenScope> scope = Optional.of(request.header(TOKEN_ID))
+        return read(request.headers());
+    }
+
+    public static Caller read(Map<String, String> headers) {
+        Optional<TokenScope> scope = Optional.of(headers.getOrDefault(TOKEN_ID, ""))
                 .filter(id -> !id.isEmpty())
                 .map(id -> new TokenScope(
                         id,
-                        split(request.header(TOKEN_OPERATIONS)).stream()
+                        split(headers.getOrDefault(TOKEN_OPERATIONS, "")).stream()
                                 .map(Operation::valueOf)
                                 .toList(),
-                        split(request.header(TOKEN_TOPICS)),
-                        split(request.header(TOKEN_GROUPS))));
+                        split(headers.getOrDefault(TOKEN_TOPICS, "")),
+                        split(headers.getOrDefault(TOKEN_GROUPS, ""))));
         return new Caller(
-                request.header(PRINCIPAL), request.header(HOST), Set.copyOf(split(request.header(GROUPS))), scope);
+                headers.getOrDefault(PRINCIPAL, ""),
+                headers.getOrDefault(HOST, ""),
+                Set.copyOf(split(headers.getOrDefault(GROUPS, ""))),
+                scope);
     }
 
     /** Names may contain any character, so each is form-encoded. */

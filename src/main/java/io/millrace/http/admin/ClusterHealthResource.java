@@ -10,6 +10,8 @@ import io.millrace.cluster.isrmap.LogDirReport.LowSpace;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.HealthCheck;
 import io.millrace.http.RouteTable;
+import io.millrace.http.cluster.BrokerCall;
+import io.millrace.http.cluster.BrokerCall.None;
 import io.millrace.http.cluster.ReportedState;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.json.Doc;
@@ -31,8 +33,9 @@ import org.jspecify.annotations.Nullable;
  * reports its own, directly or through the ISR map. Thread-safe because it has no mutable state.
  */
 public final class ClusterHealthResource {
-    private static final String HEALTH_HERE = "health";
-    private static final String DISKS_HERE = "disks";
+    private static final BrokerCall<None, List<BrokerHealth>> HEALTH_HERE =
+            BrokerCall.ofList("health", None.class, BrokerHealth.class);
+    private static final BrokerCall<None, List<Disk>> DISKS_HERE = BrokerCall.ofList("disks", None.class, Disk.class);
 
     record BrokerHealth(
             int broker,
@@ -87,8 +90,8 @@ public final class ClusterHealthResource {
     }
 
     public void addTo(RouteTable.Builder routes) {
-        nodes.serveSync(HEALTH_HERE, request -> List.of(health(nodeId, checksHere(), 0)));
-        nodes.serve(DISKS_HERE, request -> disksHere());
+        nodes.serveSync(HEALTH_HERE, none -> List.of(health(nodeId, checksHere(), 0)));
+        nodes.serve(DISKS_HERE, none -> disksHere());
         routes.get(
                         "/admin/health",
                         onCluster(DESCRIBE),
@@ -106,11 +109,10 @@ public final class ClusterHealthResource {
     private Future<ClusterHealth> clusterHealth(ApiRequest request) {
         return new ReportedState<>(
                         HEALTH_HERE,
-                        BrokerHealth.class,
                         isrMap::summary,
                         report -> Stream.of(
                                 health(report.nodeId(), report.status().checks(), report.ageMs())))
-                .queryAll(nodes, request)
+                .queryAll(nodes, BrokerCall.NONE, ReportedState.maxAgeMs(request))
                 .map(found -> new ClusterHealth(found.sortedBy(BrokerHealth::broker), found.unresponsive()));
     }
 
@@ -130,11 +132,10 @@ public final class ClusterHealthResource {
     private Future<DiskList> disks(ApiRequest request) {
         return new ReportedState<>(
                         DISKS_HERE,
-                        Disk.class,
                         isrMap::summary,
                         report -> report.status().logDirs().stream()
                                 .map(directory -> disk(report.nodeId(), directory, report.ageMs())))
-                .queryAll(nodes, request)
+                .queryAll(nodes, BrokerCall.NONE, ReportedState.maxAgeMs(request))
                 .map(found -> new DiskList(found.sortedBy(Disk::broker), found.unresponsive()));
     }
 

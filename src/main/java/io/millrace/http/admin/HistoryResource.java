@@ -4,14 +4,14 @@ import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
 import io.millrace.cluster.isrmap.BrokerReport;
-import io.millrace.http.ApiHandler;
-import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
 import io.millrace.http.admin.TopicStats.TopicMetrics;
+import io.millrace.http.cluster.BrokerCall;
+import io.millrace.http.cluster.BrokerCall.None;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.ReportedState;
 import io.millrace.http.cluster.ScatterGather;
@@ -32,6 +32,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
@@ -42,9 +43,13 @@ import java.util.stream.Stream;
  * reports its own, and another reports for it while it is down. Thread-safe because its state is.
  */
 public final class HistoryResource {
-    private static final String HOT_HERE = "hot-partitions";
-    private static final String HISTORY = "history";
-    private static final int TIMEOUT_MS = 5_000;
+    private static final BrokerCall<None, List<HotPartition>> HOT_HERE =
+            BrokerCall.ofList("hot-partitions", None.class, HotPartition.class);
+    static final BrokerCall<HistoryQuery, BrokerHistory> HISTORY = BrokerCall.of(
+                    "history", HistoryQuery.class, BrokerHistory.class)
+            .inPath("broker")
+            .inQuery("range");
+    static final int TIMEOUT_MS = 5_000;
     private static final int MAX_HOT_PARTITIONS = 100;
     private static final int MAX_TOPICS = 500;
 
@@ -58,6 +63,12 @@ public final class HistoryResource {
             List<Double> fetchP99Ms,
             List<Double> flushP99Ms,
             List<Long> logBytes) {}
+
+    record HistoryQuery(int broker, String range) {
+        HistoryQuery {
+            range = Objects.requireNonNullElse(range, "hour");
+        }
+    }
 
     record BrokerHistory(MetricSeries series, int broker, String range, long intervalMs) {}
 
@@ -94,7 +105,7 @@ public final class HistoryResource {
             ScatterGather nodes,
             int nodeId) {
         this.cluster = cluster;
-        this.peerHistory = new PeerHistoryCache(cluster, forwarded, nodes, HISTORY);
+        this.peerHistory = new PeerHistoryCache(cluster, forwarded, nodes);
         this.topicStats = topicStats;
         this.diagnostics = diagnostics;
         this.forwarded = forwarded;
@@ -104,19 +115,18 @@ public final class HistoryResource {
 
     /** Adds the routes and starts caching the history of other brokers. */
     public void addTo(RouteTable.Builder routes, Vertx vertx) {
-        nodes.serveSync(HOT_HERE, request -> hotHere());
+        nodes.serveSync(HOT_HERE, none -> hotHere());
+        forwarded.register(
+                HISTORY,
+                (query, caller) ->
+                        Future.succeededFuture(history(query, ring(query).all())));
         peerHistory.start(vertx);
         routes.get(
                         "/admin/brokers/{broker}/history",
                         onCluster(DESCRIBE),
                         "Returns a broker's metrics for the last hour or day")
                 .query(Param.oneOf("range", "Time range to return", "hour", "day"))
-                .via(this::orCached)
-                .via(local -> forwarded.byOwner(
-                        HISTORY, request -> Future.succeededFuture(broker(request)), TIMEOUT_MS, local))
-                .handleSync(
-                        BrokerHistory.class,
-                        request -> history(request, ring(request).all()));
+                .handle(BrokerHistory.class, this::history);
         routes.get("/admin/hot-partitions", onCluster(DESCRIBE), "Lists the partitions with the highest throughput")
                 .query(Param.number("limit", "Maximum number of results"), ReportedState.MAX_AGE)
                 .handle(HotPartitions.class, this::hot);
@@ -130,14 +140,13 @@ public final class HistoryResource {
 
     // ---- broker history
 
-    private ApiHandler orCached(ApiHandler live) {
-        return request -> isUnreachable(broker(request))
-                ? peerHistory.of(request, history(request, List.of())).map(ApiReply::ok)
-                : live.handle(request);
-    }
-
-    private static int broker(ApiRequest request) {
-        return request.pathNumber("broker", ProblemCode.BROKER_NOT_FOUND);
+    private Future<BrokerHistory> history(ApiRequest request) {
+        HistoryQuery query = new HistoryQuery(
+                request.pathNumber("broker", ProblemCode.BROKER_NOT_FOUND),
+                request.queryParameter("range").orElse("hour"));
+        return isUnreachable(query.broker())
+                ? peerHistory.of(query, history(query, List.of()))
+                : forwarded.call(query.broker(), HISTORY, query, TIMEOUT_MS);
     }
 
     private boolean isUnreachable(int node) {
@@ -145,8 +154,8 @@ public final class HistoryResource {
         return broker != null && !broker.reachable();
     }
 
-    private SampleRing ring(ApiRequest request) {
-        String range = request.queryParameter("range").orElse("hour");
+    private SampleRing ring(HistoryQuery query) {
+        String range = query.range();
         return switch (range) {
             case "hour" -> diagnostics.history().hour();
             case "day" -> diagnostics.history().day();
@@ -156,7 +165,7 @@ public final class HistoryResource {
         };
     }
 
-    private BrokerHistory history(ApiRequest request, List<NodeSample> samples) {
+    private BrokerHistory history(HistoryQuery query, List<NodeSample> samples) {
         MetricSeries series = new MetricSeries(
                 column(samples, NodeSample::timeMs),
                 rates(samples, sample -> sample.traffic().recordsIn()),
@@ -167,10 +176,7 @@ public final class HistoryResource {
                 column(samples, NodeSample::flushP99Ms),
                 column(samples, NodeSample::logBytes));
         return new BrokerHistory(
-                series,
-                broker(request),
-                request.queryParameter("range").orElse("hour"),
-                ring(request).intervalMs());
+                series, query.broker(), query.range(), ring(query).intervalMs());
     }
 
     private static <T> List<T> column(List<NodeSample> samples, Function<NodeSample, T> value) {
@@ -219,8 +225,8 @@ public final class HistoryResource {
 
     private Future<HotPartitions> hot(ApiRequest request) {
         long limit = request.queryNumber("limit", 20, 1, MAX_HOT_PARTITIONS);
-        var rates = new ReportedState<>(HOT_HERE, HotPartition.class, diagnostics.isrMap()::withTraffic, this::hotIn);
-        return rates.query(nodes, request)
+        var rates = new ReportedState<>(HOT_HERE, diagnostics.isrMap()::withTraffic, this::hotIn);
+        return rates.query(nodes, BrokerCall.NONE, ReportedState.maxAgeMs(request))
                 .map(found -> new HotPartitions(
                         found.sortedBy(HotPartition::broker).stream()
                                 .filter(rate -> request.permissions().canSeeTopic(rate.topic()))

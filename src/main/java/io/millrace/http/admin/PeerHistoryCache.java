@@ -1,21 +1,20 @@
 package io.millrace.http.admin;
 
-import io.millrace.http.ApiRequest;
 import io.millrace.http.admin.HistoryResource.BrokerHistory;
+import io.millrace.http.admin.HistoryResource.HistoryQuery;
+import io.millrace.http.cluster.BrokerCall;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.ScatterGather;
-import io.millrace.http.json.ApiJson;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpMethod;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,29 +26,27 @@ import org.slf4j.LoggerFactory;
 final class PeerHistoryCache {
     private static final Logger log = LoggerFactory.getLogger(PeerHistoryCache.class);
 
-    private static final String KEPT_HERE = "history-kept";
+    private static final BrokerCall<HistoryQuery, List<BrokerHistory>> KEPT_HERE = BrokerCall.ofList(
+                    "history-kept", HistoryQuery.class, BrokerHistory.class)
+            .inPath("broker")
+            .inQuery("range");
     private static final int NEIGHBOURS = 2;
     private static final long FIRST_MS = 10_000;
     private static final long INTERVAL_MS = 60_000;
-    private static final int TIMEOUT_MS = 5_000;
-    private static final int OK = 200;
 
     private final ClusterView cluster;
     private final ForwardedRequests forwarded;
     private final ScatterGather nodes;
-    private final String handler;
-    private final Map<String, Buffer> cache = new ConcurrentHashMap<>();
+    private final Map<HistoryQuery, BrokerHistory> cache = new ConcurrentHashMap<>();
 
-    /** @param handler the name of the handler that returns a broker's own history */
-    PeerHistoryCache(ClusterView cluster, ForwardedRequests forwarded, ScatterGather nodes, String handler) {
+    PeerHistoryCache(ClusterView cluster, ForwardedRequests forwarded, ScatterGather nodes) {
         this.cluster = cluster;
         this.forwarded = forwarded;
         this.nodes = nodes;
-        this.handler = handler;
     }
 
     void start(Vertx vertx) {
-        nodes.serveSync(KEPT_HERE, this::here);
+        nodes.serveSync(KEPT_HERE, query -> Stream.ofNullable(cache.get(query)).toList());
         vertx.setPeriodic(FIRST_MS, INTERVAL_MS, tick -> refresh());
     }
 
@@ -67,42 +64,22 @@ final class PeerHistoryCache {
         List<Integer> reachable = image.reachableBrokers().stream()
                 .map(BrokerRegistration::nodeId)
                 .toList();
-        cache.keySet()
-                .removeIf(key -> !image.brokers().containsKey(Integer.valueOf(key.substring(0, key.indexOf(' ')))));
+        cache.keySet().removeIf(key -> !image.brokers().containsKey(key.broker()));
         for (int node : neighbours(reachable, forwarded.nodeId())) {
             for (String range : List.of("hour", "day")) {
+                HistoryQuery query = new HistoryQuery(node, range);
                 forwarded
-                        .onNode(node, handler, historyRequest(node, range), TIMEOUT_MS)
-                        .onSuccess(response -> {
-                            if (response.status() == OK) {
-                                cache.put(node + " " + range, response.body());
-                            }
-                        })
+                        .call(node, HistoryResource.HISTORY, query, HistoryResource.TIMEOUT_MS)
+                        .onSuccess(history -> cache.put(query, history))
                         .onFailure(away -> log.debug("Failed to fetch the metrics history of broker {}", node, away));
             }
         }
     }
 
-    private static ApiRequest historyRequest(int node, String range) {
-        return new ApiRequest(
-                HttpMethod.GET,
-                "/admin/brokers/" + node + "/history",
-                Map.of("broker", String.valueOf(node)),
-                Map.of("range", range),
-                Map.of(),
-                Buffer.buffer());
-    }
-
-    private List<BrokerHistory> here(ApiRequest request) {
-        Buffer response = cache.get(request.pathParameter("broker") + " "
-                + request.queryParameter("range").orElse("hour"));
-        return response == null ? List.of() : List.of(ApiJson.read(response, BrokerHistory.class));
-    }
-
     /** Returns the latest cached history of a broker that is down, or empty columns if there is none. */
-    Future<BrokerHistory> of(ApiRequest request, BrokerHistory empty) {
-        return nodes.query(KEPT_HERE, request)
-                .map(found -> found.as(BrokerHistory.class).stream()
+    Future<BrokerHistory> of(HistoryQuery query, BrokerHistory empty) {
+        return nodes.query(KEPT_HERE, query)
+                .map(found -> found.results().stream()
                         .max(Comparator.comparing(PeerHistoryCache::endMs))
                         .orElse(empty));
     }

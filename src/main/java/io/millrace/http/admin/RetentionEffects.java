@@ -6,9 +6,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.millrace.common.RecordAmount;
 import io.millrace.common.TopicId;
 import io.millrace.common.config.TopicConfig;
-import io.millrace.http.ApiRequest;
+import io.millrace.http.cluster.BrokerCall;
 import io.millrace.http.cluster.ScatterGather;
-import io.millrace.http.json.ApiJson;
 import io.millrace.http.json.Doc;
 import io.millrace.http.json.LegacyName;
 import io.millrace.http.json.OneOf;
@@ -21,8 +20,6 @@ import io.millrace.metadata.service.ConfigService;
 import io.millrace.monitoring.LocalReplicas;
 import io.millrace.partition.service.ReadSource;
 import io.vertx.core.Future;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpMethod;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +34,8 @@ import org.jspecify.annotations.Nullable;
  * it leads. Thread-safe because it has no mutable state.
  */
 public final class RetentionEffects {
-    private static final String HERE = "retention-effects";
+    private static final BrokerCall<Overrides, List<DataLoss>> HERE =
+            BrokerCall.ofList("retention-effects", Overrides.class, DataLoss.class);
 
     public record DataLoss(
             String topic,
@@ -101,20 +99,15 @@ public final class RetentionEffects {
         if (!(change instanceof TopicConfigChanged || change instanceof BrokerConfigChanged)) {
             return Future.succeededFuture(new DataLosses(List.of(), List.of())); // A view stores no records.
         }
-        Buffer body = ApiJson.write(Overrides.of(change));
-        ApiRequest request =
-                new ApiRequest(HttpMethod.GET, "/admin/retention-effects", Map.of(), Map.of(), Map.of(), body);
-        return nodes.query(HERE, request).map(responses -> {
+        return nodes.query(HERE, Overrides.of(change)).map(responses -> {
             Map<String, DataLoss> topics = new TreeMap<>();
-            responses
-                    .as(DataLoss.class)
-                    .forEach(loss -> topics.merge(loss.topic() + " " + loss.how(), loss, DataLoss::plus));
+            responses.results().forEach(loss -> topics.merge(loss.topic() + " " + loss.how(), loss, DataLoss::plus));
             return new DataLosses(List.copyOf(topics.values()), responses.unresponsive());
         });
     }
 
-    private Future<List<DataLoss>> here(ApiRequest request) {
-        MetadataChange change = ApiJson.read(request.body(), Overrides.class).toChange();
+    private Future<List<DataLoss>> here(Overrides overrides) {
+        MetadataChange change = overrides.toChange();
         Function<TopicRegistration, TopicConfig> after = configs.effectiveAfter(change);
         List<Future<DataLoss>> losses = new ArrayList<>();
         for (TopicRegistration topic : cluster.image().topicsByName().values()) {

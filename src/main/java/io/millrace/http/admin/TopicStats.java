@@ -3,8 +3,8 @@ package io.millrace.http.admin;
 import io.millrace.cluster.isrmap.BrokerReport;
 import io.millrace.cluster.isrmap.IsrMap;
 import io.millrace.cluster.isrmap.ReplicaReport.Load;
-import io.millrace.http.ApiRequest;
 import io.millrace.http.cluster.AssignedReplicas;
+import io.millrace.http.cluster.BrokerCall;
 import io.millrace.http.cluster.ReportedState;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.json.Doc;
@@ -16,14 +16,11 @@ import io.millrace.monitoring.LocalReplicas.Replica;
 import io.millrace.monitoring.PartitionRates;
 import io.millrace.monitoring.PartitionRates.Rate;
 import io.vertx.core.Future;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpMethod;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +29,11 @@ import org.jspecify.annotations.Nullable;
  * if a partition is offline or its leader did not respond. Thread-safe because it has no mutable state.
  */
 public final class TopicStats {
-    private static final String HERE = "topic-figures";
+    private static final BrokerCall<Selection, List<Share>> HERE =
+            BrokerCall.ofList("topic-figures", Selection.class, Share.class).inQuery("topics");
+
+    /** Comma-separated topic names, or null for all topics. */
+    private record Selection(@Nullable String topics) {}
 
     record TopicMetrics(
             String topic,
@@ -83,7 +84,8 @@ public final class TopicStats {
         this.isrMap = insight.isrMap();
         this.nodes = nodes;
         nodes.serveSync(
-                HERE, request -> chosen(request).stream().map(this::localShare).toList());
+                HERE,
+                selection -> chosen(selection).stream().map(this::localShare).toList());
     }
 
     /**
@@ -91,45 +93,46 @@ public final class TopicStats {
      * them.
      */
     static Optional<List<String>> requestedTopics(Map<String, String> query) {
-        return Optional.ofNullable(query.get("topics")).map(names -> List.of(names.split(",", -1)));
+        return split(query.get("topics"));
+    }
+
+    private static Optional<List<String>> split(@Nullable String topics) {
+        return Optional.ofNullable(topics).map(names -> List.of(names.split(",", -1)));
     }
 
     /** Returns the metrics of all topics, by name. */
     Future<Map<String, TopicMetrics>> ofAll(long maxAgeMs) {
-        return gather(Map.of(ReportedState.MAX_AGE.name(), Long.toString(maxAgeMs)));
+        return sum(new Selection(null), maxAgeMs);
     }
 
-    /** Returns the metrics of the given topics, by name. Unknown topics are omitted. */
+    /**
+     * Returns the metrics of the given topics, by name. Unknown topics are omitted. Reports cover only replicas, so the
+     * brokers are always queried for views.
+     */
     Future<Map<String, TopicMetrics>> of(List<String> names, long maxAgeMs) {
-        return names.isEmpty()
-                ? Future.succeededFuture(Map.of())
-                : gather(Map.of(
-                        "topics", String.join(",", names), ReportedState.MAX_AGE.name(), Long.toString(maxAgeMs)));
-    }
-
-    /** Reports cover only replicas, so the brokers are always queried for the views that a query names. */
-    private Future<Map<String, TopicMetrics>> gather(Map<String, String> query) {
-        Set<String> allViews = cluster.image().views().byName().keySet();
-        List<String> views = requestedTopics(query).orElse(List.of()).stream()
-                .filter(allViews::contains)
+        List<String> views = names.stream()
+                .filter(cluster.image().views().byName()::containsKey)
                 .toList();
-        Future<Map<String, TopicMetrics>> ofViews =
-                views.isEmpty() ? Future.succeededFuture(Map.of()) : sum(Map.of("topics", String.join(",", views)));
-        return sum(query)
+        Future<Map<String, TopicMetrics>> ofViews = sum(views, 0);
+        return sum(names, maxAgeMs)
                 .compose(topics -> ofViews.map(found -> {
                     topics.putAll(found);
                     return topics;
                 }));
     }
 
-    private Future<Map<String, TopicMetrics>> sum(Map<String, String> query) {
-        ApiRequest request =
-                new ApiRequest(HttpMethod.GET, "/admin/topic-figures", Map.of(), query, Map.of(), Buffer.buffer());
-        Collection<TopicRegistration> chosen = chosen(request);
+    private Future<Map<String, TopicMetrics>> sum(List<String> names, long maxAgeMs) {
+        return names.isEmpty()
+                ? Future.succeededFuture(new HashMap<>())
+                : sum(new Selection(String.join(",", names)), maxAgeMs);
+    }
+
+    private Future<Map<String, TopicMetrics>> sum(Selection selection, long maxAgeMs) {
+        Collection<TopicRegistration> chosen = chosen(selection);
         AssignedReplicas assigned = new AssignedReplicas(chosen);
-        ReportedState<Share> state = new ReportedState<>(
-                HERE, Share.class, broker -> assigned.reportOf(isrMap, broker), report -> reported(assigned, report));
-        return state.query(nodes, request).map(found -> {
+        ReportedState<Selection, Share> state = new ReportedState<>(
+                HERE, broker -> assigned.reportOf(isrMap, broker), report -> reported(assigned, report));
+        return state.query(nodes, selection, maxAgeMs).map(found -> {
             Map<String, Share> sums = new HashMap<>();
             chosen.forEach(topic -> sums.put(topic.name(), new Share(topic.name(), 0, 0, 0, 0, 0, 0)));
             found.results().forEach(share -> sums.merge(share.topic(), share, Share::plus));
@@ -138,7 +141,7 @@ public final class TopicStats {
                     name,
                     sum.toMetrics(cluster.image()
                             .topic(name)
-                            .filter(found.queried()::coversAllLeaders)
+                            .filter(found::coversAllLeaders)
                             .isPresent())));
             return topics;
         });
@@ -164,8 +167,8 @@ public final class TopicStats {
     }
 
     /** Skips topics that have been deleted in the meantime. */
-    private Collection<TopicRegistration> chosen(ApiRequest request) {
-        Optional<List<String>> names = requestedTopics(request.query());
+    private Collection<TopicRegistration> chosen(Selection selection) {
+        Optional<List<String>> names = split(selection.topics());
         return names.isEmpty()
                 ? cluster.image().topicsByName().values()
                 : names.get().stream()

@@ -4,8 +4,9 @@ import io.millrace.common.ActiveProducer;
 import io.millrace.common.Outcome;
 import io.millrace.common.RecordAmount;
 import io.millrace.coordinator.group.service.GroupDiagnostics;
-import io.millrace.http.ApiRequest;
 import io.millrace.http.CallerPermissions;
+import io.millrace.http.cluster.BrokerCall;
+import io.millrace.http.cluster.BrokerCall.OfTopic;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.group.TopicGroup;
 import io.millrace.http.json.Doc;
@@ -19,12 +20,9 @@ import io.millrace.monitoring.UnavailablePartitions;
 import io.millrace.partition.service.PartitionRef;
 import io.millrace.partition.service.ProducerStateService;
 import io.vertx.core.Future;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpMethod;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * reports the partitions it leads and the groups it coordinates. Thread-safe because it has no mutable state.
  */
 public final class TopicUsage {
-    private static final String HERE = "topic-use";
+    private static final BrokerCall<OfTopic, List<LocalUse>> HERE =
+            BrokerCall.ofList("topic-use", OfTopic.class, LocalUse.class).inPath("topic");
     /** A producer that wrote within this time is considered active. */
     private static final long RECENT_MS = 600_000;
 
@@ -82,11 +81,9 @@ public final class TopicUsage {
 
     /** Returns the usage of one topic, for the plan of a change to it. */
     Future<TopicUse> of(TopicRegistration topic, CallerPermissions callerPermissions) {
-        ApiRequest request = new ApiRequest(
-                HttpMethod.GET, "/admin/topic-use", Map.of("topic", topic.name()), Map.of(), Map.of(), Buffer.buffer());
-        return nodes.queryLeaders(HERE, request, topic.name(), InternalTopics.CONSUMER_OFFSETS)
+        return nodes.queryLeaders(HERE, new OfTopic(topic.name()), topic.name(), InternalTopics.CONSUMER_OFFSETS)
                 .map(responses -> {
-                    List<LocalUse> found = responses.as(LocalUse.class);
+                    List<LocalUse> found = responses.results();
                     var visible = found.stream()
                             .flatMap(use -> use.groups().stream())
                             .filter(group -> group.isVisibleTo(callerPermissions))
@@ -106,9 +103,8 @@ public final class TopicUsage {
                 });
     }
 
-    private Future<List<LocalUse>> here(ApiRequest request) {
-        TopicRegistration topic =
-                cluster.image().topic(request.pathParameter("topic")).orElseThrow();
+    private Future<List<LocalUse>> here(OfTopic query) {
+        TopicRegistration topic = cluster.image().topic(query.topic()).orElseThrow();
         var reading = TopicGroup.local(groups, UnavailablePartitions.NONE, topic.name());
         RecordAmount held = insight.replicas().leaderData(topic);
         Rate none = new Rate(topic.name(), Rate.ALL, 0, 0, 0);

@@ -1,8 +1,8 @@
 package io.millrace.http.alert;
 
 import io.millrace.common.Clock;
-import io.millrace.http.ApiReply;
-import io.millrace.http.ApiRequest;
+import io.millrace.http.cluster.BrokerCall;
+import io.millrace.http.cluster.BrokerCall.None;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterView;
@@ -10,13 +10,10 @@ import io.millrace.metadata.service.ConfigService;
 import io.millrace.monitoring.QuorumStatus;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -28,7 +25,8 @@ import java.util.function.Supplier;
 public final class AlertAggregator {
     static final String NO_QUORUM = "no_quorum";
 
-    private static final String HERE = "alerts";
+    private static final BrokerCall<None, List<JsonObject>> HERE =
+            BrokerCall.ofList("alerts", None.class, JsonObject.class);
 
     private final ClusterView cluster;
     private final Supplier<QuorumStatus> quorum;
@@ -68,7 +66,11 @@ public final class AlertAggregator {
 
     /** Starts the periodic checks of brokers, partitions and local state, and starts serving other brokers. */
     public void start(Vertx vertx, long intervalMs) {
-        nodes.register(HERE, request -> localDetector.detect(afterMs).map(ApiReply::json));
+        nodes.serve(
+                HERE,
+                none -> localDetector
+                        .detect(afterMs)
+                        .map(found -> found.stream().map(JsonObject.class::cast).toList()));
         vertx.setPeriodic(intervalMs, look -> {
             conditions.check(cluster.image(), quorum.get(), clock.nowNanos(), nowMs.getAsLong());
             localDetector.detect(afterMs);
@@ -108,13 +110,11 @@ public final class AlertAggregator {
 
     /** Like {@link #findings()}, with notices only about the topics that a user may describe. */
     Future<Findings> findings(Predicate<String> visibleTopic) {
-        ApiRequest question =
-                new ApiRequest(HttpMethod.GET, "/admin/alerts", Map.of(), Map.of(), Map.of(), Buffer.buffer());
         conditions.check(cluster.image(), quorum.get(), clock.nowNanos(), nowMs.getAsLong());
         List<Integer> asked = cluster.image().reachableBrokers().stream()
                 .map(BrokerRegistration::nodeId)
                 .toList();
-        return nodes.query(HERE, question, asked).map(answers -> {
+        return nodes.query(HERE, BrokerCall.NONE, asked).map(answers -> {
             List<JsonObject> all = new ArrayList<>(noQuorum());
             all.addAll(conditions.found());
             all.addAll(answers.results());

@@ -1,14 +1,12 @@
 package io.millrace.http.alert;
 
 import io.millrace.common.config.BrokerConfig;
-import io.millrace.http.ApiRequest;
+import io.millrace.http.cluster.BrokerCall;
+import io.millrace.http.cluster.BrokerCall.None;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.security.access.AccessPolicy;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpMethod;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -20,7 +18,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class AuthorizerComparison implements AlertSource {
     private static final Logger log = LoggerFactory.getLogger(AuthorizerComparison.class);
-    private static final String REQUEST = "authorizer configs";
+    private static final BrokerCall<None, List<Configs>> REQUEST =
+            BrokerCall.ofList("authorizer configs", None.class, Configs.class);
 
     private final Configs own;
     private volatile List<LocalAlert> alerts = List.of();
@@ -51,12 +50,10 @@ public final class AuthorizerComparison implements AlertSource {
 
     /** Starts comparing periodically. Brokers that do not respond, such as those of earlier versions, are left out. */
     public void start(Vertx vertx, ScatterGather brokers, long intervalMs) {
-        brokers.serveSync(REQUEST, request -> List.of(own));
-        ApiRequest request =
-                new ApiRequest(HttpMethod.GET, "/admin/alerts", Map.of(), Map.of(), Map.of(), Buffer.buffer());
+        brokers.serveSync(REQUEST, none -> List.of(own));
         vertx.setPeriodic(
                 intervalMs,
-                tick -> brokers.query(REQUEST, request).onSuccess(responses -> compare(responses.as(Configs.class))));
+                tick -> brokers.query(REQUEST, BrokerCall.NONE).onSuccess(responses -> compare(responses.results())));
     }
 
     /** Raises the alert unless most brokers agree with this one, in which case the others raise it. */

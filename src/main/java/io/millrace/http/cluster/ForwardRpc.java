@@ -5,7 +5,6 @@ import io.millrace.cluster.rpc.PeerRequest;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpMethod;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -14,13 +13,31 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * An HTTP request forwarded to another broker.
+ * An HTTP request forwarded to another broker, or a {@link BrokerCall}.
  *
  * @param handler the name under which the handler is registered on that broker
  */
-record ForwardRpc(String handler, ApiRequest request) {
+record ForwardRpc(
+        String handler,
+        String method,
+        String target,
+        Map<String, String> path,
+        Map<String, String> query,
+        Map<String, String> headers,
+        Buffer body) {
     static final PeerRequest<ForwardRpc, ApiReply> KIND =
             new PeerRequest<>("http-request", 1, new RequestCodec(), new ResponseCodec());
+
+    static ForwardRpc of(String handler, ApiRequest request) {
+        return new ForwardRpc(
+                handler,
+                request.method().name(),
+                request.target(),
+                request.path(),
+                request.query(),
+                request.headers(),
+                request.body());
+    }
 
     private static void writeMap(DataOutput out, Map<String, String> map) throws IOException {
         out.writeInt(map.size());
@@ -42,27 +59,25 @@ record ForwardRpc(String handler, ApiRequest request) {
     private static final class RequestCodec implements PeerCodec<ForwardRpc> {
         @Override
         public void write(DataOutput out, ForwardRpc call) throws IOException {
-            ApiRequest request = call.request();
             PeerFields.writeText(out, call.handler());
-            PeerFields.writeText(out, request.method().name());
-            PeerFields.writeText(out, request.target());
-            writeMap(out, request.path());
-            writeMap(out, request.query());
-            writeMap(out, request.headers());
-            PeerFields.writeBytes(out, ByteBuffer.wrap(request.body().getBytes()));
+            PeerFields.writeText(out, call.method());
+            PeerFields.writeText(out, call.target());
+            writeMap(out, call.path());
+            writeMap(out, call.query());
+            writeMap(out, call.headers());
+            PeerFields.writeBytes(out, ByteBuffer.wrap(call.body().getBytes()));
         }
 
         @Override
         public ForwardRpc read(DataInput in) throws IOException {
             return new ForwardRpc(
                     PeerFields.readText(in),
-                    new ApiRequest(
-                            HttpMethod.valueOf(PeerFields.readText(in)),
-                            PeerFields.readText(in),
-                            readMap(in),
-                            readMap(in),
-                            readMap(in),
-                            Buffer.buffer(PeerFields.readBytes(in))));
+                    PeerFields.readText(in),
+                    PeerFields.readText(in),
+                    readMap(in),
+                    readMap(in),
+                    readMap(in),
+                    Buffer.buffer(PeerFields.readBytes(in)));
         }
     }
 

@@ -14,16 +14,18 @@ import io.millrace.http.access.CallerHeaders;
 import io.millrace.security.access.AclAuthorizer;
 import io.millrace.security.access.Caller;
 import io.vertx.core.Future;
+import io.vertx.core.http.HttpMethod;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Forwards HTTP requests to the broker that owns their target, so that any broker can accept them. Thread-safe because
- * the map is concurrent.
+ * Forwards HTTP requests to the broker that owns their target, so that any broker can accept them, and carries each
+ * {@link BrokerCall}. Thread-safe because the maps are concurrent.
  */
 public final class ForwardedRequests {
     private static final Logger log = LoggerFactory.getLogger(ForwardedRequests.class);
@@ -34,6 +36,7 @@ public final class ForwardedRequests {
     private final int nodeId;
     private final AclAuthorizer access;
     private final Map<String, ApiHandler> handlers = new ConcurrentHashMap<>();
+    private final Map<BrokerCall<?, ?>, BiFunction<?, CallerPermissions, ?>> callHandlers = new ConcurrentHashMap<>();
 
     /** @param access authorizes the callers of requests forwarded by other brokers */
     public ForwardedRequests(PeerCalls peers, int nodeId, AclAuthorizer access) {
@@ -56,27 +59,37 @@ public final class ForwardedRequests {
                                     ProblemCode.NOT_READY,
                                     "Broker " + nodeId + " is not ready to handle " + call.handler() + " requests.")
                             .toReply()))
-                    : invoke(handler, ofSender(call.request())).map(Outcome::done);
+                    : invoke(handler, received(call)).map(Outcome::done);
         });
     }
 
-    /** Internal requests have no caller. */
-    private ApiRequest ofSender(ApiRequest request) {
-        Caller caller = CallerHeaders.read(request);
-        return caller.principal().isEmpty() ? request : request.withCaller(CallerPermissions.of(caller, access));
+    /** The calls that a broker makes for itself have no caller. */
+    private ApiRequest received(ForwardRpc call) {
+        Caller caller = CallerHeaders.read(call.headers());
+        return new ApiRequest(
+                HttpMethod.valueOf(call.method()),
+                call.target(),
+                call.path(),
+                call.query(),
+                call.headers(),
+                call.body(),
+                caller.principal().isEmpty() ? CallerPermissions.INTERNAL : CallerPermissions.of(caller, access));
     }
 
     private static Future<ApiReply> invoke(ApiHandler handler, ApiRequest request) {
-        return Future.succeededFuture(request).compose(handler::handle).otherwise(failure -> {
-            if (failure instanceof RequestRejectedException refused) {
-                return refused.problem().toReply(request.errorFormat());
-            }
-            log.error("{} {} failed", request.method(), request.target(), failure);
-            return new Problem(
-                            ProblemCode.INTERNAL,
-                            "The request failed with an internal error. See the broker log for details.")
-                    .toReply(request.errorFormat());
-        });
+        return Future.succeededFuture(request)
+                .compose(handler::handle)
+                .otherwise(failure -> problemOf(request.method() + " " + request.target(), failure)
+                        .toReply(request.errorFormat()));
+    }
+
+    private static Problem problemOf(String what, Throwable failure) {
+        if (failure instanceof RequestRejectedException refused) {
+            return refused.problem();
+        }
+        log.error("{} failed", what, failure);
+        return new Problem(
+                ProblemCode.INTERNAL, "The request failed with an internal error. See the broker log for details.");
     }
 
     /**
@@ -114,12 +127,39 @@ public final class ForwardedRequests {
         if (node == nodeId && own != null) {
             return invoke(own, request);
         }
-        return peers.call(node, ForwardRpc.KIND, new ForwardRpc(name, request), timeoutMs)
+        return peers.call(node, ForwardRpc.KIND, ForwardRpc.of(name, request), timeoutMs)
                 .map(Problems::valueOf);
     }
 
     /** Registers a handler that other brokers can call by name. */
     public void register(String name, ApiHandler handler) {
         handlers.put(name, handler);
+    }
+
+    /** Registers this broker's handler of a call. */
+    public <Q, R> void register(BrokerCall<Q, R> call, BiFunction<Q, CallerPermissions, Future<R>> handler) {
+        callHandlers.put(call, handler);
+        handlers.put(
+                call.name(),
+                request -> handler.apply(call.argumentOf(request), request.permissions())
+                        .map(call::reply));
+    }
+
+    /** Makes a call for the broker itself, which has all permissions. */
+    public <Q, R> Future<R> call(int node, BrokerCall<Q, R> call, Q argument, long timeoutMs) {
+        return call(node, call, argument, CallerPermissions.INTERNAL, timeoutMs);
+    }
+
+    /** Calls a broker, which may be this one. Every failure is a {@link RequestRejectedException}. */
+    @SuppressWarnings("unchecked") // register() stored the handler for exactly this call.
+    public <Q, R> Future<R> call(
+            int node, BrokerCall<Q, R> call, Q argument, CallerPermissions caller, long timeoutMs) {
+        var own = (BiFunction<Q, CallerPermissions, Future<R>>) callHandlers.get(call);
+        Future<R> result = node == nodeId && own != null
+                ? Future.succeededFuture(argument).compose(value -> own.apply(value, caller))
+                : peers.call(node, ForwardRpc.KIND, call.message(argument, caller.caller()), timeoutMs)
+                        .map(outcome -> call.resultOf(Problems.valueOf(outcome)));
+        return result.recover(
+                failure -> Future.failedFuture(new RequestRejectedException(problemOf(call.name(), failure))));
     }
 }

@@ -2,17 +2,13 @@ package io.millrace.http.cluster;
 
 import io.millrace.cluster.isrmap.BrokerReport;
 import io.millrace.http.ApiRequest;
-import io.millrace.http.cluster.ScatterGather.Responses;
 import io.millrace.http.spec.Param;
 import io.vertx.core.Future;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntFunction;
-import java.util.function.ToIntFunction;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -20,13 +16,12 @@ import java.util.stream.Stream;
  * only the other brokers, such as those of an earlier version. Without {@link #MAX_AGE}, it queries all of them, so a
  * client sees the effect of its own writes. Immutable.
  *
- * @param handler the name of the handler that answers the query on each broker
+ * @param call the query that each broker answers
  * @param read returns the part of a broker's report that the query needs
  * @param render converts that part to the results that the broker's handler would return
  */
-public record ReportedState<T>(
-        String handler,
-        Class<T> type,
+public record ReportedState<Q, T>(
+        BrokerCall<Q, List<T>> call,
         IntFunction<Optional<BrokerReport>> read,
         Function<BrokerReport, Stream<T>> render) {
     public static final Param MAX_AGE = Param.number(
@@ -36,17 +31,6 @@ public record ReportedState<T>(
     /** The description of a result's {@code age_ms} field. */
     public static final String AGE = "Age of the broker's report, or 0 if the broker was queried";
 
-    /** The results from both sources, and the responses of the brokers that had to be queried. */
-    public record Gathered<T>(List<T> results, Responses queried) {
-        public List<T> sortedBy(ToIntFunction<T> key) {
-            return results.stream().sorted(Comparator.comparingInt(key)).toList();
-        }
-
-        public List<Integer> unresponsive() {
-            return queried.unresponsive();
-        }
-    }
-
     private static final long LONGEST_MAX_AGE_MS = 3_600_000;
 
     /** Returns the age that a request accepts; 0 if it needs current results. */
@@ -54,9 +38,8 @@ public record ReportedState<T>(
         return request.queryNumber(MAX_AGE.name(), 0, 0, LONGEST_MAX_AGE_MS);
     }
 
-    /** Like {@link ScatterGather#query(String, ApiRequest)}. */
-    public Future<Gathered<T>> query(ScatterGather brokers, ApiRequest request) {
-        long maxAgeMs = maxAgeMs(request);
+    /** Like {@link ScatterGather#query(BrokerCall, Object)}. */
+    public Future<Gathered<T>> query(ScatterGather brokers, Q argument, long maxAgeMs) {
         List<T> results = new ArrayList<>();
         List<Integer> unreported = new ArrayList<>();
         for (int nodeId : brokers.reachable()) {
@@ -64,16 +47,15 @@ public record ReportedState<T>(
             report.filter(found -> found.ageMs() <= maxAgeMs)
                     .ifPresentOrElse(found -> render.apply(found).forEach(results::add), () -> unreported.add(nodeId));
         }
-        return brokers.query(handler, request, unreported).map(queried -> {
-            results.addAll(queried.as(type));
-            return new Gathered<>(results, queried);
+        return brokers.query(call, argument, unreported).map(queried -> {
+            results.addAll(queried.results());
+            return new Gathered<>(results, queried.unresponsive());
         });
     }
 
     /** Like {@link ScatterGather#queryAll}. */
-    public Future<Gathered<T>> queryAll(ScatterGather brokers, ApiRequest request) {
-        UnaryOperator<Responses> withUnreachable = brokers.unreachableAsUnanswered();
-        return query(brokers, request)
-                .map(found -> new Gathered<>(found.results(), withUnreachable.apply(found.queried())));
+    public Future<Gathered<T>> queryAll(ScatterGather brokers, Q argument, long maxAgeMs) {
+        Stream<Integer> down = brokers.unreachable();
+        return query(brokers, argument, maxAgeMs).map(found -> found.without(down));
     }
 }

@@ -15,7 +15,6 @@ import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -26,8 +25,6 @@ public final class ScatterGather {
     /** The description of a response field that holds {@link Responses#unresponsive}. */
     public static final String UNRESPONSIVE =
             "IDs of the brokers that did not respond. If any are listed, the result may be incomplete";
-
-    private static final int OK = 200;
 
     private final ForwardedRequests forwarded;
     private final ClusterView cluster;
@@ -57,17 +54,13 @@ public final class ScatterGather {
 
         /** Whether the leader of every partition of a topic has responded, so that a sum over the responses is the topic's total. */
         public boolean coversAllLeaders(TopicRegistration topic) {
-            return topic.partitions().stream()
-                    .allMatch(partition -> partition.hasLeader() && !unresponsive.contains(partition.leader()));
+            return new Gathered<>(results, unresponsive).coversAllLeaders(topic);
         }
 
         private Responses without(Stream<Integer> nodes) {
             return new Responses(
                     results,
-                    Stream.concat(unresponsive.stream(), nodes)
-                            .distinct()
-                            .sorted()
-                            .toList());
+                    new Gathered<>(results, unresponsive).without(nodes).unresponsive());
         }
     }
 
@@ -104,15 +97,15 @@ public final class ScatterGather {
 
     /** Queries every reachable node about itself. Registered nodes that are down count as unanswered. */
     public Future<Responses> queryAll(String name, ApiRequest request) {
-        return query(name, request).map(unreachableAsUnanswered());
+        Stream<Integer> down = unreachable();
+        return query(name, request).map(answers -> answers.without(down));
     }
 
-    /** Returns a function that adds the brokers that are down now to the unanswered ones. */
-    UnaryOperator<Responses> unreachableAsUnanswered() {
-        ClusterImage image = cluster.image();
-        return answers -> answers.without(image.brokers().values().stream()
+    /** Returns the brokers that are down now. */
+    Stream<Integer> unreachable() {
+        return cluster.image().brokers().values().stream()
                 .filter(broker -> !broker.reachable())
-                .map(BrokerRegistration::nodeId));
+                .map(BrokerRegistration::nodeId);
     }
 
     /**
@@ -121,10 +114,11 @@ public final class ScatterGather {
      */
     public Future<Responses> queryLeaders(String name, ApiRequest request, String... topics) {
         ClusterImage image = cluster.image();
-        return query(name, request)
-                .map(answers -> answers.without(Stream.of(topics)
-                        .flatMap(topic -> image.topic(topic).stream())
-                        .flatMap(ScatterGather::holdersOfOffline)));
+        return query(name, request).map(answers -> answers.without(holdersOfOffline(image, topics)));
+    }
+
+    private static Stream<Integer> holdersOfOffline(ClusterImage image, String... topics) {
+        return Stream.of(topics).flatMap(topic -> image.topic(topic).stream()).flatMap(ScatterGather::holdersOfOffline);
     }
 
     /** Queries only the leaders of a topic. The nodes that hold one of its offline partitions count as unanswered. */
@@ -146,21 +140,54 @@ public final class ScatterGather {
 
     /** Queries the given brokers. */
     public Future<Responses> query(String name, ApiRequest request, List<Integer> nodes) {
-        List<JsonObject> found = new ArrayList<>();
-        List<Integer> unanswered = new ArrayList<>();
-        List<Future<ApiReply>> asked = nodes.stream()
-                .map(node -> forwarded.onNode(node, name, request, timeoutMs))
-                .toList();
-        return Future.join(asked).transform(all -> {
+        return gather(
+                        nodes,
+                        node -> forwarded
+                                .onNode(node, name, request, timeoutMs)
+                                .map(reply -> reply.requireSuccess().body().toJsonArray().stream()
+                                        .map(JsonObject.class::cast)
+                                        .toList()))
+                .map(found -> new Responses(found.results(), found.unresponsive()));
+    }
+
+    /** Registers this broker's handler of a call. Its results are not filtered by permissions. */
+    public <Q, T> void serve(BrokerCall<Q, List<T>> call, Function<Q, Future<List<T>>> own) {
+        forwarded.register(call, (argument, caller) -> own.apply(argument));
+    }
+
+    public <Q, T> void serveSync(BrokerCall<Q, List<T>> call, Function<Q, List<T>> own) {
+        serve(call, argument -> Future.succeededFuture(own.apply(argument)));
+    }
+
+    /** Calls every reachable broker. */
+    public <Q, T> Future<Gathered<T>> query(BrokerCall<Q, List<T>> call, Q argument) {
+        return query(call, argument, reachable());
+    }
+
+    /** Like {@link #queryLeaders(String, ApiRequest, String...)}. */
+    public <Q, T> Future<Gathered<T>> queryLeaders(BrokerCall<Q, List<T>> call, Q argument, String... topics) {
+        ClusterImage image = cluster.image();
+        return query(call, argument).map(found -> found.without(holdersOfOffline(image, topics)));
+    }
+
+    /** Calls the given brokers. */
+    public <Q, T> Future<Gathered<T>> query(BrokerCall<Q, List<T>> call, Q argument, List<Integer> nodes) {
+        return gather(nodes, node -> forwarded.call(node, call, argument, timeoutMs));
+    }
+
+    private static <T> Future<Gathered<T>> gather(List<Integer> nodes, Function<Integer, Future<List<T>>> query) {
+        List<Future<List<T>>> responses = nodes.stream().map(query).toList();
+        return Future.join(responses).transform(all -> {
+            List<T> found = new ArrayList<>();
+            List<Integer> unresponsive = new ArrayList<>();
             for (int index = 0; index < nodes.size(); index++) {
-                Future<ApiReply> answer = asked.get(index);
-                if (answer.succeeded() && answer.result().status() == OK) {
-                    answer.result().body().toJsonArray().forEach(element -> found.add((JsonObject) element));
+                if (responses.get(index).succeeded()) {
+                    found.addAll(responses.get(index).result());
                 } else {
-                    unanswered.add(nodes.get(index));
+                    unresponsive.add(nodes.get(index));
                 }
             }
-            return Future.succeededFuture(new Responses(found, unanswered));
+            return Future.succeededFuture(new Gathered<>(found, unresponsive));
         });
     }
 }

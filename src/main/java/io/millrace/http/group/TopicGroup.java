@@ -5,6 +5,8 @@ import io.millrace.common.collection.TopN;
 import io.millrace.coordinator.group.monitor.GroupSummary;
 import io.millrace.coordinator.group.service.GroupDiagnostics;
 import io.millrace.http.CallerPermissions;
+import io.millrace.http.cluster.BrokerCall;
+import io.millrace.http.cluster.BrokerCall.OfTopic;
 import io.millrace.monitoring.UnavailablePartitions;
 import io.millrace.security.access.ResourceKind;
 import java.util.Comparator;
@@ -22,6 +24,10 @@ public record TopicGroup(
         @Nullable Long lag,
         @Nullable Long lagMs,
         @JsonUnwrapped GroupHealth verdict) {
+    /** Returns the groups in a topic that the called broker coordinates. */
+    public static final BrokerCall<OfTopic, List<TopicGroup>> LOCAL =
+            BrokerCall.ofList("topic-groups", OfTopic.class, TopicGroup.class).inPath("topic");
+
     private static final int MAX_PER_BROKER = 10_000;
 
     /** Returns the groups in a topic that this broker coordinates, up to a limit, starting with those that have the most members. */

@@ -3,26 +3,20 @@ package io.millrace.feature.iceberg.http;
 import io.millrace.common.Outcome;
 import io.millrace.feature.iceberg.files.DataFiles;
 import io.millrace.feature.iceberg.runtime.Tables;
-import io.millrace.http.ApiHandler;
-import io.millrace.http.ApiReply;
-import io.millrace.http.ApiRequest;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RequiredPermissions;
 import io.millrace.http.RouteTable;
-import io.millrace.http.access.CallerHeaders;
+import io.millrace.http.cluster.BrokerCall;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.spec.Param;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import java.nio.ByteBuffer;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -31,17 +25,20 @@ import java.util.Optional;
  */
 public final class FileResource {
     private static final String PATH = "/iceberg/files/{topic}/{table}/{folder}/{file}";
-    private static final String METADATA = "iceberg-metadata";
+    private static final BrokerCall<MetadataFile, Buffer> METADATA =
+            BrokerCall.of("iceberg-metadata", MetadataFile.class, Buffer.class).inPath("topic", "table", "file");
     private static final long TIMEOUT_MS = 10_000;
     /** A parameter in which some clients repeat the operation name. It is ignored. */
     private static final Param OPERATION = Param.text("x-id", "Operation name, sent by S3 clients");
+
+    private record MetadataFile(String topic, String table, String file) {}
 
     private final Tables tables;
     private final DataFiles files;
     private final HttpMemory memory;
     private final TableKeys keys;
     private final TableSchemaAccess schemas;
-    private final ApiHandler metadata;
+    private final ForwardedRequests forwarded;
 
     public FileResource(
             Tables tables,
@@ -55,7 +52,8 @@ public final class FileResource {
         this.files = files;
         this.memory = memory;
         this.keys = keys;
-        this.metadata = forwarded.byOwner(METADATA, this::coordinator, TIMEOUT_MS, this::localMetadata);
+        this.forwarded = forwarded;
+        forwarded.register(METADATA, this::localMetadata);
     }
 
     public void addTo(RouteTable.Builder routes) {
@@ -95,39 +93,18 @@ public final class FileResource {
         String file = context.pathParam("file");
         return switch (context.pathParam("folder")) {
             case "data" -> Future.succeededFuture((position, maxBytes) -> files.read(table, file, position, maxBytes));
-            case "metadata" ->
-                metadata.handle(new ApiRequest(
-                                        HttpMethod.GET,
-                                        context.request().path(),
-                                        context.pathParams(),
-                                        Map.of(),
-                                        callerHeaders(holder),
-                                        Buffer.buffer())
-                                .withCaller(holder))
-                        .map(FileResource::toFileSource);
+            case "metadata" -> metadata(new MetadataFile(context.pathParam("topic"), table, file), holder);
             default -> Future.failedFuture(notFound(file));
         };
     }
 
-    /** Returns the headers that identify the caller to the coordinator, which may be another broker. */
-    private static Map<String, String> callerHeaders(CallerPermissions holder) {
-        Map<String, String> headers = new HashMap<>();
-        CallerHeaders.write(holder.caller(), headers);
-        return headers;
-    }
-
-    private static FileSource toFileSource(ApiReply reply) {
-        if (reply.status() == ProblemCode.NOT_ALLOWED.status()) {
-            throw new RequestRejectedException(
-                    ProblemCode.NOT_ALLOWED, "The access key does not cover the table's schemas. Reload the table.");
-        }
-        if (reply.status() != 200) {
-            throw reply.status() == ProblemCode.TABLE_NOT_FOUND.status()
-                    ? notFound("")
-                    : new RequestRejectedException(
-                            ProblemCode.NO_COORDINATOR, reply.body().toString());
-        }
-        return FileSource.of(ByteBuffer.wrap(reply.body().getBytes()));
+    private Future<FileSource> metadata(MetadataFile file, CallerPermissions holder) {
+        int coordinator = tables.leader(file.topic())
+                .orElseThrow(() -> new RequestRejectedException(
+                        ProblemCode.NO_COORDINATOR, "The table coordinator is not available. Retry shortly."));
+        return forwarded
+                .call(coordinator, METADATA, file, holder, TIMEOUT_MS)
+                .map(bytes -> FileSource.of(ByteBuffer.wrap(bytes.getBytes())));
     }
 
     private static RequestRejectedException notFound(String file) {
@@ -135,28 +112,17 @@ public final class FileResource {
                 ProblemCode.TABLE_NOT_FOUND, "File " + file + " does not exist or has been deleted. Reload the table.");
     }
 
-    private Future<Integer> coordinator(ApiRequest request) {
-        return tables.leader(request.pathParameter("topic"))
-                .map(Future::succeededFuture)
-                .orElseGet(() -> Future.failedFuture(new RequestRejectedException(
-                        ProblemCode.NO_COORDINATOR, "The table coordinator is not available. Retry shortly.")));
-    }
-
-    private Future<ApiReply> localMetadata(ApiRequest request) {
-        return tables.metadata(
-                        request.pathParameter("topic"),
-                        request.pathParameter("table"),
-                        request.pathParameter("file"),
-                        table -> schemas.require(request.permissions(), table))
+    private Future<Buffer> localMetadata(MetadataFile file, CallerPermissions caller) {
+        return tables.metadata(file.topic(), file.table(), file.file(), table -> schemas.require(caller, table))
                 .map(outcome -> {
                     if (outcome instanceof Outcome.Refused<Optional<ByteBuffer>> refused) {
                         throw new RequestRejectedException(
                                 ProblemCode.NO_COORDINATOR, refused.error().message());
                     }
-                    ByteBuffer bytes = outcome.orElseThrow().orElseThrow(() -> notFound(request.pathParameter("file")));
+                    ByteBuffer bytes = outcome.orElseThrow().orElseThrow(() -> notFound(file.file()));
                     byte[] copy = new byte[bytes.remaining()];
                     bytes.duplicate().get(copy);
-                    return ApiReply.of(200, "application/octet-stream", Buffer.buffer(copy));
+                    return Buffer.buffer(copy);
                 });
     }
 }

@@ -18,6 +18,8 @@ import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.QueryParameters;
 import io.millrace.http.RequestRejectedException;
+import io.millrace.http.cluster.BrokerCall;
+import io.millrace.http.cluster.BrokerCall.None;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.http.masking.RecordMask;
@@ -35,7 +37,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Handles a leader's part of the requests that {@link ScheduleResource} has authorized. Thread-safe. */
 public final class LeaderRequests {
-    static final String STATUS = "schedule-status";
+    static final BrokerCall<None, List<LedPartition>> STATUS =
+            BrokerCall.ofList("schedule-status", None.class, LedPartition.class);
     static final String LIST = "schedule-list";
     static final String CANCEL = "schedule-cancel";
 
@@ -75,7 +78,7 @@ public final class LeaderRequests {
     }
 
     public void registerWith(ScatterGather brokers) {
-        brokers.serveSync(STATUS, request -> statuses());
+        brokers.serveSync(STATUS, none -> statuses());
         brokers.serve(LIST, request -> scan(request).map(PendingScan.Result::records));
         brokers.register(SEARCH, request -> scan(request).map(ApiReply::ok));
         brokers.serve(CANCEL, request -> cancel(request, queries::cancel));

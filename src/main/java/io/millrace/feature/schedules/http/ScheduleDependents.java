@@ -3,17 +3,13 @@ package io.millrace.feature.schedules.http;
 import io.millrace.common.config.topic.ScheduleSettings;
 import io.millrace.common.text.Amounts;
 import io.millrace.feature.schedules.http.ScheduleJson.ScheduleSummary;
-import io.millrace.http.ApiRequest;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.dependents.TopicDependent;
 import io.millrace.http.dependents.TopicDependent.Kind;
 import io.millrace.http.dependents.TopicDependents;
 import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpMethod;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -29,12 +25,9 @@ public final class ScheduleDependents implements TopicDependents.Source {
     @Override
     public Future<List<TopicDependent>> of(List<TopicRegistration> topics, CallerPermissions caller) {
         Set<String> names = topics.stream().map(TopicRegistration::name).collect(Collectors.toSet());
-        ApiRequest request = new ApiRequest(
-                        HttpMethod.GET, "/admin/schedules", Map.of(), Map.of(), Map.of(), Buffer.buffer())
-                .withCaller(caller);
         return schedules
                 .summaries(
-                        request,
+                        caller,
                         topic -> names.contains(topic.name())
                                 || names.contains(ScheduleSettings.targetOf(topic.overrides())))
                 .map(list -> list.schedules().stream()

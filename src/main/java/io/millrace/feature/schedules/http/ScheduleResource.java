@@ -15,11 +15,13 @@ import io.millrace.feature.schedules.http.ScheduleJson.ScheduleSummary;
 import io.millrace.feature.schedules.runtime.ScheduleQueries.Position;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
+import io.millrace.http.CallerPermissions;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RequiredPermissions;
 import io.millrace.http.RouteTable;
+import io.millrace.http.cluster.BrokerCall;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.json.ApiJson;
@@ -61,7 +63,7 @@ public final class ScheduleResource {
                         "/admin/schedules",
                         CHECKED_BY_RESOURCE,
                         "Lists schedule topics with their pending records and next due time")
-                .handle(ScheduleList.class, request -> summaries(request, topic -> true));
+                .handle(ScheduleList.class, request -> summaries(request.permissions(), topic -> true));
         routes.get(
                         "/admin/schedules/{topic}",
                         RequiredPermissions.toViewTopic(),
@@ -90,11 +92,11 @@ public final class ScheduleResource {
                 .handleRaw(this::cancelOffset);
     }
 
-    Future<ScheduleList> summaries(ApiRequest request, Predicate<TopicRegistration> selected) {
+    Future<ScheduleList> summaries(CallerPermissions caller, Predicate<TopicRegistration> selected) {
         List<TopicRegistration> topics = cluster.image().topicsByName().values().stream()
                 .filter(topic -> ScheduleSettings.isEnabled(topic.overrides())
                         && selected.test(topic)
-                        && request.permissions().canSeeTopic(topic.name()))
+                        && caller.canSeeTopic(topic.name()))
                 .sorted(Comparator.comparing(TopicRegistration::name))
                 .toList();
         List<Integer> leaders = topics.stream()
@@ -104,20 +106,21 @@ public final class ScheduleResource {
                 .distinct()
                 .sorted()
                 .toList();
-        return brokers.query(LeaderRequests.STATUS, request, leaders).map(responses -> {
+        return brokers.query(LeaderRequests.STATUS, BrokerCall.NONE, leaders).map(responses -> {
             Map<String, List<LedPartition>> byTopic =
-                    responses.as(LedPartition.class).stream().collect(Collectors.groupingBy(LedPartition::topic));
+                    responses.results().stream().collect(Collectors.groupingBy(LedPartition::topic));
             List<ScheduleSummary> summaries = topics.stream()
-                    .map(topic -> summary(topic, byTopic.getOrDefault(topic.name(), List.of()), request))
+                    .map(topic -> summary(topic, byTopic.getOrDefault(topic.name(), List.of()), caller))
                     .toList();
             return new ScheduleList(summaries, responses.unresponsive());
         });
     }
 
     /** Errors can name the target and the DLQ, which the caller must be allowed to see. */
-    private static ScheduleSummary summary(TopicRegistration topic, List<LedPartition> partitions, ApiRequest request) {
+    private static ScheduleSummary summary(
+            TopicRegistration topic, List<LedPartition> partitions, CallerPermissions caller) {
         String target = ScheduleSettings.targetOf(topic.overrides());
-        boolean seesTarget = request.permissions().canSeeTopic(target);
+        boolean seesTarget = caller.canSeeTopic(target);
         long loaded = partitions.stream()
                 .filter(status -> !status.loading())
                 .map(LedPartition::partition)

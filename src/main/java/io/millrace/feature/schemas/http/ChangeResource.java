@@ -9,7 +9,6 @@ import io.millrace.feature.schemas.coordinator.SchemaContent;
 import io.millrace.feature.schemas.coordinator.SchemaVersion;
 import io.millrace.feature.schemas.coordinator.SubjectName;
 import io.millrace.feature.schemas.http.SchemaJson.RegisteredSchema;
-import io.millrace.feature.schemas.http.SchemaJson.SchemaSubmission;
 import io.millrace.feature.schemas.service.Registrations;
 import io.millrace.feature.schemas.service.SchemaService;
 import io.millrace.http.ApiHandler;
@@ -17,11 +16,9 @@ import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
-import io.millrace.http.json.ApiJson;
 import io.millrace.http.json.JsonShape;
 import io.millrace.http.spec.Param;
 import io.vertx.core.Future;
-import io.vertx.core.http.HttpMethod;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -40,17 +37,8 @@ final class ChangeResource {
         this.schemas = schemas;
         this.registrations = registrations;
         this.leader = leader;
-        this.register = leader.onLeader("schema-register", true, this::register);
-        this.deleteSubject = leader.onLeader("schema-delete-subject", false, this::deleteSubject);
-    }
-
-    /** Returns the handler that registers a schema even if the HTTP API is read-only. */
-    ApiHandler registerOnLeader() {
-        return register;
-    }
-
-    ApiHandler deleteSubjectOnLeader() {
-        return deleteSubject;
+        this.register = leader.onLeader(RegistryWrites.REGISTER, true, this::register);
+        this.deleteSubject = leader.onLeader(RegistryWrites.DELETE_SUBJECT, false, this::deleteSubject);
     }
 
     void addTo(RegistryRoutes routes) {
@@ -79,15 +67,14 @@ final class ChangeResource {
                 .handle(Integer.class, this::deleteVersion);
     }
 
-    /** Registers a schema as if a client had requested it. */
-    Future<ApiReply> register(String subject, SchemaSubmission schema) {
-        return findOrRegister(new ApiRequest(
-                HttpMethod.POST,
-                "/subjects/" + subject + "/versions",
-                Map.of("subject", subject),
-                Map.of(),
-                Map.of(),
-                ApiJson.write(schema)));
+    /** Returns the ID of a schema, which is registered unless it exists. */
+    Future<Integer> findOrRegister(SubjectName subject, SchemaContent content, RegistryWrites writes) {
+        return schemas.findIdentical(subject, content)
+                .compose(known -> known.isPresent()
+                        ? Future.succeededFuture(known.get().id())
+                        : readOnly
+                                ? findExisting(subject, content, false).map(SchemaVersion::id)
+                                : writes.register(subject, content).map(RegistryWrites.Registered::id));
     }
 
     /** An existing schema, the usual case for a starting producer, is found without contacting the leader. */
@@ -104,7 +91,10 @@ final class ChangeResource {
         return (any ? schemas.findIdentical(subject, content) : Future.succeededFuture(Optional.<SchemaVersion>empty()))
                 .compose(known -> known.isPresent()
                         ? registeredReply(known.get())
-                        : readOnly ? findExisting(request, subject, content) : register.handle(request));
+                        : readOnly
+                                ? findExisting(subject, content, RegistryRequest.booleanParam(request, "normalize"))
+                                        .compose(this::registeredReply)
+                                : register.handle(request));
     }
 
     private Future<ApiReply> registeredReply(SchemaVersion version) {
@@ -113,16 +103,14 @@ final class ChangeResource {
     }
 
     /** If registration is not allowed, an existing schema is still found regardless of its formatting. */
-    private Future<ApiReply> findExisting(ApiRequest request, SubjectName subject, SchemaContent content) {
+    private Future<SchemaVersion> findExisting(SubjectName subject, SchemaContent content, boolean normalize) {
         return schemas.currentView()
-                .compose(view ->
-                        schemas.find(subject, content, RegistryRequest.booleanParam(request, "normalize"), false))
+                .compose(view -> schemas.find(subject, content, normalize, false))
                 .map(RegistryProblems::valueOf)
                 .map(found -> found.orElseThrow(() -> new RequestRejectedException(
                         ProblemCode.READ_ONLY,
                         "The HTTP API of this broker is read-only (http.read.only). The schema is not registered"
-                                + " under subject " + subject + " and cannot be registered through this broker.")))
-                .compose(this::registeredReply);
+                                + " under subject " + subject + " and cannot be registered through this broker.")));
     }
 
     private Future<ApiReply> register(ApiRequest request) {

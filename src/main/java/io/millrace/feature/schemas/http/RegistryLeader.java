@@ -5,14 +5,16 @@ import io.millrace.common.Outcome;
 import io.millrace.feature.schemas.service.SchemaService;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
-import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
+import io.millrace.http.cluster.BrokerCall;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Forwards registry writes from any broker to the registry leader, and retries on a leader change. The response is held
@@ -46,25 +48,46 @@ final class RegistryLeader {
         forwarded.register(name, handler);
         String dryRunName = name + "-dry-run"; // An older leader would ignore the parameter and make the change.
         forwarded.register(dryRunName, handler);
-        return request -> send(
-                        request.dryRun() ? dryRunName : name,
-                        repeatable || request.dryRun(),
-                        request,
-                        clock.nowNanos() + TIMEOUT_NANOS)
-                .compose(reply -> schemas.currentView().map(known -> reply));
+        return request -> {
+            String handlerName = request.dryRun() ? dryRunName : name;
+            return write(
+                    repeatable || request.dryRun(),
+                    leader -> forwarded.onNode(leader, handlerName, request, ATTEMPT_TIMEOUT_MS));
+        };
     }
 
-    private Future<ApiReply> send(String name, boolean repeatable, ApiRequest request, long deadlineNanos) {
+    /**
+     * Makes a change for the broker itself.
+     *
+     * @param call how another broker is asked, which serves it with the handler of the same name
+     * @param here makes the change if this broker is the leader
+     */
+    <Q, R> Future<R> change(BrokerCall<Q, R> call, Q argument, boolean repeatable, Supplier<Future<R>> here) {
+        return write(
+                repeatable,
+                leader -> leader == forwarded.nodeId()
+                        ? here.get()
+                        : forwarded.call(leader, call, argument, ATTEMPT_TIMEOUT_MS));
+    }
+
+    private <R> Future<R> write(boolean repeatable, Function<Integer, Future<R>> onLeader) {
+        return send(repeatable, onLeader, clock.nowNanos() + TIMEOUT_NANOS)
+                .compose(result -> schemas.currentView().map(known -> result));
+    }
+
+    private <R> Future<R> send(boolean repeatable, Function<Integer, Future<R>> onLeader, long deadlineNanos) {
         return schemas.leader()
                 .map(RegistryLeader::requireLeader)
-                .compose(leader -> forwarded.onNode(leader, name, request, ATTEMPT_TIMEOUT_MS))
+                .compose(onLeader)
                 .transform(attempt -> {
-                    ForwardResult fate = attempt.succeeded()
-                            ? ForwardResult.of(attempt.result())
-                            : ForwardResult.of(attempt.cause());
+                    ForwardResult fate = attempt.failed()
+                            ? ForwardResult.of(attempt.cause())
+                            : attempt.result() instanceof ApiReply reply
+                                    ? ForwardResult.of(reply)
+                                    : ForwardResult.ANSWERED;
                     boolean again = fate == ForwardResult.NOT_DONE || (fate == ForwardResult.UNKNOWN && repeatable);
                     if (again && clock.nowNanos() < deadlineNanos) {
-                        return backOff().compose(over -> send(name, repeatable, request, deadlineNanos));
+                        return backOff().compose(over -> send(repeatable, onLeader, deadlineNanos));
                     }
                     if (fate == ForwardResult.UNKNOWN) {
                         return Future.failedFuture(

@@ -8,6 +8,7 @@ import io.millrace.http.ApiRequest;
 import io.millrace.http.JsonSyntaxError;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
+import io.vertx.core.buffer.Buffer;
 import java.net.URLDecoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +31,10 @@ final class RegistryRequest {
 
     /** The subject in the path. */
     static SubjectName subject(ApiRequest request) {
-        SubjectName subject = scope(request);
+        return requireValid(scope(request));
+    }
+
+    static SubjectName requireValid(SubjectName subject) {
         boolean unprintable = subject.name().chars().anyMatch(Character::isISOControl);
         if (unprintable
                 || subject.isContext()
@@ -143,10 +147,12 @@ final class RegistryRequest {
 
     /** Parses the body as a JSON object. */
     static Map<String, @Nullable Object> body(ApiRequest request) {
+        return fields(request.body());
+    }
+
+    static Map<String, @Nullable Object> fields(Buffer json) {
         try {
-            return request.body().length() == 0
-                    ? Map.of()
-                    : JsonTree.read(ByteBuffer.wrap(request.body().getBytes()));
+            return json.length() == 0 ? Map.of() : JsonTree.read(ByteBuffer.wrap(json.getBytes()));
         } catch (IllegalArgumentException malformed) {
             throw new RequestRejectedException(
                     ProblemCode.BAD_JSON,

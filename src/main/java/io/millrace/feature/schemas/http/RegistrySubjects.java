@@ -12,14 +12,11 @@ import io.millrace.feature.schemas.coordinator.SubjectName;
 import io.millrace.feature.schemas.service.Registrations;
 import io.millrace.feature.schemas.service.SchemaService;
 import io.millrace.feature.schemas.type.SchemaReference;
-import io.millrace.http.ApiHandler;
-import io.millrace.http.ApiReply;
-import io.millrace.http.ApiRequest;
 import io.millrace.http.AsyncLoop;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
+import io.millrace.http.cluster.BrokerCall.None;
 import io.vertx.core.Future;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -30,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The registry as other features see it. Writes go to the leader. Thread-safe because it has no mutable state. */
@@ -38,15 +36,12 @@ final class RegistrySubjects implements SubjectRegistry {
 
     private final SchemaService schemas;
     private final Registrations registrations;
-    private final ChangeResource changes;
-    private final SettingResource settings;
+    private final RegistryWrites writes;
 
-    RegistrySubjects(
-            SchemaService schemas, Registrations registrations, ChangeResource changes, SettingResource settings) {
+    RegistrySubjects(SchemaService schemas, Registrations registrations, RegistryWrites writes) {
         this.schemas = schemas;
         this.registrations = registrations;
-        this.changes = changes;
-        this.settings = settings;
+        this.writes = writes;
     }
 
     @Override
@@ -92,24 +87,20 @@ final class RegistrySubjects implements SubjectRegistry {
 
     @Override
     public Future<Outcome<Optional<Integer>>> find(String subject, Definition schema) {
-        return outcome(() -> {
-            SubjectName name = RegistryRequest.subject(request(HttpMethod.POST, subject, new JsonObject()));
-            return schemas.find(name, content(subject, schema), false, false)
-                    .map(found -> RegistryProblems.valueOf(found).map(SchemaVersion::version));
-        });
+        return outcome(() -> schemas.find(valid(subject), content(schema), false, false)
+                .map(found -> RegistryProblems.valueOf(found).map(SchemaVersion::version)));
     }
 
     @Override
     public Future<Outcome<List<String>>> incompatibilities(String subject, Definition schema) {
         return outcome(() -> registrations
-                .checkCompatibility(SubjectName.of(subject), content(subject, schema), false)
+                .checkCompatibility(SubjectName.of(subject), content(schema), false)
                 .map(RegistryProblems::valueOf));
     }
 
     @Override
     public Future<Outcome<Integer>> register(String subject, Definition schema) {
-        return write(changes.registerOnLeader(), request(HttpMethod.POST, subject, body(schema)))
-                .map(outcome -> outcome.map(reply -> reply.body().toJsonObject().getInteger("version")));
+        return write(() -> writes.register(valid(subject), content(schema)).map(RegistryWrites.Registered::version));
     }
 
     @Override
@@ -135,24 +126,24 @@ final class RegistrySubjects implements SubjectRegistry {
 
     @Override
     public Future<Outcome<Boolean>> set(String scope, String setting, String value) {
+        SubjectName name = SubjectName.of(scope);
         Object typed = switch (setting) {
             case COMPATIBILITY -> value.equals(INHERIT) ? null : value;
             case "normalize" -> Boolean.valueOf(value);
             default -> JSON_SETTINGS.contains(setting) ? new JsonObject(value) : value;
         };
-        return write(
-                        setting.equals(MODE) ? settings.setModeOnLeader() : settings.configureOnLeader(),
-                        request(
-                                HttpMethod.PUT,
-                                SubjectName.of(scope).qualifiedName(),
-                                new JsonObject().put(setting, typed)))
-                .map(outcome -> outcome.map(reply -> true));
+        return write(() -> (setting.equals(MODE)
+                        ? writes.setMode(name, RequestedSettings.mode(value))
+                        : writes.configure(
+                                name,
+                                RegistryRequest.fields(
+                                        new JsonObject().put(setting, typed).toBuffer())))
+                .map(true));
     }
 
     @Override
     public Future<Outcome<Boolean>> delete(String subject) {
-        return write(changes.deleteSubjectOnLeader(), request(HttpMethod.DELETE, subject, new JsonObject()))
-                .map(outcome -> outcome.map(reply -> true));
+        return write(() -> writes.deleteSubject(valid(subject)).map(true));
     }
 
     /** Modes go first, because a read-only scope rejects the other changes. */
@@ -160,21 +151,21 @@ final class RegistrySubjects implements SubjectRegistry {
     public Future<Outcome<Boolean>> clear() {
         return outcome(() -> subjects()
                 .map(Problems::valueOf)
-                .compose(subjects -> deleteSettings(settings.deleteModeOnLeader(), RegistrySettings::mode)
-                        .compose(done -> deleteSettings(settings.deleteConfigOnLeader(), RegistrySettings::config))
+                .compose(subjects -> deleteSettings(writes::deleteMode, RegistrySettings::mode)
+                        .compose(done -> deleteSettings(writes::deleteConfig, RegistrySettings::config))
                         .compose(done -> deleteAll(subjects)))
                 .map(true));
     }
 
     private Future<Void> deleteSettings(
-            ApiHandler deletion, BiFunction<RegistrySettings, SubjectName, Optional<?>> setting) {
+            Function<SubjectName, Future<None>> deletion,
+            BiFunction<RegistrySettings, SubjectName, Optional<?>> setting) {
         RegistrySettings all = schemas.catalog().settings();
         return AsyncLoop.forEach(
                 all.scopes().stream()
                         .filter(scope -> setting.apply(all, scope).isPresent())
                         .toList(),
-                scope -> write(deletion, request(HttpMethod.DELETE, scope.qualifiedName(), new JsonObject()))
-                        .map(Problems::valueOf));
+                scope -> write(() -> deletion.apply(scope)).map(Problems::valueOf));
     }
 
     /** A subject that others refer to can only be deleted after them, so this repeats while it makes progress. */
@@ -195,24 +186,13 @@ final class RegistrySubjects implements SubjectRegistry {
                 });
     }
 
-    /** Fails at once while the registry's topic cannot be created, where the handler would retry for half a minute. */
-    private Future<Outcome<ApiReply>> write(ApiHandler handler, ApiRequest request) {
+    /** Fails at once while the registry's topic cannot be created, where the change would retry for half a minute. */
+    private <T> Future<Outcome<T>> write(Supplier<Future<T>> change) {
         return schemas.leader()
                 .compose(leader -> leader instanceof Outcome.Refused<Integer> refused
                                 && refused.error().reason() == Reason.INVALID_REPLICATION_FACTOR
                         ? Future.succeededFuture(new Outcome.Refused<>(refused.error()))
-                        : outcome(() -> handler.handle(request))
-                                .map(outcome -> outcome.flatMap(RegistrySubjects::outcomeOf)));
-    }
-
-    private static Outcome<ApiReply> outcomeOf(ApiReply reply) {
-        return reply.status() / 100 == 2
-                ? Outcome.done(reply)
-                : refused(
-                        reply.status(),
-                        reply.body()
-                                .toJsonObject()
-                                .getString("message", reply.body().toString()));
+                        : outcome(change));
     }
 
     private static <T> Future<Outcome<T>> outcome(Supplier<Future<T>> call) {
@@ -231,16 +211,11 @@ final class RegistrySubjects implements SubjectRegistry {
                 status >= FIRST_SERVER_ERROR ? Reason.LEADER_NOT_AVAILABLE : Reason.INVALID_REQUEST, message);
     }
 
-    private static ApiRequest request(HttpMethod method, String subject, JsonObject body) {
-        return new ApiRequest(
-                method, "/subjects/" + subject, Map.of("subject", subject), Map.of(), Map.of(), body.toBuffer());
+    private static SubjectName valid(String subject) {
+        return RegistryRequest.requireValid(SubjectName.of(subject));
     }
 
-    private static SchemaContent content(String subject, Definition schema) {
-        return RegistryRequest.content(RegistryRequest.body(request(HttpMethod.POST, subject, body(schema))));
-    }
-
-    private static JsonObject body(Definition schema) {
+    private static SchemaContent content(Definition schema) {
         List<SchemaReference> references = schema.references().stream()
                 .map(reference -> new SchemaReference(reference.name(), reference.subject(), reference.version()))
                 .toList();
@@ -250,7 +225,7 @@ final class RegistrySubjects implements SubjectRegistry {
                 .put("references", new JsonArray(SchemaEventCodec.references(references)));
         schema.metadata().ifPresent(json -> body.put("metadata", new JsonObject(json)));
         schema.ruleSet().ifPresent(json -> body.put("ruleSet", new JsonObject(json)));
-        return body;
+        return RegistryRequest.content(RegistryRequest.fields(body.toBuffer()));
     }
 
     private static Definition definition(SchemaContent content) {

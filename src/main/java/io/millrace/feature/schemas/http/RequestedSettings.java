@@ -1,5 +1,6 @@
 package io.millrace.feature.schemas.http;
 
+import io.millrace.feature.schemas.coordinator.RegistryMode;
 import io.millrace.feature.schemas.coordinator.RegistrySettings;
 import io.millrace.feature.schemas.type.CompatibilityLevel;
 import io.millrace.http.ProblemCode;
@@ -100,6 +101,13 @@ final class RequestedSettings {
 
     private static RequestRejectedException rejection(String detail) {
         return new RequestRejectedException(ProblemCode.NOT_PERMITTED, detail + " No changes were made.");
+    }
+
+    static RegistryMode mode(String name) {
+        return RegistryMode.fromName(name)
+                .orElseThrow(() -> new RequestRejectedException(
+                        ProblemCode.INVALID_MODE,
+                        "Unknown mode '" + name + "'. Valid values: " + Arrays.toString(RegistryMode.values()) + "."));
     }
 
     private static CompatibilityLevel level(String name) {

@@ -5,14 +5,11 @@ import static io.millrace.http.RequiredPermissions.NONE;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.millrace.common.Clock;
 import io.millrace.feature.SubjectRegistry;
-import io.millrace.feature.schemas.http.SchemaJson.SchemaSubmission;
+import io.millrace.feature.schemas.coordinator.SubjectName;
 import io.millrace.feature.schemas.service.Registrations;
 import io.millrace.feature.schemas.service.SchemaRegistryModule;
 import io.millrace.feature.schemas.service.SchemaService;
 import io.millrace.feature.schemas.type.SchemaType;
-import io.millrace.http.ApiReply;
-import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.vertx.core.Future;
@@ -26,6 +23,7 @@ public final class SchemaResource {
     private final SchemaService schemas;
     private final Registrations registrations;
     private final ChangeResource changes;
+    private final RegistryWrites writes;
     private final SettingResource settings;
     private final String clusterId;
     private final String version;
@@ -55,6 +53,7 @@ public final class SchemaResource {
         this.schemas = schemaRegistryModule.service();
         this.registrations = schemaRegistryModule.registrations();
         RegistryLeader leader = new RegistryLeader(vertx, clock, this.schemas, forwarded);
+        this.writes = new RegistryWrites(schemas, registrations, leader);
         this.changes = new ChangeResource(this.schemas, registrations, leader, readOnly);
         this.settings = new SettingResource(this.schemas, leader);
         this.clusterId = clusterId;
@@ -75,23 +74,15 @@ public final class SchemaResource {
 
     /** Returns the registry's subjects for other features. */
     public SubjectRegistry subjects() {
-        return new RegistrySubjects(schemas, registrations, changes, settings);
+        return new RegistrySubjects(schemas, registrations, writes);
     }
 
     /** Registers an inline schema of a produce request unless it already exists, and returns its ID. */
     public Future<Integer> register(String subject, SchemaType type, String text) {
-        return changes.register(subject, SchemaSubmission.of(text, type.name(), List.of()))
-                .map(SchemaResource::registeredId);
-    }
-
-    /** The leader's error response is rethrown with the same message. */
-    private static int registeredId(ApiReply reply) {
-        JsonObject body = reply.body().toJsonObject();
-        if (reply.status() / 100 != 2) {
-            throw new RequestRejectedException(
-                    ProblemCode.ofRegistry(body.getInteger("error_code")), body.getString("message"));
-        }
-        return body.getInteger("id");
+        return changes.findOrRegister(
+                RegistryRequest.requireValid(SubjectName.of(subject)),
+                RegistryRequest.content(Map.of("schema", text, "schemaType", type.name())),
+                writes);
     }
 
     private void addDiscoveryRoutes(RegistryRoutes routes) {

@@ -22,7 +22,6 @@ import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RequiredPermissions;
 import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
@@ -30,7 +29,6 @@ import io.millrace.http.spec.Param;
 import io.millrace.security.access.Operation;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,26 +59,10 @@ final class SettingResource {
     SettingResource(SchemaService schemas, RegistryLeader leader) {
         this.schemas = schemas;
         this.leader = leader;
-        this.configure = leader.onLeader("schema-configure", true, this::configure);
-        this.setMode = leader.onLeader("schema-set-mode", true, this::setMode);
-        this.deleteConfig = leader.onLeader("schema-forget-config", false, this::deleteConfig);
-        this.deleteMode = leader.onLeader("schema-forget-mode", false, this::deleteMode);
-    }
-
-    ApiHandler deleteConfigOnLeader() {
-        return deleteConfig;
-    }
-
-    ApiHandler deleteModeOnLeader() {
-        return deleteMode;
-    }
-
-    ApiHandler setModeOnLeader() {
-        return setMode;
-    }
-
-    ApiHandler configureOnLeader() {
-        return configure;
+        this.configure = leader.onLeader(RegistryWrites.CONFIGURE, true, this::configure);
+        this.setMode = leader.onLeader(RegistryWrites.SET_MODE, true, this::setMode);
+        this.deleteConfig = leader.onLeader(RegistryWrites.DELETE_CONFIG, false, this::deleteConfig);
+        this.deleteMode = leader.onLeader(RegistryWrites.DELETE_MODE, false, this::deleteMode);
     }
 
     void addTo(RegistryRoutes routes) {
@@ -200,13 +182,8 @@ final class SettingResource {
     }
 
     private Future<ApiReply> setMode(ApiRequest request) {
-        Map<String, @Nullable Object> body = RegistryRequest.body(request);
-        String name = String.valueOf(body.get("mode"));
-        RegistryMode mode = RegistryMode.fromName(name)
-                .orElseThrow(() -> new RequestRejectedException(
-                        ProblemCode.INVALID_MODE,
-                        "Unknown mode '" + name + "'. Valid values: " + Arrays.toString(RegistryMode.values()) + "."));
-
+        RegistryMode mode = RequestedSettings.mode(
+                String.valueOf(RegistryRequest.body(request).get("mode")));
         return schemas.submit(
                         new SetMode(RegistryRequest.scope(request), mode, RegistryRequest.strictFlag(request, "force")),
                         request.dryRun())

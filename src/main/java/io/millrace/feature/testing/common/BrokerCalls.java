@@ -1,14 +1,10 @@
 package io.millrace.feature.testing.common;
 
-import io.millrace.http.ApiReply;
-import io.millrace.http.ApiRequest;
+import io.millrace.http.cluster.BrokerCall;
 import io.millrace.http.cluster.ForwardedRequests;
-import io.millrace.http.json.ApiJson;
 import io.millrace.metadata.ClusterView;
 import io.vertx.core.Future;
-import io.vertx.core.http.HttpMethod;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 
 /**
@@ -32,11 +28,9 @@ public final class BrokerCalls {
 
     /** Serves a call on this broker. Its argument and result travel as JSON. */
     public <Q, R> Call<Q, R> serve(String name, Class<Q> argument, Class<R> result, Function<Q, Future<R>> handler) {
-        Call<Q, R> call = new Call<>("testing-" + name, result);
-        forwarded.register(
-                call.name,
-                request -> handler.apply(ApiJson.read(request.body(), argument)).map(ApiReply::ok));
-        return call;
+        BrokerCall<Q, R> call = BrokerCall.of("testing-" + name, argument, result);
+        forwarded.register(call, (value, caller) -> handler.apply(value));
+        return new Call<>(call);
     }
 
     /** Like {@link #serve}, for a handler that returns at once. */
@@ -46,20 +40,14 @@ public final class BrokerCalls {
 
     /** One kind of call. Immutable. */
     public final class Call<Q, R> {
-        private final String name;
-        private final Class<R> result;
+        private final BrokerCall<Q, R> call;
 
-        private Call(String name, Class<R> result) {
-            this.name = name;
-            this.result = result;
+        private Call(BrokerCall<Q, R> call) {
+            this.call = call;
         }
 
         public Future<R> on(int nodeId, Q argument) {
-            ApiRequest request =
-                    new ApiRequest(HttpMethod.POST, name, Map.of(), Map.of(), Map.of(), ApiJson.write(argument));
-            return forwarded
-                    .onNode(nodeId, name, request, TIMEOUT_MS)
-                    .map(reply -> reply.requireSuccess().bodyAs(result));
+            return forwarded.call(nodeId, call, argument, TIMEOUT_MS);
         }
 
         /** Calls the brokers that are up, and completes once all calls have ended. */

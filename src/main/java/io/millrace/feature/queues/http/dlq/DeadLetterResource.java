@@ -23,13 +23,12 @@ import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
+import io.millrace.http.cluster.BrokerCall;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.json.ApiJson;
 import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpMethod;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +45,16 @@ import java.util.stream.IntStream;
  * as a task. Thread-safe because all work runs on the tasks' context.
  */
 final class DeadLetterResource {
+    private static final String REDRIVE = "letter-redrive";
+
+    /** Another broker serves this call with the handler of the redrive route. */
+    private static final BrokerCall<ChosenRedrive, RedriveResult> REDRIVE_CHOSEN = BrokerCall.of(
+                    REDRIVE, ChosenRedrive.class, RedriveResult.class)
+            .inPath("topic")
+            .asBody("selection");
+
+    private record ChosenRedrive(String topic, DlqSelection selection) {}
+
     private static final int TIMEOUT_MS = 60_000;
     private static final int DEFAULT_RATE = 100;
     private static final int OK = 200;
@@ -142,10 +151,14 @@ final class DeadLetterResource {
     }
 
     private Future<RedriveResult> redrivePart(TopicRegistration topic, List<DlqOffset> records) {
-        Buffer body = ApiJson.write(new DlqSelection(records, null, null, false, null, null));
-        return redrive.handle(
-                        new ApiRequest(HttpMethod.POST, "/", Map.of("topic", topic.name()), Map.of(), Map.of(), body))
-                .map(reply -> reply.requireSuccess().bodyAs(RedriveResult.class))
+        DlqSelection chosen = new DlqSelection(null, records, null, false, null, null);
+        return owner().compose(owner -> owner == forwarded.nodeId()
+                        ? tasks.onOwner(() -> scans.reserve(() -> redriveNow(
+                                topics.find(topic.name()),
+                                DeadLetterSelection.of(chosen),
+                                RecordFilter.allOf(List.of()),
+                                RedriveDestination.of(null, null))))
+                        : forwarded.call(owner, REDRIVE_CHOSEN, new ChosenRedrive(topic.name(), chosen), TIMEOUT_MS))
                 .recover(failure -> failure instanceof RequestRejectedException rejected
                                 && rejected.problem().code() == ProblemCode.ILLEGAL_STATE
                         ? Future.succeededFuture(new RedriveResult(
@@ -154,7 +167,7 @@ final class DeadLetterResource {
     }
 
     private ApiHandler forwardRedrive(ApiHandler handler) {
-        ApiHandler owner = owned("letter-redrive", handler);
+        ApiHandler owner = owned(REDRIVE, handler);
         return request -> owner.handle(RecordsAlias.withEarlierName(
                         request, request.bodyAs(RedriveRequest.class).selection()))
                 .map(reply -> request.dryRun() ? withAllNames(reply, RedrivePlan.class) : reply);
@@ -177,12 +190,13 @@ final class DeadLetterResource {
 
     private ApiHandler owned(String name, ApiHandler handler) {
         return forwarded.byOwner(
-                name,
-                request -> coordinators
-                        .ofGroup(RedriveTaskStore.GROUP)
-                        .map(outcome -> Problems.valueOf(outcome).nodeId()),
-                TIMEOUT_MS,
-                request -> tasks.onOwner(() -> handler.handle(request)));
+                name, request -> owner(), TIMEOUT_MS, request -> tasks.onOwner(() -> handler.handle(request)));
+    }
+
+    private Future<Integer> owner() {
+        return coordinators
+                .ofGroup(RedriveTaskStore.GROUP)
+                .map(outcome -> Problems.valueOf(outcome).nodeId());
     }
 
     private Future<ApiReply> redrive(ApiRequest request, ScanCaller caller) {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Tracks the requests that scan DLQ records. Each reserves memory, has a deadline, and is canceled when its connection
@@ -66,10 +67,15 @@ final class DeadLetterScanRequests {
     <T> Future<T> run(ApiRequest request, Function<ScanCaller, Future<T>> scan) {
         ScanCaller caller = new ScanCaller(clock, clock.getAsLong() + TIMEOUT_MS, request.permissions());
         String requestId = request.header(ApiRequest.REQUEST_ID_HEADER);
-        return memory.withReservation(SCAN_BYTES, () -> {
+        return reserve(() -> {
             present.put(requestId, caller);
             return scan.apply(caller).onComplete(done -> present.remove(requestId, caller));
         });
+    }
+
+    /** Runs a scan once its memory is reserved. */
+    <T> Future<T> reserve(Supplier<Future<T>> scan) {
+        return memory.withReservation(SCAN_BYTES, scan);
     }
 
     /** Cancels the scan of a request whose client has disconnected. */

@@ -2,16 +2,15 @@ package io.millrace.feature.queues.http.dlq;
 
 import io.millrace.common.config.topic.ScheduleSettings;
 import io.millrace.feature.queues.dlq.DeadLetterTopics;
-import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
+import io.millrace.http.cluster.BrokerCall.OfTopic;
 import io.millrace.http.cluster.ScatterGather;
+import io.millrace.http.group.TopicGroup;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.ScheduleTopics;
 import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpMethod;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -75,23 +74,15 @@ final class DeadLetterTopicLookup {
                 .toList();
     }
 
-    record ReadingGroup(String groupId) {}
-
     /** Returns the groups with committed offsets in these topics, which would receive a redriven copy. */
     Future<Map<String, List<String>>> readers(Set<String> names) {
         Map<String, List<String>> readers = new HashMap<>();
         Future<?> all = Future.succeededFuture();
         for (String name : names) {
-            ApiRequest request =
-                    new ApiRequest(HttpMethod.GET, "/", Map.of("topic", name), Map.of(), Map.of(), Buffer.buffer());
-            all = all.compose(before -> nodes.query("topic-groups", request)).map(responses -> {
-                readers.put(
-                        name,
-                        responses.as(ReadingGroup.class).stream()
-                                .map(ReadingGroup::groupId)
-                                .toList());
-                return null;
-            });
+            all = all.compose(before -> nodes.query(TopicGroup.LOCAL, new OfTopic(name)))
+                    .map(found -> readers.put(
+                            name,
+                            found.results().stream().map(TopicGroup::groupId).toList()));
         }
         return all.map(readers);
     }

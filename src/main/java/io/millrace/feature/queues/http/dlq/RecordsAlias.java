@@ -24,13 +24,6 @@ final class RecordsAlias {
         }
         JsonObject body = RequestBodies.parse(request.body());
         body.put(EARLIER, body.remove(STANDARD));
-        return new ApiRequest(
-                request.method(),
-                request.target(),
-                request.path(),
-                request.query(),
-                request.headers(),
-                body.toBuffer(),
-                request.permissions());
+        return request.withBody(body.toBuffer());
     }
 }
