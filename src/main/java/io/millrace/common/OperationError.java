@@ -27,6 +27,8 @@ public record OperationError(Reason reason, String message, List<RecordError> re
     /** All expected error conditions. {@code api.ErrorCodes} maps each to exactly one Kafka error. */
     public enum Reason {
         UNKNOWN_TOPIC_OR_PARTITION,
+        /** The topic is known to exist. */
+        UNKNOWN_PARTITION,
         UNKNOWN_TOPIC_ID,
         INCONSISTENT_TOPIC_ID,
         NOT_LEADER,
@@ -86,6 +88,8 @@ public record OperationError(Reason reason, String message, List<RecordError> re
         INVALID_CONFIG,
         POLICY_VIOLATION,
         INVALID_REQUEST,
+        /** The request is valid, but not in the current state of its target. */
+        ILLEGAL_STATE,
         TOPIC_DELETION_DISABLED,
         COORDINATOR_NOT_AVAILABLE,
         NOT_COORDINATOR,

@@ -1,10 +1,12 @@
 package io.millrace.http;
 
+import io.millrace.common.OperationError;
 import io.millrace.security.access.Access;
 import io.millrace.security.access.AclAuthorizer;
 import io.millrace.security.access.Caller;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
+import io.millrace.service.Permissions;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * resource for the request authorizes it here, by the name that it accesses. Granted permissions are recorded, so that
  * a stream can be closed when one is revoked. Thread-safe.
  */
-public final class CallerPermissions {
+public final class CallerPermissions implements Permissions {
     /** The permissions of internal requests, issued by brokers themselves. */
     public static final CallerPermissions INTERNAL = new CallerPermissions(Access.ALLOW_ALL, new Caller("", ""));
 
@@ -52,6 +54,14 @@ public final class CallerPermissions {
         return access.allows(Operation.DESCRIBE, kind, name);
     }
 
+    @Override
+    public Optional<OperationError> denial(Operation operation, ResourceKind kind, String name) {
+        return new RoutePermission(operation, kind, name)
+                .denial(access, caller.principal())
+                .map(problem -> new OperationError(OperationError.Reason.TOPIC_NOT_ALLOWED, problem.detail()));
+    }
+
+    @Override
     public boolean canSeeTopic(String name) {
         return canSee(ResourceKind.TOPIC, name);
     }

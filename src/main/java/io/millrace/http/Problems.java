@@ -27,6 +27,7 @@ public final class Problems {
     private static ProblemCode code(OperationError.Reason reason) {
         return switch (reason) {
             case UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID, INCONSISTENT_TOPIC_ID -> ProblemCode.TOPIC_NOT_FOUND;
+            case UNKNOWN_PARTITION -> ProblemCode.PARTITION_NOT_FOUND;
             case GROUP_ID_NOT_FOUND -> ProblemCode.GROUP_NOT_FOUND;
             case TRANSACTIONAL_ID_NOT_FOUND -> ProblemCode.TRANSACTION_NOT_FOUND;
             case UNKNOWN_MEMBER_ID, FENCED_INSTANCE_ID, FENCED_MEMBER_EPOCH -> ProblemCode.CONSUMER_NOT_FOUND;
@@ -52,7 +53,8 @@ public final class Problems {
                     NOT_ENOUGH_REPLICAS_AFTER_APPEND,
                     UNSTABLE_OFFSET_COMMIT,
                     CONCURRENT_TRANSACTIONS -> ProblemCode.RETRIABLE;
-            case NON_EMPTY_GROUP,
+            case ILLEGAL_STATE,
+                    NON_EMPTY_GROUP,
                     GROUP_SUBSCRIBED_TO_TOPIC,
                     REASSIGNMENT_IN_PROGRESS,
                     NO_REASSIGNMENT_IN_PROGRESS,

@@ -1,7 +1,7 @@
 /**
  * The building blocks of HTTP resources: requests, responses, errors, routes and their declaration. A resource is a
  * function from request to response with no access to the socket, so it can also serve a request forwarded by another
- * broker. May use common and security.access.
+ * broker. May use common, security.access and service.
  */
 @NullMarked
 package io.millrace.http;

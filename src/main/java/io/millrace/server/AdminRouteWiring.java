@@ -45,9 +45,7 @@ import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.dependents.TopicDependents;
 import io.millrace.http.group.AdminGroupResource;
-import io.millrace.http.group.GroupDescriptions;
 import io.millrace.http.group.GroupMonitorResource;
-import io.millrace.http.group.GroupOffsetReset;
 import io.millrace.http.group.StreamsGroupResource;
 import io.millrace.http.proxy.TopicViews;
 import io.millrace.http.quota.QuotaResource;
@@ -62,6 +60,7 @@ import io.millrace.monitoring.UnavailablePartitions;
 import io.millrace.partition.service.ReadSource;
 import io.millrace.security.access.AclAuthorizer;
 import io.millrace.server.port.UnauthenticatedPorts;
+import io.millrace.service.OffsetResetService;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -176,9 +175,7 @@ final class AdminRouteWiring {
                 .addTo(routes);
         new ResizeResource(services.cluster(), mutatingServices.partitions(), dryRun.partitions()).addTo(routes);
         new RebalanceResource(services.cluster(), diagnostics.replicas(), allBrokers).addTo(routes);
-        GroupDescriptions descriptions = new GroupDescriptions(services.groups(), services.cluster());
-        GroupOffsetReset reset =
-                new GroupOffsetReset(mutatingServices.groups(), descriptions, offsets, services.cluster());
+        OffsetResetService reset = new OffsetResetService(mutatingServices.groups(), offsets::find, services.cluster());
         new AdminGroupResource(
                         mutatingServices.groups(),
                         services.coordinators(),
@@ -188,7 +185,6 @@ final class AdminRouteWiring {
                         services.groupDiagnostics(),
                         () -> UnavailablePartitions.of(
                                 services.cluster().image(), diagnostics.quorum().get()),
-                        descriptions,
                         reset)
                 .addTo(routes);
         new GroupMonitorResource(services.groupDiagnostics(), services.coordinators(), forwarded).addTo(routes);

@@ -32,7 +32,6 @@ import io.millrace.http.consumers.ConsumerType;
 import io.millrace.http.consumers.InternalConsumerClient;
 import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.http.deleted.DeletedTopicResource;
-import io.millrace.http.deleted.RemoteRecordsCheck;
 import io.millrace.http.dependents.TopicDependents;
 import io.millrace.http.diagnostics.DiagnosticsResource;
 import io.millrace.http.json.ApiJson;
@@ -55,6 +54,8 @@ import io.millrace.partition.service.ReadSource;
 import io.millrace.partition.service.ScheduleValidator;
 import io.millrace.partition.service.ThrottledProduceService;
 import io.millrace.partition.service.TopicValidators;
+import io.millrace.service.RemoteRecordsCheck;
+import io.millrace.service.TopicRestoreService;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
@@ -149,14 +150,20 @@ final class RouteWiring {
                 scanWorkers);
         features.forEach(feature -> feature.addRoutes(routes, http));
         tokens.addTo(routes);
+        TopicRestoreService restores = new TopicRestoreService(
+                services.cluster(),
+                mutatingServices.topics(),
+                services.dryRun().topics(),
+                services.keptLogs(),
+                services.restoredTransactions(),
+                extensions.find(RemoteRecordsCheck.class).orElse(RemoteRecordsCheck.UNAVAILABLE));
         new DeletedTopicResource(
                         services.config(),
                         services.cluster(),
                         mutatingServices.topics(),
                         services.dryRun().topics(),
                         services.keptLogs(),
-                        services.restoredTransactions(),
-                        extensions.find(RemoteRecordsCheck.class).orElse(RemoteRecordsCheck.UNAVAILABLE),
+                        restores,
                         clock)
                 .addTo(routes);
 

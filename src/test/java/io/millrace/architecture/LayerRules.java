@@ -106,7 +106,7 @@ final class LayerRules {
     /** Commands are clients. They read files, but reach a running broker only through its ports. */
     @ArchTest
     static final ArchRule commandsDoNotUseTheBroker =
-            mayUse("cli..", "common..", "log.record", "security..", "metadata..", "http..");
+            mayUse("cli..", "common..", "log.record", "security..", "metadata..", "service.reset", "http..");
 
     @ArchTest
     static final ArchRule commandsUseOnlyTheRecordsOfTheHttpApi = noClasses()

@@ -38,13 +38,10 @@ public sealed interface StartPosition {
     /** A given offset. */
     record At(long offset) implements StartPosition {
 
-        /** Returns a question for the user if the offset could be a time in epoch seconds or milliseconds. */
+        /** Returns a question for the user if the offset could be a time since the epoch. */
         public Optional<String> timestampQuestion() {
-            long ms = EpochSeconds.isPlausible(offset) ? offset * 1_000 : offset;
-            if (!EpochSeconds.isPlausible(ms / 1_000)) {
-                return Optional.empty();
-            }
-            return Optional.of("Did you mean the time " + Instant.ofEpochMilli(ms) + "? Write it as @" + ms + ".");
+            return EpochSeconds.asTime(offset)
+                    .map(time -> "Did you mean the time " + time + "? Write it as @" + time.toEpochMilli() + ".");
         }
     }
 

@@ -9,9 +9,11 @@ import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.JsonOption;
 import io.millrace.cli.terminal.Table;
 import io.millrace.common.Clock;
+import io.millrace.service.reset.ResetPlan;
+import io.millrace.service.reset.ResetPlan.Change;
+import io.millrace.service.reset.ResetTarget;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -101,8 +103,6 @@ final class GroupResetOffsetsCommand implements Callable<Integer> {
 
     record Result(String groupId, boolean dryRun, List<Change> offsets) {}
 
-    record Change(String topic, int partition, @Nullable Long before, long offset) {}
-
     GroupResetOffsetsCommand(Console console, Clock clock) {
         this.console = console;
         this.clock = clock;
@@ -110,7 +110,7 @@ final class GroupResetOffsetsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, ExecutionException {
-        OffsetTarget target = target();
+        ResetTarget target = target();
         try (Groups groups = Groups.connect(client)) {
             requireNoMembers(groups);
             SortedMap<TopicPartition, OffsetAndMetadata> committed = groups.committedOffsets(groupId);
@@ -129,13 +129,12 @@ final class GroupResetOffsetsCommand implements Callable<Integer> {
                 throw CommandFailure.failed("Group " + groupId
                         + " has no committed offsets. Use --topic to select the partitions to reset.");
             }
-            SortedMap<TopicPartition, Long> plan = plan(groups, partitions, committed, target);
-            rejectTimestampAsOffset(plan);
-            Result result = new Result(groupId, !execute, changes(plan, committed));
+            ResetPlan plan = plan(groups, partitions, committed, target);
+            Result result = new Result(groupId, !execute, plan.changes());
             if (!json.enabled()) {
                 print(result);
             }
-            if (state.isEmpty() && rewinds(plan, committed)) {
+            if (state.isEmpty() && plan.rewinds()) {
                 warnAboutState(groups);
             }
             Console messages = json.messages(console);
@@ -148,24 +147,15 @@ final class GroupResetOffsetsCommand implements Callable<Integer> {
                     result,
                     printed -> console.printlnAndFlush(
                             execute
-                                    ? "Reset " + DisplayFormat.count(plan.size(), "offset") + " of group " + groupId
-                                            + "."
+                                    ? "Reset "
+                                            + DisplayFormat.count(plan.changes().size(), "offset") + " of group "
+                                            + groupId + "."
                                     : "Nothing was changed. Add --execute to apply this plan."));
             if (execute && toDelete.isPresent()) {
                 toDelete.get().delete().forEach(messages::printlnAndFlush);
             }
         }
         return ExitCode.OK;
-    }
-
-    /** Such an offset would be clamped to the end, so that the group skips all records. */
-    private void rejectTimestampAsOffset(Map<TopicPartition, Long> plan) {
-        if (to.orElse(null) instanceof StartPosition.At at && Collections.max(plan.values()) < at.offset()) {
-            at.timestampQuestion().ifPresent(question -> {
-                throw CommandFailure.usage("Offset " + at.offset() + " is beyond the end of every partition. "
-                        + question + " To skip all records, use --to latest.");
-            });
-        }
     }
 
     private void warnAboutState(Groups groups) throws InterruptedException, ExecutionException {
@@ -176,17 +166,25 @@ final class GroupResetOffsetsCommand implements Callable<Integer> {
         }
     }
 
-    private OffsetTarget target() {
+    private ResetTarget target() {
         if (Stream.of(to, shift, byDuration).filter(Optional::isPresent).count() != 1) {
             throw CommandFailure.usage("Specify exactly one of --to, --shift or --by-duration.");
         }
         if (shift.isPresent()) {
-            return new OffsetTarget.Shift(shift.get());
+            return new ResetTarget.Shift(shift.get(), true);
         }
-        return new OffsetTarget.Absolute(byDuration
-                .<StartPosition>map(back -> new StartPosition.Since(clock.nowMs() - back.toMillis()))
-                .or(() -> to)
-                .orElseThrow());
+        if (byDuration.isPresent()) {
+            return new ResetTarget.Timestamp(
+                    Math.max(0, clock.nowMs() - byDuration.get().toMillis()));
+        }
+        StartPosition position = to.orElseThrow();
+        if (position instanceof StartPosition.At at) {
+            return new ResetTarget.Offset(at.offset());
+        }
+        if (position instanceof StartPosition.Since since) {
+            return new ResetTarget.Timestamp(Math.max(0, since.timestampMs()));
+        }
+        return position instanceof StartPosition.End ? new ResetTarget.Latest() : new ResetTarget.Earliest();
     }
 
     /** A group that does not exist yet may be given initial offsets. */
@@ -229,49 +227,32 @@ final class GroupResetOffsetsCommand implements Callable<Integer> {
         return numbers;
     }
 
-    private static SortedMap<TopicPartition, Long> plan(
+    /** Reads the offsets over the Kafka protocol, so that the command also works with earlier versions and with Kafka. */
+    private ResetPlan plan(
             Groups groups,
             List<TopicPartition> partitions,
             Map<TopicPartition, OffsetAndMetadata> committed,
-            OffsetTarget target)
+            ResetTarget target)
             throws InterruptedException, ExecutionException {
+        Map<TopicPartition, Long> atTimestamp = target instanceof ResetTarget.Timestamp time
+                ? groups.offsets(partitions, OffsetSpec.forTimestamp(time.timestampMs()))
+                : Map.of();
         Map<TopicPartition, Long> starts = groups.offsets(partitions, OffsetSpec.earliest());
         Map<TopicPartition, Long> ends = groups.offsets(partitions, OffsetSpec.latest());
-        Map<TopicPartition, Long> since =
-                target instanceof OffsetTarget.Absolute place && place.position() instanceof StartPosition.Since time
-                        ? groups.offsets(partitions, OffsetSpec.forTimestamp(time.timestampMs()))
-                        : Map.of();
-        SortedMap<TopicPartition, Long> plan = Groups.byName();
+        SortedMap<TopicPartition, ResetPlan.Bounds> bounds = Groups.byName();
         for (TopicPartition partition : partitions) {
             @Nullable OffsetAndMetadata now = committed.get(partition);
-            plan.put(
+            bounds.put(
                     partition,
-                    target.resolve(new OffsetTarget.Bounds(
+                    new ResetPlan.Bounds(
+                            new io.millrace.common.TopicPartition(partition.topic(), partition.partition()),
                             Groups.known(starts, partition),
                             Groups.known(ends, partition),
-                            now == null ? -1 : now.offset(),
-                            since.getOrDefault(partition, -1L))));
+                            now == null ? ResetPlan.NONE : now.offset(),
+                            atTimestamp.getOrDefault(partition, ResetPlan.NONE)));
         }
-        return plan;
-    }
-
-    private static boolean rewinds(
-            SortedMap<TopicPartition, Long> plan, Map<TopicPartition, OffsetAndMetadata> committed) {
-        return plan.entrySet().stream().anyMatch(move -> {
-            @Nullable OffsetAndMetadata now = committed.get(move.getKey());
-            return now != null && move.getValue() < now.offset();
-        });
-    }
-
-    private static List<Change> changes(
-            SortedMap<TopicPartition, Long> plan, Map<TopicPartition, OffsetAndMetadata> committed) {
-        List<Change> changes = new ArrayList<>();
-        plan.forEach((partition, offset) -> {
-            @Nullable OffsetAndMetadata now = committed.get(partition);
-            changes.add(
-                    new Change(partition.topic(), partition.partition(), now == null ? null : now.offset(), offset));
-        });
-        return changes;
+        return ResetPlan.of(groupId, target, List.copyOf(bounds.values()))
+                .orElseThrow(error -> CommandFailure.usage(error.message()));
     }
 
     private void print(Result result) {

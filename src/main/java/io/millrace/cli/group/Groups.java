@@ -6,6 +6,7 @@ import io.millrace.cli.client.OutageWatch;
 import io.millrace.cli.client.Topics;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.common.text.NameSuggestions;
+import io.millrace.service.reset.ResetPlan;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -91,8 +92,11 @@ final class Groups implements AutoCloseable {
     }
 
     /** Sets the committed offsets of a group. The group must have been looked up first. */
-    void alterOffsets(String groupId, Map<TopicPartition, Long> offsets)
-            throws InterruptedException, ExecutionException {
+    void alterOffsets(String groupId, ResetPlan plan) throws InterruptedException, ExecutionException {
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        plan.changes()
+                .forEach(
+                        change -> offsets.put(new TopicPartition(change.topic(), change.partition()), change.offset()));
         if (shareGroups.isKnown(groupId)) {
             shareGroups.alterOffsets(groupId, offsets);
             return;

@@ -10,7 +10,6 @@ import io.millrace.common.Clock;
 import io.millrace.common.KeptLog;
 import io.millrace.common.TopicId;
 import io.millrace.common.config.BrokerConfig;
-import io.millrace.coordinator.transaction.restore.RestoredTransactions;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
@@ -28,6 +27,7 @@ import io.millrace.metadata.controller.placement.TopicRestorePlan;
 import io.millrace.metadata.runtime.RequestScope;
 import io.millrace.metadata.service.TopicService;
 import io.millrace.partition.logdir.KeptLogReports;
+import io.millrace.service.TopicRestoreService;
 import io.vertx.core.Future;
 import java.time.Instant;
 import java.util.Comparator;
@@ -48,7 +48,7 @@ public final class DeletedTopicResource {
     private final TopicService topics;
     private final TopicService dryRunTopics;
     private final KeptLogReports keptLogs;
-    private final TopicRestorer restorer;
+    private final TopicRestoreService restores;
     private final Clock clock;
 
     public DeletedTopicResource(
@@ -57,15 +57,14 @@ public final class DeletedTopicResource {
             TopicService topics,
             TopicService dryRunTopics,
             KeptLogReports keptLogs,
-            RestoredTransactions transactions,
-            RemoteRecordsCheck remote,
+            TopicRestoreService restores,
             Clock clock) {
         this.startup = startup;
         this.cluster = cluster;
         this.topics = topics;
         this.dryRunTopics = dryRunTopics;
         this.keptLogs = keptLogs;
-        this.restorer = new TopicRestorer(cluster, topics, dryRunTopics, keptLogs, transactions, remote);
+        this.restores = restores;
         this.clock = clock;
     }
 
@@ -170,10 +169,25 @@ public final class DeletedTopicResource {
     }
 
     private Future<RestoredTopic> restore(ApiRequest request) {
-        SoftDeletedTopic deleted = Problems.valueOf(
-                        SoftDeleteDecisions.find(cluster.image(), request.pathParameter("topic"), topicId(request)))
-                .get(0);
-        return restorer.restore(
-                deleted, request.queryParameter("as"), request.queryFlag("allow_missing"), request.dryRun());
+        TopicRestoreService.Restore restore = new TopicRestoreService.Restore(
+                request.pathParameter("topic"),
+                topicId(request),
+                request.queryParameter("as"),
+                request.queryFlag("allow_missing"),
+                request.dryRun());
+        return restores.restore(request.permissions(), restore)
+                .map(Problems::valueOf)
+                .map(result -> {
+                    TopicRegistration topic = result.plan().topic();
+                    return new RestoredTopic(
+                            topic.name(),
+                            topic.id().toString(),
+                            topic.partitions().size(),
+                            result.plan().records(),
+                            result.plan().offsets(),
+                            restore.dryRun(),
+                            result.missing(),
+                            result.warnings());
+                });
     }
 }

@@ -13,6 +13,7 @@ import io.millrace.coordinator.runtime.CoordinatorLookup;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.Problems;
 import io.millrace.http.RouteTable;
+import io.millrace.http.cluster.BrokerCall.OfTopic;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.json.Doc;
@@ -21,6 +22,8 @@ import io.millrace.http.proxy.TopicViews;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.monitoring.UnavailablePartitions;
+import io.millrace.service.GroupLookup;
+import io.millrace.service.OffsetResetService;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.Supplier;
@@ -31,8 +34,6 @@ import java.util.function.Supplier;
  */
 public final class AdminGroupResource {
 
-    private static final String OF_TOPIC_HERE = "topic-groups";
-
     private final GroupService groups;
     private final CoordinatorLookup coordinators;
     private final ForwardedRequests forwarded;
@@ -40,8 +41,8 @@ public final class AdminGroupResource {
     private final ScatterGather nodes;
     private final GroupDiagnostics diagnostics;
     private final Supplier<UnavailablePartitions> unavailable;
-    private final GroupDescriptions descriptions;
-    private final GroupOffsetReset reset;
+    private final GroupLookup lookup;
+    private final OffsetResetService reset;
 
     record TopicGroups(
             List<TopicGroup> groups,
@@ -59,8 +60,7 @@ public final class AdminGroupResource {
             ScatterGather nodes,
             GroupDiagnostics diagnostics,
             Supplier<UnavailablePartitions> unavailable,
-            GroupDescriptions descriptions,
-            GroupOffsetReset reset) {
+            OffsetResetService reset) {
         this.groups = groups;
         this.coordinators = coordinators;
         this.forwarded = forwarded;
@@ -68,23 +68,19 @@ public final class AdminGroupResource {
         this.nodes = nodes;
         this.diagnostics = diagnostics;
         this.unavailable = unavailable;
-        this.descriptions = descriptions;
+        this.lookup = new GroupLookup(groups);
         this.reset = reset;
     }
 
     public void addTo(RouteTable.Builder routes) {
         new GroupList(groups, diagnostics, unavailable, nodes).addTo(routes);
-        nodes.serveSync(
-                OF_TOPIC_HERE,
-                request -> TopicGroup.local(diagnostics, unavailable.get(), request.pathParameter("topic")));
+        nodes.serveSync(TopicGroup.LOCAL, query -> TopicGroup.local(diagnostics, unavailable.get(), query.topic()));
         CoordinatorForwarding forwarding = new CoordinatorForwarding(coordinators, forwarded);
         routes.get("/admin/topics/{topic}/groups", onTopic(DESCRIBE), "Lists the groups that consume a topic")
                 .handle(TopicGroups.class, this::ofTopic);
         routes.get("/admin/groups/{group}", onGroup(DESCRIBE), "Describes a group and its members")
                 .via(forwarding.as("group", GroupDetails.class))
-                .handle(
-                        GroupDetails.class,
-                        request -> descriptions.of(request.pathParameter("group"), request.permissions()));
+                .handle(GroupDetails.class, this::describe);
         routes.post("/admin/groups/{group}/reset", onGroup(READ), "Resets the committed offsets of an empty group")
                 .destructive()
                 .via(forwarded.toOwner(
@@ -92,7 +88,10 @@ public final class AdminGroupResource {
                         this::resetBy,
                         CoordinatorForwarding.TIMEOUT_MS,
                         GroupOffsetReset.OffsetResetPlan.class))
-                .handle(GroupOffsetReset.OffsetReset.class, GroupOffsetReset.OffsetResetPlan.class, reset::reset);
+                .handle(
+                        GroupOffsetReset.OffsetReset.class,
+                        GroupOffsetReset.OffsetResetPlan.class,
+                        (request, body) -> GroupOffsetReset.handle(reset, request, body));
         routes.delete("/admin/groups/{group}", onGroup(DELETE), "Deletes an empty group and its committed offsets")
                 .destructive()
                 .via(forwarding.as("group-delete", GroupDeletion.class))
@@ -104,19 +103,30 @@ public final class AdminGroupResource {
      * cluster has never had a group.
      */
     private Future<Integer> resetBy(ApiRequest request) {
-        return reset.isDryRunWithoutCoordinator(request)
+        return !reset.needsCoordinator(request.dryRun())
                 ? Future.succeededFuture(forwarded.nodeId())
                 : coordinators
                         .ofGroup(request.pathParameter("group"))
                         .map(outcome -> Problems.valueOf(outcome).nodeId());
     }
 
+    private Future<GroupDetails> describe(ApiRequest request) {
+        return lookup.<GroupDetails>describe(
+                        request.pathParameter("group"),
+                        consumer -> GroupDetails.of(consumer, cluster.image(), request.permissions()),
+                        GroupDetails::of,
+                        GroupDetails::of,
+                        GroupDetails::of)
+                .map(Problems::valueOf);
+    }
+
     /** Lists the groups with committed offsets in a topic, as of the latest group check. */
     private Future<TopicGroups> ofTopic(ApiRequest request) {
         new TopicViews(cluster).topic(request);
-        return nodes.queryLeaders(OF_TOPIC_HERE, request, InternalTopics.CONSUMER_OFFSETS)
+        return nodes.queryLeaders(
+                        TopicGroup.LOCAL, new OfTopic(request.pathParameter("topic")), InternalTopics.CONSUMER_OFFSETS)
                 .map(responses -> new TopicGroups(
-                        responses.as(TopicGroup.class).stream()
+                        responses.results().stream()
                                 .filter(group -> group.isVisibleTo(request.permissions()))
                                 .toList(),
                         responses.unresponsive()));
@@ -125,8 +135,8 @@ public final class AdminGroupResource {
     private Future<GroupDeletion> delete(ApiRequest request) {
         String groupId = request.pathParameter("group");
         boolean dryRun = request.dryRun();
-        return descriptions
-                .requireEmpty(groupId, request.permissions())
+        return lookup.requireEmpty(groupId)
+                .map(Problems::valueOf)
                 .compose(group -> dryRun
                         ? Future.succeededFuture()
                         : groups.submit(groupId, new DeleteGroup(groupId)).map(Problems::valueOf))

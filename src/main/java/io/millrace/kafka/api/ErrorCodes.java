@@ -23,7 +23,7 @@ public final class ErrorCodes {
 
     public static Errors of(OperationError.Reason reason) {
         return switch (reason) {
-            case UNKNOWN_TOPIC_OR_PARTITION -> Errors.UNKNOWN_TOPIC_OR_PARTITION;
+            case UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_PARTITION -> Errors.UNKNOWN_TOPIC_OR_PARTITION;
             case UNKNOWN_TOPIC_ID -> Errors.UNKNOWN_TOPIC_ID;
             case INCONSISTENT_TOPIC_ID -> Errors.INCONSISTENT_TOPIC_ID;
             case NOT_LEADER, SEPARATED -> Errors.NOT_LEADER_OR_FOLLOWER;
@@ -77,7 +77,7 @@ public final class ErrorCodes {
             case INCONSISTENT_CLUSTER_ID -> Errors.INCONSISTENT_CLUSTER_ID;
             case INVALID_CONFIG -> Errors.INVALID_CONFIG;
             case POLICY_VIOLATION -> Errors.POLICY_VIOLATION;
-            case INVALID_REQUEST -> Errors.INVALID_REQUEST;
+            case INVALID_REQUEST, ILLEGAL_STATE -> Errors.INVALID_REQUEST;
             case TOPIC_DELETION_DISABLED -> Errors.TOPIC_DELETION_DISABLED;
             case COORDINATOR_NOT_AVAILABLE -> Errors.COORDINATOR_NOT_AVAILABLE;
             case NOT_COORDINATOR -> Errors.NOT_COORDINATOR;

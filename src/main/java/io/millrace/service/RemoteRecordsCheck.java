@@ -1,4 +1,4 @@
-package io.millrace.http.deleted;
+package io.millrace.service;
 
 import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;

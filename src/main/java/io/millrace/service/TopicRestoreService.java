@@ -1,21 +1,27 @@
-package io.millrace.http.deleted;
+package io.millrace.service;
+
+import static io.millrace.service.Steps.ifDone;
 
 import io.millrace.common.KeptLog;
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
+import io.millrace.common.TopicId;
 import io.millrace.common.text.Amounts;
 import io.millrace.common.text.EmbeddedMessage;
 import io.millrace.coordinator.transaction.restore.RestoredTransactions;
-import io.millrace.http.ProblemCode;
-import io.millrace.http.Problems;
-import io.millrace.http.RequestRejectedException;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.SoftDeletedTopic;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.RestoreTopic;
+import io.millrace.metadata.controller.SoftDeleteDecisions;
 import io.millrace.metadata.controller.placement.TopicRestorePlan;
 import io.millrace.metadata.runtime.RequestScope;
 import io.millrace.metadata.service.TopicService;
 import io.millrace.partition.logdir.KeptLogReports;
+import io.millrace.security.access.Operation;
+import io.millrace.security.access.ResourceKind;
+import io.millrace.security.access.ResourcePattern;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,7 +31,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Restores a deleted topic: checks its records, commits the restore, ends its open transactions and verifies the result. Immutable. */
-record TopicRestorer(
+public record TopicRestoreService(
         ClusterView cluster,
         TopicService topics,
         TopicService dryRunTopics,
@@ -37,35 +43,60 @@ record TopicRestorer(
     /** The state of a topic's records before its restore. */
     private record Checked(Map<Integer, List<KeptLog>> logs, TopicRestorePlan plan, List<String> missingRemotely) {}
 
-    Future<RestoredTopic> restore(
-            SoftDeletedTopic deleted, Optional<String> newName, boolean allowMissing, boolean dryRun) {
-        TopicRegistration topic = deleted.topic();
-        return check(deleted, newName).compose(RequestScope.carry(checked -> {
-            List<String> remotely = checked.missingRemotely();
-            if (dryRun) {
-                return Future.succeededFuture(
-                        restored(checked.plan(), true, remotely, describeTransactions(checked.plan())));
-            }
-            if (!allowMissing) {
-                requireComplete(concat(checked.plan().missing(), remotely));
-            }
-            return topics.restore(new RestoreTopic(
-                            topic.name(), Optional.of(topic.id()), newName, checked.logs(), allowMissing))
-                    .map(Problems::valueOf)
-                    .compose(done -> deleted.logsKept()
-                            ? transactions.end(done).compose(ended -> verify(done, remotely, ended))
-                            : Future.succeededFuture(restored(done, false, remotely, List.of())));
-        }));
+    /** Without an ID, it selects the most recently deleted topic with the name. */
+    public record Restore(
+            String topic, Optional<TopicId> id, Optional<String> newName, boolean allowMissing, boolean dryRun) {}
+
+    /** What a restore has recovered or would recover, and the records that it did not find. */
+    public record Result(TopicRestorePlan plan, List<String> missing, List<String> warnings) {}
+
+    public Future<Outcome<Result>> restore(Permissions caller, Restore restore) {
+        Optional<OperationError> denial =
+                caller.denial(Operation.ALTER, ResourceKind.CLUSTER, ResourcePattern.CLUSTER_NAME);
+        if (denial.isPresent()) {
+            return Steps.rejected(denial.get());
+        }
+        return SoftDeleteDecisions.find(cluster.image(), restore.topic(), restore.id())
+                .fold(
+                        found -> check(found.get(0), restore.newName())
+                                .compose(
+                                        RequestScope.carry(ifDone(checked -> restore(found.get(0), restore, checked)))),
+                        Steps::rejected);
     }
 
-    private Future<Checked> check(SoftDeletedTopic deleted, Optional<String> newName) {
+    private Future<Outcome<Result>> restore(SoftDeletedTopic deleted, Restore restore, Checked checked) {
+        List<String> remotely = checked.missingRemotely();
+        if (restore.dryRun()) {
+            return Future.succeededFuture(
+                    Outcome.done(result(checked.plan(), remotely, describeTransactions(checked.plan()))));
+        }
+        List<String> missing = concat(checked.plan().missing(), remotely);
+        if (!missing.isEmpty() && !restore.allowMissing()) {
+            return Steps.rejected(incompleteError(missing));
+        }
+        TopicRegistration topic = deleted.topic();
+        return topics.restore(new RestoreTopic(
+                        topic.name(),
+                        Optional.of(topic.id()),
+                        restore.newName(),
+                        checked.logs(),
+                        restore.allowMissing()))
+                .compose(ifDone(done -> deleted.logsKept()
+                        ? transactions
+                                .end(done)
+                                .compose(ended -> verify(done, remotely, ended))
+                                .map(Outcome::done)
+                        : Future.succeededFuture(Outcome.done(result(done, remotely, List.of())))));
+    }
+
+    private Future<Outcome<Checked>> check(SoftDeletedTopic deleted, Optional<String> newName) {
         TopicRegistration topic = deleted.topic();
         Future<Map<Integer, List<KeptLog>>> reports =
                 deleted.logsKept() ? keptLogs.check(topic.id()) : Future.succeededFuture(Map.of());
         return reports.compose(logs -> dryRunTopics
                 .restore(new RestoreTopic(topic.name(), Optional.of(topic.id()), newName, logs, true))
-                .map(Problems::valueOf)
-                .compose(plan -> missingRemotely(plan.topic()).map(remotely -> new Checked(logs, plan, remotely))));
+                .compose(ifDone(plan -> missingRemotely(plan.topic())
+                        .map(remotely -> Outcome.done(new Checked(logs, plan, remotely))))));
     }
 
     private static List<String> describeTransactions(TopicRestorePlan plan) {
@@ -90,19 +121,17 @@ record TopicRestorer(
                         "Failed to check the remote objects: " + EmbeddedMessage.asClause(failure.getMessage())));
     }
 
-    private static void requireComplete(List<String> missing) {
-        if (!missing.isEmpty()) {
-            throw new RequestRejectedException(
-                    ProblemCode.ILLEGAL_STATE,
-                    "The topic was not restored, because some of its records may be missing. "
-                            + String.join("; ", missing.subList(0, Math.min(MAX_NAMED, missing.size())))
-                            + (missing.size() > MAX_NAMED ? "; and " + (missing.size() - MAX_NAMED) + " more" : "")
-                            + ". To restore the records that were found, pass --allow-missing (allow_missing=true).");
-        }
+    private static OperationError incompleteError(List<String> missing) {
+        return new OperationError(
+                OperationError.Reason.ILLEGAL_STATE,
+                "The topic was not restored, because some of its records may be missing. "
+                        + String.join("; ", missing.subList(0, Math.min(MAX_NAMED, missing.size())))
+                        + (missing.size() > MAX_NAMED ? "; and " + (missing.size() - MAX_NAMED) + " more" : "")
+                        + ". To restore the records that were found, pass --allow-missing (allow_missing=true).");
     }
 
     /** Compares the logs that the leaders have opened with the plan. */
-    private Future<RestoredTopic> verify(TopicRestorePlan plan, List<String> missingRemotely, List<String> warnings) {
+    private Future<Result> verify(TopicRestorePlan plan, List<String> missingRemotely, List<String> warnings) {
         return keptLogs.opened(plan.topic().id()).map(opened -> {
             Map<Integer, KeptLog> led = new HashMap<>();
             opened.forEach((node, logs) -> logs.stream()
@@ -130,22 +159,12 @@ record TopicRestorer(
                         + unconfirmed.get(0)
                         + ", have not yet confirmed their logs. Check them with 'millrace topic describe'.");
             }
-            return restored(plan, false, missing, all);
+            return result(plan, missing, all);
         });
     }
 
-    private static RestoredTopic restored(
-            TopicRestorePlan plan, boolean dryRun, List<String> missing, List<String> warnings) {
-        TopicRegistration topic = plan.topic();
-        return new RestoredTopic(
-                topic.name(),
-                topic.id().toString(),
-                topic.partitions().size(),
-                plan.records(),
-                plan.offsets(),
-                dryRun,
-                concat(plan.missing(), missing),
-                concat(warnings, plan.warnings()));
+    private static Result result(TopicRestorePlan plan, List<String> missing, List<String> warnings) {
+        return new Result(plan, concat(plan.missing(), missing), concat(warnings, plan.warnings()));
     }
 
     private static List<String> concat(List<String> first, List<String> second) {

@@ -1,0 +1,14 @@
+package io.millrace.service;
+
+import io.millrace.common.OperationError;
+import io.millrace.security.access.Operation;
+import io.millrace.security.access.ResourceKind;
+import java.util.Optional;
+
+/** What the caller of a service may do under the current ACLs. Thread-safe. */
+public interface Permissions {
+    /** Returns the error for a caller who lacks this permission. */
+    Optional<OperationError> denial(Operation operation, ResourceKind kind, String name);
+
+    boolean canSeeTopic(String name);
+}
