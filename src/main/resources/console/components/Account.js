@@ -1,6 +1,7 @@
 import { useEffect, useState } from '../vendor/preact-hooks.js';
 import { get, remove } from '../lib/api.js';
 import { html } from '../lib/html.js';
+import { prefixed } from '../lib/prefix.js';
 import { LOGIN, SESSION } from '../lib/session.js';
 import { toast } from './Toasts.js';
 
@@ -11,7 +12,7 @@ export function Account() {
     get(SESSION).then((session) => setUser(session.user), () => setUser(null)); // The page reports an unreachable broker.
   }, []);
   if (!user) return null;
-  const leave = () => remove(SESSION).then(() => location.assign(LOGIN), (failure) => toast(failure.message, { bad: true }));
+  const leave = () => remove(SESSION).then(() => location.assign(prefixed(LOGIN)), (failure) => toast(failure.message, { bad: true }));
   return html`<span class="account cut" title="Signed in as ${user}">${user}</span>
     <button type="button" class="plain" onClick=${leave}>Sign out</button>`;
 }

@@ -1,6 +1,7 @@
 import { Component } from '../vendor/preact.js';
 import { useEffect, useRef, useState } from '../vendor/preact-hooks.js';
 import { html } from '../lib/html.js';
+import { prefixed } from '../lib/prefix.js';
 import { useCluster, useConnection, useNoQuorum } from '../lib/live.js';
 import { useKey } from '../lib/keys.js';
 import { plural } from '../lib/format.js';
@@ -103,7 +104,8 @@ function Side({ current }) {
 function Clusters() {
   const clusters = useCluster((cluster) => cluster.clusters) ?? [];
   if (!clusters.length) return null;
-  const here = clusters.find(({ url }) => new URL(url).origin === location.origin);
+  const sameOrigin = clusters.filter(({ url }) => new URL(url).origin === location.origin);
+  const here = sameOrigin.find(({ url }) => new URL(url).pathname.replace(/\/?$/, '/') === prefixed('/')) ?? sameOrigin[0];
   return html`<div class="clusters"><${Menu} label=${here?.name ?? 'Other clusters'} title="Switch cluster">${() =>
     clusters.map(({ name, url }) => html`<a key=${name} href=${url} aria-current=${url === here?.url ? 'true' : undefined}>${name}<small>${new URL(url).host}</small></a>`)}<//></div>`;
 }

@@ -1,4 +1,5 @@
 import { html } from '../lib/html.js';
+import { prefixed } from '../lib/prefix.js';
 import { keysNow } from '../lib/keys.js';
 import { Dialog } from './Dialog.js';
 
@@ -17,7 +18,7 @@ export function HelpDialog({ onClose }) {
       <span>${label}</span>
       <span class="nowrap">${key.split(' ').map((one, index) => html`<kbd key=${index}>${one}</kbd> `)}</span>
     </li>`)}</ul>
-    <p class="quiet">Every console operation is also available in the <a href="/openapi.json">HTTP API</a>. The console uses Preact (<a href="${assets}vendor/preact-license.txt">license</a>),
+    <p class="quiet">Every console operation is also available in the <a href=${prefixed('/openapi.json')}>HTTP API</a>. The console uses Preact (<a href="${assets}vendor/preact-license.txt">license</a>),
       htm (<a href="${assets}vendor/htm-license.txt">license</a>) and uPlot (<a href="${assets}vendor/uplot-license.txt">license</a>).</p>
   <//>`;
 }

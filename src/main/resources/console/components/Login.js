@@ -1,6 +1,7 @@
 import { useEffect, useState } from '../vendor/preact-hooks.js';
 import { get, post } from '../lib/api.js';
 import { html } from '../lib/html.js';
+import { prefixed } from '../lib/prefix.js';
 import { ISSUER, SESSION, wanted } from '../lib/session.js';
 import { Field } from './Field.js';
 import { Icon } from './Icon.js';
@@ -54,7 +55,7 @@ export function Login() {
       <${Field} label="Username" name="username" autocomplete="username" autofocus required value=${user} onInput=${setUser} />
       <${Field} label="Password" kind="password" name="password" autocomplete="current-password" required value=${password} onInput=${setPassword} />
       <button class="primary" disabled=${busy}>${busy ? 'Signing in …' : 'Sign in'}</button>
-      ${issuer && html`<a class="button" href=${`${ISSUER}?to=${encodeURIComponent(wanted())}`}>Sign in with ${issuer}</a>`}
+      ${issuer && html`<a class="button" href=${`${prefixed(ISSUER)}?to=${encodeURIComponent(wanted())}`}>Sign in with ${issuer}</a>`}
       <small>An administrator can create users with <code>millrace user create NAME</code>.</small>
     </form>
   </main>`;

@@ -1,8 +1,10 @@
 // Requests to the broker that serves the console. A failure is an ApiError with the broker's error message.
 
+import { prefixed } from './prefix.js';
 import { askForLogin, SESSION } from './session.js';
 
 const PATIENCE_MS = 30_000;
+const GATEWAY_ERRORS = [502, 503, 504];
 const OUTCOME_UNKNOWN = 'The outcome is unknown: the change may still take effect. Reload the page once the cluster is healthy to find out.';
 
 /** Whether a request of this page has succeeded, which means that the user had access. */
@@ -16,6 +18,18 @@ export class ApiError extends Error {
     this.code = code;
     this.details = details;
   }
+}
+
+/**
+ * Like `fetch`, also through a reverse proxy. The proxy's error page for a broker that it cannot reach is a network error. The broker needs the
+ * page's host to recognize a same-origin request: a proxy may replace Host, and browsers send no Sec-Fetch-Site over plain HTTP.
+ */
+export async function fetchFromBroker(target, options) {
+  const response = await fetch(prefixed(target), { ...options, headers: { ...options.headers, 'X-Forwarded-Host': location.host } });
+  if (GATEWAY_ERRORS.includes(response.status) && !response.headers.get('Content-Type')?.includes('json')) {
+    throw new TypeError(`The proxy returned HTTP ${response.status}.`);
+  }
+  return response;
 }
 
 /** `/path?a=1` with the parameters that have a value. */
@@ -51,7 +65,7 @@ async function request(method, target, body, signal, mediaType = 'application/js
   let response;
   let text;
   try {
-    response = await fetch(target, options);
+    response = await fetchFromBroker(target, options);
     text = await response.text();
   } catch (failure) {
     if (signal?.aborted) throw failure;

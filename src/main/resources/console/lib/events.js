@@ -1,5 +1,5 @@
 // Server-Sent Events over fetch. Unlike EventSource, it can be aborted cleanly and exposes the broker's error message.
-import { ApiError } from './api.js';
+import { ApiError, fetchFromBroker } from './api.js';
 
 /**
  * Calls `take({event, id, data})` for each event until the stream ends or `signal` is aborted. `data` is unparsed text. If `take` returns a
@@ -8,7 +8,7 @@ import { ApiError } from './api.js';
 export async function readEvents(target, { method = 'GET', signal, lastId = '', take }) {
   let response;
   try {
-    response = await fetch(target, { method, headers: { Accept: 'text/event-stream', ...(lastId && { 'Last-Event-ID': lastId }) }, signal });
+    response = await fetchFromBroker(target, { method, headers: { Accept: 'text/event-stream', ...(lastId && { 'Last-Event-ID': lastId }) }, signal });
   } catch (failure) {
     if (signal?.aborted) throw failure;
     throw new ApiError('The broker is unreachable. Check that it is running.', 0, 0);

@@ -3,6 +3,7 @@
 // The stream is closed while the tab is hidden, because browsers allow six connections per site across all tabs. If no event arrives for a while,
 // the connection is treated as lost and reopened, whatever state the browser reports.
 import { get } from './api.js';
+import { prefixed } from './prefix.js';
 import { Store, useStore } from './store.js';
 
 const SILENCE_MS = 7_000;
@@ -28,7 +29,7 @@ export function startLive() {
 function open() {
   close();
   if (document.hidden) return;
-  source = new EventSource('/admin/stream');
+  source = new EventSource(prefixed('/admin/stream'));
   source.addEventListener('cluster', (event) => accept(JSON.parse(event.data)));
   source.onerror = lost;
   silence = setTimeout(lost, SILENCE_MS);

@@ -1,15 +1,16 @@
 // Routing. The state of a page is in its URL, so that it can be bookmarked, shared and restored from the browser history.
 import { html } from './html.js';
+import { currentPath, prefixed } from './prefix.js';
 import { Store, useStore } from './store.js';
 
-const here = () => ({ pathname: location.pathname, search: location.search });
+const here = () => ({ pathname: currentPath(), search: location.search });
 export const place = new Store(here());
 
 addEventListener('popstate', () => place.set(here()));
 
 /** Navigates to a console URL. With `replace`, no history entry is added. */
 export function navigate(target, { replace = false } = {}) {
-  history[replace ? 'replaceState' : 'pushState'](null, '', target);
+  history[replace ? 'replaceState' : 'pushState'](null, '', prefixed(target));
   place.set(here());
 }
 
@@ -20,7 +21,7 @@ export function Link({ href, children, ...rest }) {
     event.preventDefault();
     navigate(href);
   };
-  return html`<a href=${href} onClick=${follow} ...${rest}>${children}</a>`;
+  return html`<a href=${prefixed(href)} onClick=${follow} ...${rest}>${children}</a>`;
 }
 
 /** The query string as an object, and a function that changes some of its entries ('' or null removes one). */
@@ -36,7 +37,7 @@ export function setQuery(changes, { replace = true } = {}) {
     else parameters.set(name, value);
   }
   const text = parameters.toString();
-  navigate(location.pathname + (text ? `?${text}` : ''), { replace });
+  navigate(currentPath() + (text ? `?${text}` : ''), { replace });
 }
 
 /** The tab that the URL names, ignoring case. Defaults to the first tab. */

@@ -1,4 +1,5 @@
 // The browser's session. Its cookie is HttpOnly, so scripts cannot read it.
+import { currentPath, prefixed } from './prefix.js';
 
 /** The sign-in page. */
 export const LOGIN = '/console/login';
@@ -9,13 +10,13 @@ export const SESSION = '/console/session';
 
 /** Redirects to the sign-in page, which returns to the current page. `ended`: whether a session has just ended. */
 export function askForLogin(ended) {
-  if (location.pathname === LOGIN) return;
-  location.replace(`${LOGIN}?to=${encodeURIComponent(location.pathname + location.search)}${ended ? '&problem=ended' : ''}`);
+  if (currentPath() === LOGIN) return;
+  location.replace(`${prefixed(LOGIN)}?to=${encodeURIComponent(currentPath() + location.search)}${ended ? '&problem=ended' : ''}`);
 }
 
 /** The page to return to after sign-in. Never another origin. */
 export function wanted() {
   const to = new URLSearchParams(location.search).get('to') ?? '/';
-  const target = new URL(to, location.origin);
-  return target.origin === location.origin && target.pathname !== LOGIN ? target.href : '/';
+  const target = new URL(prefixed(to), location.origin);
+  return target.origin === location.origin && target.pathname !== prefixed(LOGIN) ? target.href : prefixed('/');
 }

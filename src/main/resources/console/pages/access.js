@@ -6,18 +6,20 @@ import { accessHref } from './links.js';
 import { Quotas } from './access-quotas.js';
 import { Roles } from './access-roles.js';
 import { Rules } from './access-rules.js';
+import { Tokens } from './access-tokens.js';
 import { Users } from './access-users.js';
 import { Why } from './access-why.js';
 
 const PARTS = {
   users: ['Users', Users],
+  tokens: ['API tokens', Tokens],
   roles: ['Roles', Roles],
   rules: ['ACLs', Rules],
   why: ['Effective permissions', Why],
   quotas: ['Quotas', Quotas],
 };
 
-/** Users, roles, ACLs, effective permissions and quotas. Each tab renders its own header, because each has its own actions. */
+/** Users, API tokens, roles, ACLs, effective permissions and quotas. Each tab renders its own header, because each has its own actions. */
 export default function AccessPage() {
   const [{ tab: asked }] = useQuery();
   const tab = partOf(asked, Object.keys(PARTS));

@@ -1,5 +1,6 @@
 import { useMemo, useState } from '../vendor/preact-hooks.js';
 import { html } from '../lib/html.js';
+import { prefixed } from '../lib/prefix.js';
 import { get, path } from '../lib/api.js';
 import { copy } from '../components/clipboard.js';
 import { eachValue, literal, pathText } from '../lib/json-fields.js';
@@ -45,7 +46,7 @@ export function MessageDetail({ topic, at, onClose, onStep, onCopy, onSend, onFi
 /** Whether any part of the message is truncated. */
 const isCut = (message) => Boolean(message && (message.key.cut || message.value.cut || message.headers.some(({ value }) => value.cut)));
 
-const linkTo = (topic, at) => location.origin + path`/console/messages/${topic}?at=${at}&mode=oldest&from=${`offset:${at.split(':')[1]}`}&partitions=${at.split(':')[0]}`;
+const linkTo = (topic, at) => location.origin + prefixed('/console/messages/') + path`${topic}?at=${at}&mode=oldest&from=${`offset:${at.split(':')[1]}`}&partitions=${at.split(':')[0]}`;
 
 function Content({ message, all, bare, onWhole, pick }) {
   const { key, value, headers } = message;

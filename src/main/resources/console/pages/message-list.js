@@ -1,4 +1,5 @@
 import { html } from '../lib/html.js';
+import { currentPath } from '../lib/prefix.js';
 import { literal } from '../lib/json-fields.js';
 import { localPages } from '../lib/load.js';
 import { preview } from '../lib/payload.js';
@@ -75,7 +76,7 @@ function columns({ at, phone, fields, chosen, choose, onFilter, matches }) {
 function here(changes) {
   const parameters = new URLSearchParams(location.search);
   for (const [name, value] of Object.entries(changes)) parameters.set(name, value);
-  return `${location.pathname}?${parameters}`;
+  return `${currentPath()}?${parameters}`;
 }
 
 function Cell({ payload, none }) {

@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from '../vendor/preact-hooks.js';
 import { html } from '../lib/html.js';
+import { currentPath } from '../lib/prefix.js';
 import { allOf, conditions, isExpression } from '../lib/conditions.js';
 import { time } from '../lib/format.js';
 import { useKey } from '../lib/keys.js';
@@ -140,7 +141,7 @@ function Saved({ topic }) {
     return html`
       ${searches.length === 0 && html`<p class="quiet">No saved searches. Enter a name to save the current one.</p>`}
       ${searches.map(({ name: each, search }) => html`<div class="row" key=${each}>
-        <button type="button" class="link cut" onClick=${() => { navigate(`${location.pathname}?${search}`); close(); }}>${each}</button>
+        <button type="button" class="link cut" onClick=${() => { navigate(`${currentPath()}?${search}`); close(); }}>${each}</button>
         <button type="button" class="plain square" aria-label="Delete ${each}" onClick=${() => forgetSearch(topic, each)}><${Icon} name="close" size="14" /></button></div>`)}
       <div class="bar"><input type="text" aria-label="Search name" placeholder="Search name" value=${name} autocomplete="off"
         onInput=${(event) => setName(event.currentTarget.value)} onKeyDown=${(event) => { if (event.key === 'Enter') { event.preventDefault(); save(); } }} />

@@ -1,5 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from '../vendor/preact-hooks.js';
 import { html } from '../lib/html.js';
+import { prefixed } from '../lib/prefix.js';
 import { get, path } from '../lib/api.js';
 import { also } from '../lib/json-fields.js';
 import { useKey } from '../lib/keys.js';
@@ -106,8 +107,8 @@ export function Messages({ topic, described, head }) {
   return html`
     ${head(masked && html`<${Badge} title="Masked fields are shown as ***. Viewing them requires READ on the topic.">Some fields are masked<//>`, html`
       <${Menu} label="Export" icon="download" title="Export all matching messages in full">${(close) => html`
-        <a href=${searchUrl(topic, { ...whole, fields: '' })} download onClick=${close}>JSON Lines<small>.ndjson</small></a>
-        <a href=${searchUrl(topic, { ...whole, format: 'csv' })} download onClick=${close}>CSV<small>.csv</small></a>`}<//>
+        <a href=${prefixed(searchUrl(topic, { ...whole, fields: '' }))} download onClick=${close}>JSON Lines<small>.ndjson</small></a>
+        <a href=${prefixed(searchUrl(topic, { ...whole, format: 'csv' }))} download onClick=${close}>CSV<small>.csv</small></a>`}<//>
       <${ChangeButton} needs=${{ topic: 'READ', of: topic }} reason=${noView} onClick=${() => setSaving(true)}>Save search as view<//>
       <${ChangeButton} needs=${{ topic: 'READ', of: topic }} onClick=${() => setSending({ records: [...chosen.values()] })} title="Send ${matches} to another topic"><${Icon} name="send" />Send${chosen.size > 0 && ` ${count(chosen.size)}`}<//>
       <${ChangeButton} needs=${{ topic: 'WRITE', of: topic }} class="primary" onClick=${() => setForm({})}><${Icon} name="plus" />Produce<//>`)}

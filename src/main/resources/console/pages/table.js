@@ -1,5 +1,6 @@
 import { useState } from '../vendor/preact-hooks.js';
 import { html } from '../lib/html.js';
+import { prefixed } from '../lib/prefix.js';
 import { get, path, post, remove } from '../lib/api.js';
 import { useLoad } from '../lib/load.js';
 import { Link } from '../lib/router.js';
@@ -41,7 +42,7 @@ export default function TablePage({ params: { table: name } }) {
   const session = useLoad((signal) => get(SESSION, {}, signal), []);
   if (!load.value) return html`<${Page}><${PageHead} title=${name} />${load.error ? html`<${Failed} error=${load.error} retry=${load.reload} />` : html`<${Loading} what="Loading the table" />`}<//>`;
   const table = load.value;
-  const lines = linesFor(engine, name, window.location.origin, session.value?.user);
+  const lines = linesFor(engine, name, location.origin + prefixed('/').slice(0, -1), session.value?.user);
   return html`<${Page}>
     <${PageHead} title=${name} about=${`${plural(table.rows, 'row')}, ${bytes(table.bytes)} in ${plural(table.files, 'file')}, last commit ${ago(table.committed_ms)}`}>
       <${Link} class="button" href=${path`/console/topics/${name}`}><${Icon} name="topics" />Topic<//>

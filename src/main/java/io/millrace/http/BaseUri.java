@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 /**
  * Determines the URL at which the client reached a path: the broker's own, or that of a reverse proxy. A proxy reports
  * it in {@code Forwarded} (RFC 7239) or {@code X-Forwarded-Host} and {@code X-Forwarded-Proto}, and in {@code
- * X-Forwarded-Path}. Stateless.
+ * X-Forwarded-Path} or {@code X-Forwarded-Prefix}. Stateless.
  */
 public final class BaseUri {
     private static final Pattern HOST = Pattern.compile("host=\"?([^;,\"]+)", Pattern.CASE_INSENSITIVE);
@@ -25,7 +25,8 @@ public final class BaseUri {
     public static String of(ApiRequest request) {
         String path = request.header("x-forwarded-path");
         if (path.isEmpty()) {
-            path = request.target().split("\\?", 2)[0];
+            path = request.header("x-forwarded-prefix").replaceAll("/+$", "")
+                    + request.target().split("\\?", 2)[0];
         }
         return origin(request) + path.replaceAll("/+$", "");
     }

@@ -36,6 +36,9 @@ public record StreamRoute(
     /** The routing context key of the caller's {@link CallerPermissions}. */
     public static final String PERMISSIONS = "rights";
 
+    /** The routing context key of a page's URL of the root. It ends with a slash, and has one of a few values. */
+    public static final String ROOT = "root";
+
     /** The query parameter for an API token (RFC 6750). */
     public static final String TOKEN_PARAMETER = "access_token";
 

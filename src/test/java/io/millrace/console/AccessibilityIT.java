@@ -62,6 +62,7 @@ class AccessibilityIT {
                 "/console/brokers/1",
                 "/console/brokers/1?tab=settings",
                 "/console/access",
+                "/console/access?tab=tokens",
                 "/console/access?tab=rules",
                 "/console/alerts",
                 "/console/no-such-page",

@@ -8,17 +8,18 @@ import java.util.Map;
  */
 final class FastTier {
     private static final boolean RUNNING = Boolean.getBoolean("millrace.test.fast");
-    private static final Map<String, String> TAG_BY_PROGRAM = Map.of(
-            "ip", "root",
-            "mount", "root",
-            "unshare", "root",
-            "chromedriver", "browser",
-            "curl", "programs",
-            "git", "programs",
-            "kcat", "programs",
-            "krb5kdc", "programs",
-            "node", "programs",
-            "openssl", "programs");
+    private static final Map<String, String> TAG_BY_PROGRAM = Map.ofEntries(
+            Map.entry("ip", "root"),
+            Map.entry("mount", "root"),
+            Map.entry("unshare", "root"),
+            Map.entry("chromedriver", "browser"),
+            Map.entry("curl", "programs"),
+            Map.entry("git", "programs"),
+            Map.entry("kcat", "programs"),
+            Map.entry("krb5kdc", "programs"),
+            Map.entry("nginx", "programs"),
+            Map.entry("node", "programs"),
+            Map.entry("openssl", "programs"));
 
     private FastTier() {}
 

@@ -24,6 +24,8 @@ final class HeadlessChromium {
             "--disable-gpu",
             "--disable-quic",
             "--no-first-run",
+            "--no-proxy-server",
+            "--host-resolver-rules=MAP *.test 127.0.0.1", // Unlike localhost, such a site is not a secure context.
             "--disable-background-networking",
             "--disable-component-update",
             "--disable-sync",

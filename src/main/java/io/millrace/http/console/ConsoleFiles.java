@@ -8,22 +8,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
  * All console files, held in memory. Names are looked up in a map and never on disk, which rules out path traversal.
- * Immutable.
+ * Thread-safe because its only mutable state is a concurrent map.
  */
 final class ConsoleFiles {
     private static final String PAGE = "index.html";
 
     private final String version;
-    private final ConsoleFile page;
+    private final String template;
     private final Map<String, ConsoleFile> files;
+    private final Map<String, ConsoleFile> pagesByRoot = new ConcurrentHashMap<>();
 
-    private ConsoleFiles(String version, ConsoleFile page, Map<String, ConsoleFile> files) {
+    private ConsoleFiles(String version, String template, Map<String, ConsoleFile> files) {
         this.version = version;
-        this.page = page;
+        this.template = template;
         this.files = Map.copyOf(files);
     }
 
@@ -35,9 +37,18 @@ final class ConsoleFiles {
         return version;
     }
 
-    /** Returns the single page, which renders according to its URL. */
-    ConsoleFile page() {
-        return page;
+    /**
+     * Returns the single page, which renders according to its URL.
+     *
+     * @param root the page's URL of the root, such as {@code ../}
+     */
+    ConsoleFile page(String root) {
+        return pagesByRoot.computeIfAbsent(
+                root,
+                absent -> ConsoleFile.of(
+                        PAGE,
+                        template.replace("{{assets}}", root + ConsoleRoutes.ASSETS.substring(1) + version)
+                                .getBytes(StandardCharsets.UTF_8)));
     }
 
     Optional<ConsoleFile> file(String name) {
@@ -57,22 +68,18 @@ final class ConsoleFiles {
         Map<String, ConsoleFile> files = new TreeMap<>();
         contents.forEach((name, content) -> files.put(name, ConsoleFile.of(name, content)));
         String version = Fingerprint.of(contents.values().toArray(byte[][]::new));
-        return new ConsoleFiles(version, page(template, version, files), files);
+        return new ConsoleFiles(version, withPreloads(template, files), files);
     }
 
     /**
      * Lists all modules in the page head, because a browser would otherwise discover and load the imports sequentially.
      */
-    private static ConsoleFile page(byte[] template, String version, Map<String, ConsoleFile> files) {
-        String assets = ConsoleRoutes.ASSETS + version;
+    private static String withPreloads(byte[] template, Map<String, ConsoleFile> files) {
         String preload = files.keySet().stream()
                 .filter(name -> name.endsWith(".js"))
-                .map(name -> "<link rel=\"modulepreload\" href=\"" + assets + "/" + name + "\">")
+                .map(name -> "<link rel=\"modulepreload\" href=\"{{assets}}/" + name + "\">")
                 .collect(Collectors.joining("\n"));
-        String text = new String(template, StandardCharsets.UTF_8)
-                .replace("{{assets}}", assets)
-                .replace("{{preload}}", preload);
-        return ConsoleFile.of(PAGE, text.getBytes(StandardCharsets.UTF_8));
+        return new String(template, StandardCharsets.UTF_8).replace("{{preload}}", preload);
     }
 
     private static byte[] resource(String name) throws IOException {

@@ -4,6 +4,7 @@ import io.millrace.http.MediaTypes;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RouteTable;
+import io.millrace.http.StreamRoute;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -72,7 +73,7 @@ public final class ConsoleRoutes {
             context.next(); // No such file.
             return;
         }
-        files().onSuccess(found -> send(context, found.page(), CACHE_REVALIDATE))
+        files().onSuccess(found -> send(context, found.page(context.get(StreamRoute.ROOT)), CACHE_REVALIDATE))
                 .onFailure(failure -> sendLoadError(context));
     }
 

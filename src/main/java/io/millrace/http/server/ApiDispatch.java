@@ -112,7 +112,9 @@ final class ApiDispatch {
 
     private void stream(RoutingContext context, StreamRoute route) {
         try {
-            if (!route.isPage()) {
+            if (route.isPage()) {
+                context.put(StreamRoute.ROOT, NormalizedRequest.relativeRoot(context.request()));
+            } else {
                 ApiRequestParser.checkQuery(context.queryParams(), route.spec());
                 clients.track(context, route);
             }

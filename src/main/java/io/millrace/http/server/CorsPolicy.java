@@ -84,7 +84,7 @@ final class CorsPolicy implements Handler<RoutingContext> {
                 new Problem(
                         ProblemCode.CROSS_SITE,
                         "Rejected a cross-site request from " + Objects.requireNonNullElse(origin, "another site")
-                                + ". To allow a page, add its origin to http.cors.allowed.origins."),
+                                + ". To allow a page, add its origin to http.cors.allowed.origins. If a proxy serves both the page and this broker, let it pass on the Host header."),
                 ErrorFormat.PROBLEM);
         return false;
     }

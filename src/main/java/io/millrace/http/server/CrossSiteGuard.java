@@ -43,7 +43,10 @@ final class CrossSiteGuard {
         return "websocket".equalsIgnoreCase(request.getHeader("Upgrade")) ? originRejection(request) : Optional.empty();
     }
 
-    /** A page cannot set {@code Sec-Fetch-Site}, so it decides if it is present. The Host header may be that of a proxy. */
+    /**
+     * A page cannot set {@code Sec-Fetch-Site}, so it decides if it is present. Over plain HTTP it is not, and the Host header may be that of
+     * a proxy. A page of another origin can set {@code X-Forwarded-Host} only after a preflight that the {@link CorsPolicy} has allowed.
+     */
     static boolean isCrossOrigin(HttpServerRequest request) {
         String fetchSite = request.getHeader("Sec-Fetch-Site");
         String origin = request.getHeader("Origin");
@@ -52,6 +55,7 @@ final class CrossSiteGuard {
                 || (origin != null
                         && !"same-origin".equals(fetchSite)
                         && !isOriginOf(origin, request.getHeader("Host"))
+                        && !isOriginOf(origin, request.getHeader("X-Forwarded-Host"))
                         && !isOriginOf(origin, Objects.toString(request.authority(), null)));
     }
 

@@ -159,7 +159,10 @@ final class HttpAuthenticator implements Handler<RoutingContext> {
     private static void redirectToLogin(HttpServerRequest request) {
         request.response()
                 .setStatusCode(SEE_OTHER)
-                .putHeader("Location", PAGE + "?to=" + URLEncoder.encode(request.uri(), UTF_8))
+                .putHeader(
+                        "Location",
+                        NormalizedRequest.relativeRoot(request) + PAGE.substring(1) + "?to="
+                                + URLEncoder.encode(request.uri(), UTF_8))
                 .putHeader("Cache-Control", "no-store")
                 .end();
     }

@@ -38,7 +38,15 @@ public final class HttpVerticle extends VerticleBase {
      */
     private static final int SHARED_RANDOM_PORT = -1000;
 
-    private static final int IDLE_TIMEOUT_S = 300;
+    /**
+     * Longer than load balancers keep an idle connection, up to the 600 s of Google Cloud. Otherwise one could send a request on a connection
+     * that the broker is closing, and report 502.
+     */
+    private static final int IDLE_TIMEOUT_S = 620;
+
+    /** The HTTP/2 streams that a connection can have in addition to the polls that the broker allows. */
+    private static final int SPARE_STREAMS = 1_000;
+
     /** Allows long filters and topic lists in a URL, and browsers that repeat it as the referrer. */
     private static final int MAX_TARGET_BYTES = 64 << 10;
 
@@ -78,7 +86,13 @@ public final class HttpVerticle extends VerticleBase {
                 .setMaxWebSocketFrameSize(MAX_WEB_SOCKET_FRAME_BYTES)
                 .setMaxWebSocketMessageSize(MAX_WEB_SOCKET_FRAME_BYTES)
                 .setHandle100ContinueAutomatically(true);
-        options.setInitialSettings(options.getInitialSettings().setMaxHeaderListSize(MAX_HEADER_BYTES));
+        // Java's HttpClient uses one connection, fails requests beyond this limit, and resets the stream of each one
+        // that it cancels.
+        int maxStreams = config.maxConsumers() + SPARE_STREAMS;
+        options.setInitialSettings(options.getInitialSettings()
+                .setMaxHeaderListSize(MAX_HEADER_BYTES)
+                .setMaxConcurrentStreams(maxStreams));
+        options.setHttp2RstFloodMaxRstFramePerWindow(maxStreams);
         options.setTcpUserTimeout(SocketPurpose.HTTP.userTimeout());
         tls.ifPresent(keys -> keys.addTo(options));
         closedRouter = closedRouter();

@@ -29,7 +29,7 @@ final class SignInRoutes {
     private static final Logger log = LoggerFactory.getLogger(SignInRoutes.class);
     private static final String BEGIN = "/console/login/issuer";
     private static final String CALLBACK = "/console/login/issuer/back";
-    private static final String PAGE = "/console/login?to=";
+    private static final String PAGE = "console/login?to=";
     private static final String HOW = "CONSOLE";
     private static final int SEE_OTHER = 303;
     /** The maximum length of the return URL stored in the cookie. */
@@ -112,7 +112,7 @@ final class SignInRoutes {
     private void startSession(HttpServerRequest request, String to, TokenOwner owner) {
         audit.recordAuthentication(request, owner.name(), HOW, "");
         if (sessions.begin(request, owner, loginFlow.sessionMs())) {
-            send(request, PAGE + encoded(to));
+            send(request, NormalizedRequest.relativeRoot(request) + PAGE + encoded(to));
         } else {
             fail(
                     request,
@@ -132,7 +132,7 @@ final class SignInRoutes {
                 "{}: login through the identity provider failed: {}",
                 request.remoteAddress().hostAddress(),
                 reason);
-        send(request, PAGE + encoded(to) + "&problem=" + word);
+        send(request, NormalizedRequest.relativeRoot(request) + PAGE + encoded(to) + "&problem=" + word);
     }
 
     /** The login page continues from there, because only it can verify that a URL belongs to this site. */

@@ -24,7 +24,7 @@ class ConsoleFilesTest {
     void everythingThatThePageNamesIsThere() throws Exception {
         ConsoleFiles files = ConsoleFiles.load();
 
-        Matcher addresses = ADDRESS.matcher(text(files.page()));
+        Matcher addresses = ADDRESS.matcher(text(files.page("/")));
 
         int count = 0;
         while (addresses.find()) {
@@ -60,7 +60,7 @@ class ConsoleFilesTest {
 
     @Test
     void thePageHasNoScriptOrStyleInIt() throws Exception {
-        String page = text(ConsoleFiles.load().page());
+        String page = text(ConsoleFiles.load().page("/"));
 
         assertThat(page).doesNotContain("style=").doesNotContain("<style").doesNotContain("onload=");
         assertThat(Pattern.compile("<script(?![^>]*src=)").matcher(page).find()).isFalse();

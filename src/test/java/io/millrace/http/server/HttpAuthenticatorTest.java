@@ -189,7 +189,7 @@ class HttpAuthenticatorTest {
         Answer script = http.send("GET", "/me", "", "", "User-Agent", "Mozilla/5.0");
 
         assertThat(page.status()).isEqualTo(303);
-        assertThat(page.response().headers().firstValue("Location")).contains("/console/login?to=%2Fme%3Fa%3Db");
+        assertThat(page.response().headers().firstValue("Location")).contains("./console/login?to=%2Fme%3Fa%3Db");
         assertThat(script.status()).isEqualTo(401);
         assertThat(script.response().headers().firstValue("WWW-Authenticate")).isEmpty();
     }

@@ -22,6 +22,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonObject;
+import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -128,7 +129,12 @@ class SignInTest {
 
     private static String location(Answer answer) {
         assertThat(answer.status()).as(answer.body()).isEqualTo(303);
-        return answer.response().headers().firstValue("Location").orElseThrow();
+        URI target = answer.response()
+                .uri()
+                .resolve(answer.response().headers().firstValue("Location").orElseThrow());
+        return target.getPath().startsWith("/console/")
+                ? target.getRawPath() + "?" + target.getRawQuery()
+                : target.toString();
     }
 
     /** A cookie that an answer sets: that of a login on its way, or that of one that is done. */

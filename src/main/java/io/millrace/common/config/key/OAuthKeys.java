@@ -45,7 +45,7 @@ final class OAuthKeys {
                 text(
                         "oauth.console.url",
                         "The external URL of the console if it is behind a proxy, for example"
-                                + " https://millrace.example. If not set, it is taken from the browser's request."),
+                                + " https://example.org/millrace. If not set, it is taken from the browser's request."),
                 text(
                         "oauth.console.authorization.url",
                         "The authorization endpoint of the identity provider. If not set, it is discovered from"
