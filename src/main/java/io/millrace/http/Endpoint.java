@@ -41,6 +41,18 @@ public sealed interface Endpoint permits Route, StreamRoute {
         return needs().of(parameters, Map.of());
     }
 
+    /** Returns whether requests produce records. */
+    default boolean produces() {
+        return method().equals(HttpMethod.POST) && isProducePath(path());
+    }
+
+    /** Returns whether requests wait for records and return them. */
+    default boolean polls() {
+        return method().equals(HttpMethod.GET)
+                ? path().matches("/(topics|consumers)/.*/records")
+                : path().endsWith("/queues/{group}/receive");
+    }
+
     /** Returns whether a POST to a path in OpenAPI syntax produces records. */
     static boolean isProducePath(String path) {
         return path.startsWith("/topics/{topic}")

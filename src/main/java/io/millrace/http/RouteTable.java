@@ -1,17 +1,30 @@
 package io.millrace.http;
 
+import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The complete set of HTTP routes. Immutable. */
 public final class RouteTable {
     private final List<Route> routes;
     private final List<StreamRoute> streams;
+    private final @Nullable Interceptor interceptor;
+
+    /** Sees each request of the application API that has been admitted. Called on the request's event loop. */
+    @FunctionalInterface
+    public interface Interceptor {
+        /** Returns the response. It may call {@code next} later, or not at all. For a stream, {@code next} starts it, and only a failure is sent. */
+        Future<ApiReply> intercept(RoutingContext context, Endpoint endpoint, Supplier<Future<ApiReply>> next);
+    }
 
     private RouteTable(Builder builder) {
+        this.interceptor = builder.interceptor;
         this.routes = List.copyOf(builder.routes);
         this.streams = List.copyOf(builder.streams);
     }
@@ -22,6 +35,10 @@ public final class RouteTable {
 
     public List<StreamRoute> streams() {
         return streams;
+    }
+
+    public Optional<Interceptor> interceptor() {
+        return Optional.ofNullable(interceptor);
     }
 
     public static Builder builder() {
@@ -36,7 +53,13 @@ public final class RouteTable {
         private final List<Route> routes = new ArrayList<>();
         private final List<StreamRoute> streams = new ArrayList<>();
 
+        private @Nullable Interceptor interceptor;
+
         private Builder() {}
+
+        public void intercept(Interceptor only) {
+            interceptor = only;
+        }
 
         public RouteDeclaration get(String path, RequiredPermissions needs, String summary) {
             return new RouteDeclaration(this, HttpMethod.GET, path, needs, summary);

@@ -18,6 +18,7 @@ import java.util.Set;
 public final class StrimziValidation {
     private static final Set<String> NUMBERS = Set.of("partition", "timeout", "max_bytes");
     private static final Set<String> FLAGS = Set.of("async");
+    private static final int MAX_ERRORS = 100;
 
     private StrimziValidation() {}
 
@@ -67,7 +68,9 @@ public final class StrimziValidation {
             checkFields(schema, object, complaints);
         } else if (value instanceof JsonArray array && schema.containsKey("items")) {
             int before = complaints.size();
-            array.forEach(element -> check(schema.getJsonObject("items"), element, complaints));
+            for (int index = 0; index < array.size() && complaints.size() < MAX_ERRORS; index++) {
+                check(schema.getJsonObject("items"), array.getValue(index), complaints);
+            }
             if (complaints.size() > before) {
                 complaints.add("Items did not match schema");
             }
@@ -81,6 +84,9 @@ public final class StrimziValidation {
             }
         }
         for (String name : object.fieldNames()) {
+            if (complaints.size() >= MAX_ERRORS) {
+                return;
+            }
             JsonObject field = schema.getJsonObject("properties").getJsonObject(name);
             Object value = object.getValue(name);
             if (field == null) {

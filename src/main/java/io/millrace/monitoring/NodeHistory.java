@@ -2,6 +2,7 @@ package io.millrace.monitoring;
 
 import io.millrace.common.Clock;
 import io.millrace.common.metrics.FlushMeter;
+import io.millrace.common.metrics.HttpLatencies;
 import io.millrace.common.metrics.LatencyWindow;
 import io.millrace.common.metrics.RequestMeters;
 import io.millrace.log.directory.LogManager;
@@ -46,6 +47,7 @@ public final class NodeHistory {
             LogManager logs,
             BlockingPool workers,
             RequestMeters requests,
+            HttpLatencies http,
             FlushMeter flushes,
             TopicActivity activity) {
         this.activity = activity;
@@ -54,8 +56,8 @@ public final class NodeHistory {
         this.partitions = partitions;
         this.logs = logs;
         this.workers = workers;
-        this.produce = new LatencyWindow(requests.latency("Produce"));
-        this.fetch = new LatencyWindow(requests.latency("Fetch"));
+        this.produce = new LatencyWindow(requests.latency("Produce"), http.produce());
+        this.fetch = new LatencyWindow(requests.latency("Fetch"), http.fetch());
         this.flush = new LatencyWindow(flushes.latency());
     }
 

@@ -1,6 +1,7 @@
 package io.millrace.monitoring;
 
 import io.millrace.common.metrics.FlushMeter;
+import io.millrace.common.metrics.HttpLatencies;
 import io.millrace.common.metrics.RequestMeters;
 import io.millrace.common.metrics.Traffic.Counts;
 import io.millrace.partition.HostedPartition;
@@ -10,9 +11,11 @@ import io.millrace.partition.HostedPartitions;
 public final class NodeTotals {
     private final HostedPartitions partitions;
     private final RequestMeters requests;
+    private final HttpLatencies http;
     private final FlushMeter flushes;
 
-    public NodeTotals(HostedPartitions partitions, RequestMeters requests, FlushMeter flushes) {
+    public NodeTotals(HostedPartitions partitions, RequestMeters requests, HttpLatencies http, FlushMeter flushes) {
+        this.http = http;
         this.partitions = partitions;
         this.requests = requests;
         this.flushes = flushes;
@@ -36,9 +39,11 @@ public final class NodeTotals {
         return bytes;
     }
 
-    /** Returns the p99 latency of an API since startup, in ms; 0 if there were no requests. */
+    /** Returns the p99 latency of Produce or Fetch and their HTTP counterparts since startup, in ms; 0 if there were no requests. */
     public double p99Ms(String api) {
-        return requests.latency(api).quantileMs(0.99);
+        return requests.latency(api)
+                .plus(api.equals("Produce") ? http.produce() : http.fetch())
+                .quantileMs(0.99);
     }
 
     /** Returns the p99 latency of group commits, in ms. */

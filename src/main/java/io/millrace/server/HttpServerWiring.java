@@ -7,6 +7,7 @@ import io.millrace.common.concurrent.TimedWait;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.HttpConfig;
 import io.millrace.common.memory.HeapBudget;
+import io.millrace.common.metrics.HttpLatencies;
 import io.millrace.common.metrics.MetricsSource;
 import io.millrace.feature.BrokerResources;
 import io.millrace.feature.BrokerServices;
@@ -172,6 +173,10 @@ final class HttpServerWiring {
                 services.partitions().dataCheck()));
         serverState.open(routes, health, users, access);
         return http.enabled() ? addresses() : List.of();
+    }
+
+    HttpLatencies latencies() {
+        return serverState.latencies();
     }
 
     HttpMemory memory() {

@@ -2,6 +2,7 @@ package io.millrace.server;
 
 import io.millrace.cluster.isrmap.IsrMap;
 import io.millrace.common.metrics.Exposition;
+import io.millrace.common.metrics.HttpLatencies;
 import io.millrace.common.metrics.Latency;
 import io.millrace.common.metrics.LatencyHistogram;
 import io.millrace.common.metrics.MetricsSource;
@@ -155,13 +156,14 @@ final class MetricsWiring {
     }
 
     /** Creates the monitoring view of this broker and starts recording its history. */
-    BrokerDiagnostics startDiagnostics(KafkaEndpoint endpoint, IsrMap isrMap) {
+    BrokerDiagnostics startDiagnostics(KafkaEndpoint endpoint, HttpLatencies http, IsrMap isrMap) {
         NodeHistory history = new NodeHistory(
                 broker.clock(),
                 directory,
                 broker.resources().logs(),
                 coldReads,
                 endpoint.requests(),
+                http,
                 partitions.flushes(),
                 new TopicActivity(
                         broker.config().primaryLogDir(),
@@ -170,7 +172,7 @@ final class MetricsWiring {
         Runnable end = history.start(broker.vertx());
         broker.steps().done("the metrics history", end::run);
         return new BrokerDiagnostics(
-                new NodeTotals(directory, endpoint.requests(), partitions.flushes()),
+                new NodeTotals(directory, endpoint.requests(), http, partitions.flushes()),
                 history,
                 new LocalReplicas(directory, coldReads),
                 new LogTimes(directory, coldReads),

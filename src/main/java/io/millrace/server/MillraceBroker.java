@@ -297,7 +297,9 @@ public final class MillraceBroker implements RunningNode {
         Optional<IsrMapWiring> reports =
                 resources.cluster().map(part -> new IsrMapWiring(broker, part, open.directory()));
         BrokerDiagnostics diagnostics = metrics.startDiagnostics(
-                kafka.endpoint(), reports.map(IsrMapWiring::isrMap).orElse(IsrMap.EMPTY));
+                kafka.endpoint(),
+                http.latencies(),
+                reports.map(IsrMapWiring::isrMap).orElse(IsrMap.EMPTY));
         CertificateExpiry certificates =
                 security.certificateExpiry(resources.cluster().flatMap(part -> part.sockets()), broker.clock());
         metrics.add(certificates);

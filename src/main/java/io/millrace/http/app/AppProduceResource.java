@@ -135,20 +135,22 @@ public final class AppProduceResource {
         Optional<IdempotencyKey> key =
                 Optional.ofNullable(request.headers().get("idempotency-key")).map(IdempotencyKey::parse);
         String name = request.pathParameter("topic");
-        Future<ApiReply> produced = topics.findOrCreate(
-                        name, () -> request.permissions().requireCreation(name))
-                .map(Problems::valueOf)
-                .compose(topic -> {
-                    if (topic.isView()) {
-                        throw new RequestRejectedException(ProblemCode.UNPROCESSABLE, topic.viewMessage("produce to"));
-                    }
-                    Future<Attempt> identified = key.map(present -> identify(request, topic, present, records))
-                            .orElse(Future.succeededFuture(Attempt.WITHOUT_KEY));
-                    return identified.compose(attempt -> encode(request, topic, records)
-                            .compose(encoded -> append(topic, encoded, attempt.identity()))
-                            .map(outcomes -> attempt.mark(ProduceStatus.reply(outcomes, body))));
-                });
-        return memory.holdUntil(IncomingRecord.heapBytes(records), produced);
+        return memory.withParsed(
+                request.body().length(),
+                IncomingRecord.heapBytes(records),
+                () -> topics.findOrCreate(name, () -> request.permissions().requireCreation(name))
+                        .map(Problems::valueOf)
+                        .compose(topic -> {
+                            if (topic.isView()) {
+                                throw new RequestRejectedException(
+                                        ProblemCode.UNPROCESSABLE, topic.viewMessage("produce to"));
+                            }
+                            Future<Attempt> identified = key.map(present -> identify(request, topic, present, records))
+                                    .orElse(Future.succeededFuture(Attempt.WITHOUT_KEY));
+                            return identified.compose(attempt -> encode(request, topic, records)
+                                    .compose(encoded -> append(topic, encoded, attempt.identity()))
+                                    .map(outcomes -> attempt.mark(ProduceStatus.reply(outcomes, body))));
+                        }));
     }
 
     /** A timestamp in seconds would date its record to January 1970, and retention could delete it at once. */

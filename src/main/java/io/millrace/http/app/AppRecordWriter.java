@@ -11,14 +11,12 @@ import io.millrace.http.decoding.PayloadDecoder;
 import io.millrace.http.decoding.PayloadRole;
 import io.millrace.http.json.ApiJson;
 import io.millrace.http.records.OutgoingRecord;
+import io.millrace.http.records.RecordBudget;
 import io.millrace.http.spec.Param;
 import io.millrace.log.record.RecordHeader;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.CharsetDecoder;
-import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -46,11 +44,6 @@ public final class AppRecordWriter {
 
     /** Leaves room for the response around a value within the nesting limits of common parsers. */
     private static final int MAX_DEPTH = 100;
-
-    /** The string, the JSON writer's segments and the response exist at the same time. */
-    private static final int JSON_COPIES = 3;
-
-    private static final int SCRATCH_CHARS = 256;
 
     /** The field names in records are arbitrary, so they are not cached. */
     private static final JsonFactory JSON = JsonFactory.builder()
@@ -152,34 +145,8 @@ public final class AppRecordWriter {
         return json;
     }
 
-    /** Estimates the peak heap for converting a record and writing its response. */
-    public static long heapToWrite(OutgoingRecord record) {
-        long jsonBytes = jsonBytes(record.key()) + jsonBytes(record.value());
-        for (RecordHeader header : record.headers()) {
-            jsonBytes += header.key().length() + jsonBytes(header.value());
-        }
-        return record.sizeBytes() + JSON_COPIES * jsonBytes;
-    }
-
-    /** Returns the larger of the payload's sizes as base64 and as an escaped string. */
-    private static long jsonBytes(@Nullable ByteBuffer payload) {
-        if (payload == null) {
-            return 0;
-        }
-        long escaped = 0;
-        boolean ascii = true;
-        if (isText(payload)) {
-            for (int index = payload.position(); index < payload.limit(); index++) {
-                byte each = payload.get(index);
-                escaped += each == '"' || each == '\\' || each == '\n' ? 2 : each >= 0 && each < ' ' ? 6 : 1;
-                ascii &= each >= 0;
-            }
-        }
-        return Math.max(payload.remaining() * 4L / 3, ascii ? escaped : 2 * escaped);
-    }
-
     private static @Nullable String text(ByteBuffer bytes) {
-        if (!isText(bytes)) {
+        if (!RecordBudget.isText(bytes)) {
             return null;
         }
         return bytes.hasArray()
@@ -189,29 +156,6 @@ public final class AppRecordWriter {
                         bytes.remaining(),
                         StandardCharsets.UTF_8)
                 : StandardCharsets.UTF_8.decode(bytes.duplicate()).toString();
-    }
-
-    /** Returns whether the bytes are UTF-8 without NUL, which marks binary numbers and schema IDs. It copies nothing. */
-    private static boolean isText(ByteBuffer bytes) {
-        int allBits = 0;
-        for (int index = bytes.position(); index < bytes.limit(); index++) {
-            byte each = bytes.get(index);
-            if (each == 0) {
-                return false;
-            }
-            allBits |= each;
-        }
-        if (allBits >= 0) {
-            return true;
-        }
-        CharsetDecoder utf8 = StandardCharsets.UTF_8.newDecoder();
-        ByteBuffer rest = bytes.duplicate();
-        CharBuffer scratch = CharBuffer.allocate(SCRATCH_CHARS);
-        CoderResult result;
-        do {
-            result = utf8.decode(rest, scratch.clear(), true);
-        } while (result.isOverflow());
-        return !result.isError();
     }
 
     private static String base64(ByteBuffer bytes) {

@@ -118,10 +118,11 @@ public final class RoutedReads {
 
     /** Waits, reads and builds a response. Memory is reserved only once data is available. */
     public <T> Future<T> read(
-            FetchCommand command, HttpMemory memory, Function<List<Outcome<InMemoryFetchResult>>, T> answer) {
-        return await(command) // The records are briefly held twice: as batches and in the response.
-                .compose(bytes ->
-                        memory.withReservation(2L * bytes, () -> read(command).map(answer)));
+            FetchCommand command,
+            HttpMemory.Reservation memory,
+            Function<List<Outcome<InMemoryFetchResult>>, T> answer) {
+        return await(command)
+                .compose(bytes -> memory.forResponse(bytes, () -> read(command).map(answer)));
     }
 
     private PartitionsByLeader groups(FetchCommand command) {

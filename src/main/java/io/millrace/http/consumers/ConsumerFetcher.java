@@ -68,7 +68,12 @@ final class ConsumerFetcher {
 
     /** Reads some of the partitions once, waiting at most the clock's fetch wait. */
     Future<RecordArray> read(Set<TopicIdPartition> readable, int maxBytes, PollDeadline clock) {
-        RecordArray records = new RecordArray(settings.format(), maxBytes);
+        return memory.withReservation(reservation -> read(readable, maxBytes, clock, reservation));
+    }
+
+    private Future<RecordArray> read(
+            Set<TopicIdPartition> readable, int maxBytes, PollDeadline clock, HttpMemory.Reservation reservation) {
+        RecordArray records = new RecordArray(settings.format(), maxBytes, reservation);
         moves = new ArrayList<>();
         Map<TopicIdPartition, Long> asked = positions.copy();
         asked.keySet().retainAll(readable);
@@ -82,7 +87,7 @@ final class ConsumerFetcher {
                 .toList();
         FetchCommand command = new FetchCommand(
                 settings.isolation(), settings.minBytes(), maxBytes, (int) clock.fetchWaitMs(), wanted);
-        return converter.withSchemas(() -> reads.read(command, memory, outcomes -> {
+        return converter.withSchemas(() -> reads.read(command, reservation, outcomes -> {
             List<RuntimeException> unreadable = new ArrayList<>();
             for (int index = 0; index < places.size(); index++) {
                 try {
@@ -116,8 +121,9 @@ final class ConsumerFetcher {
             return;
         }
         if (outcome instanceof Outcome.Done<InMemoryFetchResult> done) {
-            FetchedRecordExtractor unpacking =
-                    new FetchedRecordExtractor(place.topic(), place.partition(), offset, done.value());
+            FetchedRecordExtractor unpacking = new FetchedRecordExtractor(
+                            place.topic(), place.partition(), offset, done.value())
+                    .within(records.budget());
             try {
                 unpacking.forEach(record -> records.add(converter.read(record)));
             } finally { // A record that cannot be delivered blocks only its own partition.

@@ -35,9 +35,14 @@ public record RecordPages(
         PartitionRead read = new PartitionRead(
                 partition.topicId(), partition.topic(), partition.partition(), offset, maxBytes, -1, -1);
         FetchCommand command = new FetchCommand(isolation, 1, maxBytes, waitMs, List.of(read));
-        RecordArray page = new RecordArray(format, maxBytes);
+        return memory.withReservation(reservation -> poll(partition, offset, command, reservation));
+    }
+
+    private Future<RecordArray> poll(
+            PartitionRef partition, long offset, FetchCommand command, HttpMemory.Reservation reservation) {
+        RecordArray page = new RecordArray(format, maxBytes, reservation);
         return converter
-                .withSchemas(() -> reads.reads().read(command, memory, outcomes -> {
+                .withSchemas(() -> reads.reads().read(command, reservation, outcomes -> {
                     InMemoryFetchResult found = Problems.valueOf(outcomes.get(0));
                     return new Unread(fill(page, partition, offset, Long.MAX_VALUE, found), found.endOffset(isolation));
                 }))
@@ -50,7 +55,12 @@ public record RecordPages(
 
     /** Returns the first records in a range that has been written. */
     public Future<RecordArray> read(PartitionRef partition, long fromOffset, long endOffset) {
-        RecordArray page = new RecordArray(format, maxBytes);
+        return memory.withReservation(reservation -> read(partition, fromOffset, endOffset, reservation));
+    }
+
+    private Future<RecordArray> read(
+            PartitionRef partition, long fromOffset, long endOffset, HttpMemory.Reservation reservation) {
+        RecordArray page = new RecordArray(format, maxBytes, reservation);
         int[] emptyReads = {0};
         SequentialReads.Step step = (offset, found) -> {
             long next = fill(page, partition, offset, endOffset, found);
@@ -63,8 +73,8 @@ public record RecordPages(
             return Future.succeededFuture(page.count() > 0 ? SequentialReads.Step.STOP : next);
         };
         return converter
-                .withSchemas(() -> memory.withReservation(
-                        2L * SequentialReads.SCAN_BYTES,
+                .withSchemas(() -> reservation.forResponse(
+                        SequentialReads.SCAN_BYTES,
                         () -> reads.scan(partition, fromOffset, endOffset, isolation, step)))
                 .map(page);
     }
@@ -72,8 +82,9 @@ public record RecordPages(
     /** Adds the records that fit, and returns the offset after them. */
     private long fill(
             RecordArray page, PartitionRef partition, long offset, long endOffset, InMemoryFetchResult found) {
-        FetchedRecordExtractor records =
-                new FetchedRecordExtractor(partition.topic(), partition.partition(), offset, found);
+        FetchedRecordExtractor records = new FetchedRecordExtractor(
+                        partition.topic(), partition.partition(), offset, found)
+                .within(page.budget());
         try {
             records.forEach(record -> record.offset() >= endOffset || page.add(converter.read(record)));
         } catch (SchemaNotLoadedException | RequestRejectedException unreadable) {

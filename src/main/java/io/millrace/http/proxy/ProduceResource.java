@@ -35,6 +35,7 @@ import io.millrace.metadata.ScheduleTopics;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.service.TopicAutoCreation;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -101,13 +102,25 @@ public final class ProduceResource {
         SchemaFields schemas =
                 format.hasSchema() ? SchemaFields.read(request.body().getBytes()) : SchemaFields.NONE;
         String name = schedule.isUsed() ? scheduleTopic(request) : request.pathParameter("topic");
-        Future<ApiReply> produced = topics.findOrCreate(
-                        name, () -> request.permissions().requireCreation(name))
-                .map(Problems::valueOf)
-                .compose(topic -> codec.visibleTo(request.permissions())
-                        .encode(schemaTopic(topic), format, schemas, addressedTo(topic, request, records))
-                        .compose(encoded -> produce(topic, encoded, request, async)));
-        return memory.holdUntil(IncomingRecord.heapBytes(records), produced);
+        Promise<ApiReply> reply = Promise.promise();
+        // With async=true, the records outlive their request, so they also account for its body.
+        long heapBytes =
+                IncomingRecord.heapBytes(records) + (async ? 2L * request.body().length() : 0);
+        memory.withParsed(
+                        request.body().length(),
+                        heapBytes,
+                        () -> topics.findOrCreate(
+                                        name, () -> request.permissions().requireCreation(name))
+                                .map(Problems::valueOf)
+                                .compose(topic -> codec.visibleTo(request.permissions())
+                                        .encode(
+                                                schemaTopic(topic),
+                                                format,
+                                                schemas,
+                                                addressedTo(topic, request, records))
+                                        .compose(encoded -> produce(topic, encoded, request, async, reply))))
+                .onFailure(reply::tryFail);
+        return reply.future();
     }
 
     /** Returns the request's topic if it is a schedule topic, and otherwise its one schedule topic that the caller may write to. */
@@ -158,14 +171,20 @@ public final class ProduceResource {
         return target.isEmpty() ? topic.name() : target;
     }
 
-    private Future<ApiReply> produce(
-            TopicRegistration topic, EncodedRecords records, ApiRequest request, boolean async) {
+    /** Completes when the records are written, which can be after the reply. */
+    private Future<?> produce(
+            TopicRegistration topic,
+            EncodedRecords records,
+            ApiRequest request,
+            boolean async,
+            Promise<ApiReply> reply) {
         Future<List<Outcome<RecordLocation>>> produced = producer.produce(topic, records.records());
         if (async) {
-            produced.onSuccess(outcomes -> logErrors(topic, outcomes));
-            return Future.succeededFuture(ApiReply.noContent());
+            reply.complete(ApiReply.noContent());
+            return produced.onSuccess(outcomes -> logErrors(topic, outcomes));
         }
-        return produced.map(outcomes -> ProduceReply.of(topic, records, outcomes, request));
+        return produced.map(outcomes -> ProduceReply.of(topic, records, outcomes, request))
+                .onSuccess(reply::complete);
     }
 
     private static IncomingRecord on(IncomingRecord record, Optional<Integer> partition) {

@@ -1,5 +1,6 @@
 package io.millrace.http.records;
 
+import io.millrace.http.HttpMemory;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.InMemoryFetchResult;
@@ -21,6 +22,7 @@ public final class FetchedRecordExtractor {
     private final String topic;
     private final int partition;
     private final LogCursor cursor;
+    private @Nullable RecordBudget budget;
 
     /**
      * Starts at {@code offset}.
@@ -39,6 +41,17 @@ public final class FetchedRecordExtractor {
         return this;
     }
 
+    /** Makes {@link #forEach} throw {@link RequestRejectedException} at a record for which the budget has no heap. */
+    public FetchedRecordExtractor within(RecordBudget heap) {
+        budget = heap;
+        return admitting(sizeBytes -> {
+            if (!heap.tryDecompress(sizeBytes)) {
+                throw new RequestRejectedException(heap.notDecompressedError(sizeBytes, partition, nextOffset()));
+            }
+            return true;
+        });
+    }
+
     /** Returns the offset after the last record examined. */
     public long nextOffset() {
         return cursor.nextOffset();
@@ -49,14 +62,21 @@ public final class FetchedRecordExtractor {
         try (cursor) {
             while (cursor.next()) {
                 RecordReader record = cursor.record();
-                if (!take.test(new OutgoingRecord(
+                if (record.headerCount() > RecordReader.MAX_DECODED_HEADERS) {
+                    throw new RequestRejectedException(RecordBudget.tooLargeError(partition, record.offset()));
+                }
+                OutgoingRecord copy = new OutgoingRecord(
                         topic,
                         partition,
                         record.offset(),
                         record.timestampMs(),
                         copy(record.key()),
                         copy(record.value()),
-                        copy(record.headers())))) {
+                        copy(record.headers()));
+                if (budget != null && !budget.tryWrite(copy)) {
+                    throw new RequestRejectedException(HttpMemory.exhaustedError());
+                }
+                if (!take.test(copy)) {
                     return;
                 }
             }

@@ -5,6 +5,9 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamWriteFeature;
+import io.millrace.http.ProblemCode;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.json.JsonElements;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -24,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class JsonKey {
     private static final int FIRST_OF_FOUR_BYTES = 0xF0;
+
+    /** A key is parsed into a tree. */
+    private static final int MAX_ELEMENTS = 100_000;
 
     /**
      * Java 17 prints some doubles with more digits than later versions. This writer behaves the same on all of them.
@@ -55,6 +61,11 @@ final class JsonKey {
     }
 
     private static ByteBuffer rewritten(ByteBuffer json) throws IOException {
+        if (JsonElements.count(json) > MAX_ELEMENTS) {
+            throw new RequestRejectedException(
+                    ProblemCode.RECORD_TOO_LARGE,
+                    "The key has more than " + MAX_ELEMENTS + " JSON elements. Send it in the binary or text format.");
+        }
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(json.remaining());
         byte[] source = json.array();
         try (JsonParser parser = JSON.createParser(source, json.arrayOffset() + json.position(), json.remaining());

@@ -1,17 +1,28 @@
 package io.millrace.http.records;
 
+import io.millrace.http.HttpMemory;
 import io.vertx.core.buffer.Buffer;
 
 /** Builds a size-limited JSON array of records. The first record is always accepted. Confined to its caller. */
 public final class RecordArray {
     private final RecordWriter writer;
     private final int maxBytes;
+    private final HttpMemory.Reservation memory;
+    private final RecordBudget budget;
     private final Buffer json = Buffer.buffer("[");
     private int count;
 
-    public RecordArray(EmbeddedFormat format, int maxBytes) {
+    /** @param memory holds the array and its copies; the array is full if it cannot grow */
+    public RecordArray(EmbeddedFormat format, int maxBytes, HttpMemory.Reservation memory) {
+        this.memory = memory;
+        this.budget = new RecordBudget(memory, format == EmbeddedFormat.TEXT);
         this.writer = new RecordWriter(format);
         this.maxBytes = maxBytes;
+    }
+
+    /** Returns the budget for converting the records that are to be added. */
+    public RecordBudget budget() {
+        return budget;
     }
 
     /** Adds a record. Returns false if it does not fit. */
@@ -22,7 +33,7 @@ public final class RecordArray {
     /** Adds a record with its share group delivery count. */
     public boolean add(OutgoingRecord record, int deliveries) {
         Buffer text = writer.write(record, deliveries);
-        if (count > 0 && json.length() + text.length() > maxBytes) {
+        if (count > 0 && (json.length() + text.length() > maxBytes || !memory.tryGrow(2L * text.length()))) {
             return false;
         }
         if (count > 0) {

@@ -28,6 +28,9 @@ public final class RecordParser {
     /** The maximum number of records in a non-streaming request. */
     static final int MAX_RECORDS = 100_000;
 
+    /** The maximum number of headers in all of them. Parsed, a header takes ten times its size. */
+    private static final int MAX_HEADERS = 200_000;
+
     /** Clients of Confluent's REST proxy send these as null for records without a schema. */
     private static final Set<String> SCHEMAS =
             Set.of("key_schema", "key_schema_id", "value_schema", "value_schema_id", "json_notation");
@@ -82,6 +85,7 @@ public final class RecordParser {
             @Nullable ScheduleFields schedule,
             List<IncomingRecord> records)
             throws IOException {
+        int headerCount = 0;
         while (parser.nextToken() != JsonToken.END_ARRAY) {
             if (records.size() == MAX_RECORDS) {
                 throw new RequestRejectedException(
@@ -93,6 +97,8 @@ public final class RecordParser {
             } catch (RequestRejectedException refused) {
                 throw RecordSyntax.inRecord(records.size(), refused.problem());
             }
+            headerCount += records.get(records.size() - 1).headers().size();
+            checkHeaderCount(headerCount);
         }
     }
 
@@ -210,8 +216,17 @@ public final class RecordParser {
         while (parser.nextToken() != JsonToken.END_ARRAY) {
             expect(parser, parser.currentToken(), JsonToken.START_OBJECT, "a header", firstLine);
             headers.add(header(parser, firstLine));
+            checkHeaderCount(headers.size());
         }
         return headers;
+    }
+
+    private static void checkHeaderCount(int count) {
+        if (count > MAX_HEADERS) {
+            throw new RequestRejectedException(
+                    ProblemCode.BODY_TOO_LARGE,
+                    "The request body contains more than " + MAX_HEADERS + " headers. Split it into several requests.");
+        }
     }
 
     private static RecordHeader header(JsonParser parser, long firstLine) throws IOException {

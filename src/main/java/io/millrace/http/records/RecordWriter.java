@@ -4,16 +4,15 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.fasterxml.jackson.core.util.ByteArrayBuilder;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.log.record.RecordHeader;
 import io.vertx.core.buffer.Buffer;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +32,8 @@ public final class RecordWriter {
             .build();
 
     private final EmbeddedFormat format;
-    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    /** Grows in segments, so a large record is not copied while it is written. */
+    private final ByteArrayBuilder bytes = new ByteArrayBuilder();
 
     public RecordWriter(EmbeddedFormat format) {
         this.format = format;
@@ -52,7 +52,9 @@ public final class RecordWriter {
         } catch (IOException impossible) {
             throw new IllegalStateException("writing to memory failed", impossible);
         }
-        return Buffer.buffer(bytes.toByteArray());
+        byte[] written = bytes.toByteArray();
+        bytes.reset();
+        return Buffer.buffer(written);
     }
 
     private void write(JsonGenerator json, OutgoingRecord record, int deliveries) throws IOException {
@@ -85,7 +87,7 @@ public final class RecordWriter {
         if (value == null) {
             json.writeNullField("value");
         } else {
-            json.writeStringField("value", Base64.getEncoder().encodeToString(array(value)));
+            json.writeBinaryField("value", array(value));
         }
         json.writeEndObject();
     }
@@ -96,7 +98,7 @@ public final class RecordWriter {
             return;
         }
         switch (format) {
-            case BINARY -> json.writeString(Base64.getEncoder().encodeToString(array(payload)));
+            case BINARY -> json.writeBinary(array(payload));
             case TEXT -> json.writeString(text(record, payload));
             case JSON, AVRO, PROTOBUF, JSONSCHEMA -> json.writeRawValue(validJson(record, text(record, payload)));
         }

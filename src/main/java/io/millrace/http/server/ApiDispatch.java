@@ -1,6 +1,7 @@
 package io.millrace.http.server;
 
 import io.millrace.common.SystemClock;
+import io.millrace.common.metrics.HttpLatencies;
 import io.millrace.common.metrics.LatencyHistogram;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
@@ -12,6 +13,7 @@ import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.Route;
 import io.millrace.http.RouteTable;
+import io.millrace.http.RouteTable.Interceptor;
 import io.millrace.http.StreamRoute;
 import io.millrace.http.StrimziValidation;
 import io.millrace.http.access.HttpAccess;
@@ -30,6 +32,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -43,6 +46,9 @@ import org.slf4j.LoggerFactory;
 final class ApiDispatch {
     private static final Logger log = LoggerFactory.getLogger(ApiDispatch.class);
     private static final int REFUSED = 400;
+    private static final int REQUEST_BYTES = 10 << 10;
+    private static final int HEADER_BYTES = 128;
+    private static final int URI_COPIES = 4;
     private static final Set<HttpMethod> READING = Set.of(HttpMethod.GET, HttpMethod.HEAD);
 
     private final Vertx vertx;
@@ -71,13 +77,14 @@ final class ApiDispatch {
         this.maxBodyBytes = maxBodyBytes;
     }
 
-    void addTo(Router router, RouteTable table, LatencyHistogram.Factory histograms) {
+    void addTo(Router router, RouteTable table, LatencyHistogram.Factory histograms, HttpLatencies latencies) {
         for (StreamRoute route : table.streams()) {
             io.vertx.ext.web.Route added = router.route(route.method(), vertxPath(route.path()));
             if (!route.mediaType().isEmpty()) {
                 added.consumes(route.mediaType());
             }
-            added.handler(context -> stream(context, route)).failureHandler(ApiDispatch::failed);
+            Optional<Interceptor> interceptor = interceptorOf(route, table);
+            added.handler(context -> stream(context, route, interceptor)).failureHandler(ApiDispatch::failed);
         }
         Set<String> paths = new LinkedHashSet<>();
         table.streams().stream().filter(stream -> !stream.isPage()).forEach(stream -> paths.add(stream.path()));
@@ -87,13 +94,25 @@ final class ApiDispatch {
         for (Route route : routes) {
             paths.add(route.path());
 
-            LatencyHistogram latency = latencyOf(route, histograms);
-            router.route(route.method(), vertxPath(route.path())).handler(context -> respond(context, route, latency));
+            LatencyHistogram records = route.produces()
+                    ? latencies.produce()::record
+                    : route.polls() ? latencies.fetch()::record : LatencyHistogram.NONE;
+            Dispatched dispatched =
+                    new Dispatched(route, latencyOf(route, histograms), records, interceptorOf(route, table));
+            router.route(route.method(), vertxPath(route.path())).handler(context -> respond(context, dispatched));
         }
         for (String path : paths) {
             router.route(vertxPath(path)).handler(context -> Replies.methodNotAllowed(context, path, table));
         }
         router.route().last().handler(Replies::notFound);
+    }
+
+    /** @param recordLatency counts from the end of the body, like the latency of a Kafka request */
+    private record Dispatched(
+            Route route, LatencyHistogram latency, LatencyHistogram recordLatency, Optional<Interceptor> interceptor) {}
+
+    private static Optional<Interceptor> interceptorOf(Endpoint endpoint, RouteTable table) {
+        return table.interceptor().filter(any -> endpoint.spec().application());
     }
 
     private static LatencyHistogram latencyOf(Route route, LatencyHistogram.Factory histograms) {
@@ -110,7 +129,7 @@ final class ApiDispatch {
         return Endpoint.PARAMETER.matcher(path).replaceAll(":$1");
     }
 
-    private void stream(RoutingContext context, StreamRoute route) {
+    private void stream(RoutingContext context, StreamRoute route, Optional<Interceptor> interceptor) {
         try {
             if (route.isPage()) {
                 context.put(StreamRoute.ROOT, NormalizedRequest.relativeRoot(context.request()));
@@ -135,22 +154,44 @@ final class ApiDispatch {
                 Replies.rejectEarly(context, refusal.get(), ErrorFormat.PROBLEM);
                 return;
             }
-            if (!route.isPage()) {
-                context.put(StreamRoute.PERMISSIONS, access.permissionsOf(HttpAdmission.caller(context)));
-                monitorAccess(context, route);
+            if (route.isPage()) {
+                route.handler().handle(context);
+            } else if (interceptor.isEmpty()) {
+                start(context, route);
+            } else {
+                context.request().pause(); // A request that has ended cannot become a WebSocket.
+                interceptor
+                        .get()
+                        .intercept(context, route, () -> {
+                            context.request().resume();
+                            start(context, route);
+                            return Future.succeededFuture(ApiReply.noContent());
+                        })
+                        .onFailure(failure -> rejectStream(context, route, failure));
             }
-            route.handler().handle(context);
-            if (!route.isPage()) {
-                audit.recordStreamStart(
-                        auditedCaller(context),
-                        route,
-                        context.pathParams(),
-                        ApiRequestParser.query(context.queryParams()),
-                        StreamRoute.permissions(context).granted());
-            }
-        } catch (RequestRejectedException refused) {
-            auditRejection(context, route, refused.problem());
-            Replies.rejectEarly(context, refused.problem(), ErrorFormat.PROBLEM);
+        } catch (RequestRejectedException rejected) {
+            rejectStream(context, route, rejected);
+        }
+    }
+
+    private void start(RoutingContext context, StreamRoute route) {
+        context.put(StreamRoute.PERMISSIONS, access.permissionsOf(HttpAdmission.caller(context)));
+        monitorAccess(context, route);
+        route.handler().handle(context);
+        audit.recordStreamStart(
+                auditedCaller(context),
+                route,
+                context.pathParams(),
+                ApiRequestParser.query(context.queryParams()),
+                StreamRoute.permissions(context).granted());
+    }
+
+    private void rejectStream(RoutingContext context, StreamRoute route, Throwable failure) {
+        if (failure instanceof RequestRejectedException rejected) {
+            auditRejection(context, route, rejected.problem());
+            Replies.rejectEarly(context, rejected.problem(), ErrorFormat.PROBLEM);
+        } else {
+            context.fail(failure);
         }
     }
 
@@ -176,7 +217,9 @@ final class ApiDispatch {
                 validityError == null ? denial : () -> validityError.get().or(denial));
     }
 
-    private void respond(RoutingContext context, Route route, LatencyHistogram latency) {
+    private void respond(RoutingContext context, Dispatched dispatched) {
+        Route route = dispatched.route();
+        LatencyHistogram latency = dispatched.latency();
         long startNanos = SystemClock.INSTANCE.nowNanos();
         HttpServerRequest request = context.request();
         ErrorFormat errorFormat = route.errorFormatFor(request.getHeader("Accept"));
@@ -194,15 +237,47 @@ final class ApiDispatch {
             Replies.rejectEarly(context, refusal.get(), errorFormat);
             return;
         }
+        long headBytes = ClosingResponse.isMultiplexed(context.response()) ? headBytes(request) : 0;
+        if (headBytes > 0 && !memory.tryReserveMultiplexed(headBytes)) {
+            Replies.rejectEarly(
+                    context,
+                    new Problem(
+                            ProblemCode.OUT_OF_MEMORY,
+                            "Open HTTP/2 requests use an eighth of this broker's heap. Retry shortly, or increase MILLRACE_HEAP."),
+                    errorFormat);
+            return;
+        }
         RequestBodyReader reading = new RequestBodyReader(vertx, request, memory, maxBodyBytes);
         ResponseDeliveryTracker responseDeliveryTracker = new ResponseDeliveryTracker(context.response());
         reading.read()
-                .compose(body -> call(context, route, errorFormat, body, responseDeliveryTracker))
+                .compose(body -> {
+                    long readNanos = SystemClock.INSTANCE.nowNanos();
+                    Supplier<Future<ApiReply>> call = () -> call(
+                                    context, route, errorFormat, body, reading, responseDeliveryTracker)
+                            .andThen(ready ->
+                                    dispatched.recordLatency().record(SystemClock.INSTANCE.nowNanos() - readNanos));
+                    return dispatched
+                            .interceptor()
+                            .map(interceptor -> interceptor.intercept(context, route, call))
+                            .orElseGet(call);
+                })
                 .otherwise(failure -> replyTo(failure, request, errorFormat))
                 .andThen(ready -> latency.record(SystemClock.INSTANCE.nowNanos() - startNanos))
-                .onSuccess(reply -> write(context.response(), route, errorFormat, reply)
-                        .onComplete(sent -> responseDeliveryTracker.end(sent.succeeded() && sent.result() < REFUSED)))
-                .onComplete(done -> reading.release());
+                .andThen(ready -> reading.release())
+                .compose(reply -> write(context.response(), route, errorFormat, reply))
+                .onComplete(sent -> {
+                    memory.releaseMultiplexed(headBytes);
+                    responseDeliveryTracker.end(sent.succeeded() && sent.result() < REFUSED);
+                });
+    }
+
+    /** Estimates the heap of an open request without its body. */
+    private static long headBytes(HttpServerRequest request) {
+        long bytes = REQUEST_BYTES + (long) URI_COPIES * request.uri().length();
+        for (Map.Entry<String, String> header : request.headers()) {
+            bytes += HEADER_BYTES + header.getKey().length() + header.getValue().length();
+        }
+        return bytes;
     }
 
     private Future<ApiReply> call(
@@ -210,6 +285,7 @@ final class ApiDispatch {
             Route route,
             ErrorFormat errorFormat,
             Buffer body,
+            RequestBodyReader reading,
             ResponseDeliveryTracker responseDeliveryTracker) {
         IgnoredInput.checkQuery(route.spec(), context.queryParams());
         IgnoredInput.checkHeaders(route.spec(), context.request().headers());
@@ -217,6 +293,9 @@ final class ApiDispatch {
                 route,
                 ApiRequestParser.read(
                         context, route.spec(), errorFormat, body, access.permissionsOf(HttpAdmission.caller(context))));
+        if (!route.produces()) {
+            reading.reserveForParsing(read.body()); // Records are not parsed into trees.
+        }
         if (errorFormat == ErrorFormat.STRIMZI) {
             StrimziValidation.check(route, read);
         }

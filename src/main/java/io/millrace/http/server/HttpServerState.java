@@ -1,6 +1,7 @@
 package io.millrace.http.server;
 
 import io.millrace.common.SystemClock;
+import io.millrace.common.metrics.HttpLatencies;
 import io.millrace.common.metrics.LatencyHistogram;
 import io.millrace.http.HealthCheck;
 import io.millrace.http.RouteTable;
@@ -22,6 +23,8 @@ import java.util.function.Supplier;
  */
 public final class HttpServerState {
     private static final HttpAccess ALLOW_ALL = new HttpAccess(AclAuthorizer.DISABLED, Set.of());
+
+    private final HttpLatencies latencies = new HttpLatencies();
 
     /** The client quotas. Set before requests are accepted. */
     private volatile Optional<HttpQuotas> quotas = Optional.empty();
@@ -136,6 +139,10 @@ public final class HttpServerState {
 
     LatencyHistogram.Factory histograms() {
         return histograms;
+    }
+
+    public HttpLatencies latencies() {
+        return latencies;
     }
 
     /** Enables the checks for rolling restarts. */

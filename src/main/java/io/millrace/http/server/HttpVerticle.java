@@ -176,7 +176,7 @@ public final class HttpVerticle extends VerticleBase {
                         serverState.quotas(),
                         serverState.audit(),
                         new HttpClientTracker(context, serverState.clients(), SystemClock.INSTANCE))
-                .addTo(made, routes, serverState.histograms());
+                .addTo(made, routes, serverState.histograms(), serverState.latencies());
         openRouter = made;
         openRoutes = routes;
         return made;

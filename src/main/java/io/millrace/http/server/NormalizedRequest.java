@@ -6,7 +6,6 @@ import io.vertx.core.internal.http.HttpServerRequestInternal;
 import io.vertx.core.internal.http.HttpServerRequestWrapper;
 import io.vertx.core.internal.net.RFC3986;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A request with a normalized path: no dot segments, no repeated or trailing slashes, and no unnecessary
@@ -15,20 +14,21 @@ import org.jspecify.annotations.Nullable;
  */
 final class NormalizedRequest extends HttpServerRequestWrapper {
     /** The router wraps this request, so the path as it was sent is passed on as a header. It affects only that request's own links. */
-private static final String ORIGINAL_PATH = "X-Millrace-Original-Path";
+    private static final String ORIGINAL_PATH = "X-Millrace-Original-Path";
 
     /** No page of the console is deeper. */
     private static final int MAX_PAGE_DEPTH = 6;
 
     private final String path;
     private final String uri;
-private final MultiMap headers;
+    private final MultiMap headers;
 
     private NormalizedRequest(HttpServerRequest request, String path) {
         super((HttpServerRequestInternal) request);
         String query = request.query();
         this.path = path;
-this.headers = MultiMap.caseInsensitiveMultiMap().addAll(request.headers()).set(ORIGINAL_PATH, request.path());
+        this.headers =
+                MultiMap.caseInsensitiveMultiMap().addAll(request.headers()).set(ORIGINAL_PATH, request.path());
         this.uri = query == null ? path : path + "?" + query;
     }
 
@@ -64,8 +64,8 @@ this.headers = MultiMap.caseInsensitiveMultiMap().addAll(request.headers()).set(
 
     @Override
     public MultiMap headers() {
-return headers;
-}
+        return headers;
+    }
 
     @Override
     public String uri() {

@@ -60,6 +60,7 @@ final class Replies {
                 || !request.method().equals(HttpMethod.GET)
                 || !MediaTypes.EVENT_STREAM.equals(request.getHeader("Accept"))
                 || !context.normalizedPath().startsWith("/api/v1/")
+                || context.response().closed()
                 || context.response().headWritten()) {
             return false;
         }

@@ -26,6 +26,9 @@ public final class RecordReader implements AutoCloseable {
     public static final int MAX_RECORD_BYTES =
             (int) Math.min(128 << 20, Runtime.getRuntime().maxMemory() / 8);
 
+    /** The most headers that a caller should decode. One takes two bytes in a record, and hundreds as objects and their copies. */
+    public static final long MAX_DECODED_HEADERS = Runtime.getRuntime().maxMemory() / 2048;
+
     static final IntPredicate ANY_SIZE = bytes -> true;
 
     private static final int WINDOW_BYTES = 2048;
@@ -302,7 +305,6 @@ public final class RecordReader implements AutoCloseable {
 
     /** Checks that the headers are well-formed and end where the record does. Allocates nothing. */
     void validateHeaders() throws CorruptRecordException {
-        at = headersAt;
         for (int count = headerCount(); count > 0; count--) {
             skipField(0);
             skipField(-1);
@@ -314,7 +316,6 @@ public final class RecordReader implements AutoCloseable {
 
     /** Decodes the headers. */
     public List<RecordHeader> headers() throws CorruptRecordException {
-        at = headersAt;
         int count = headerCount();
         List<RecordHeader> headers = new ArrayList<>(Math.min(count, 16));
         for (int index = 0; index < count; index++) {
@@ -328,7 +329,9 @@ public final class RecordReader implements AutoCloseable {
         return headers;
     }
 
-    private int headerCount() throws CorruptRecordException {
+    /** Returns the number of headers without decoding them. */
+    public int headerCount() throws CorruptRecordException {
+        at = headersAt;
         int count = readInt();
         if (count < 0 || count > recordEnd - at) {
             throw new CorruptRecordException("record " + (recordsRead - 1) + " has invalid header count " + count);

@@ -236,7 +236,9 @@ class HttpVerticleTest {
         open();
         memory.tryReserve(10 * MAX_BODY_BYTES);
         assertThat(http.post("/things", "{\"name\":\"small\"}").status()).isLessThan(300);
-        memory.forceReserve(10 * MAX_BODY_BYTES / 8); // The headroom of small bodies.
+        assertThat(memory.newReservation().tryGrow(10 * MAX_BODY_BYTES / 8))
+                .as("the share of small bodies")
+                .isTrue();
 
         Answer answer = http.post("/things", "{\"name\":\"fits\"}");
 

@@ -13,6 +13,7 @@ import io.millrace.http.RequestRejectedException;
 import io.millrace.http.decoding.EncodedRecords;
 import io.millrace.http.decoding.SchemaFields;
 import io.millrace.http.decoding.SchemaFields.Choice;
+import io.millrace.http.json.JsonElements;
 import io.millrace.http.records.EmbeddedFormat;
 import io.millrace.http.records.IncomingRecord;
 import io.vertx.core.Future;
@@ -31,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  * without a schema are plain text, as with most producers. Thread-safe because it has no mutable state.
  */
 final class RecordEncoder {
+    /** A key or value is parsed into a tree. */
+    private static final long MAX_ELEMENTS = Runtime.getRuntime().maxMemory() / 512;
+
     private final SchemaLookup schemas;
     private final SchemaRegistrar registrar;
     private final WorkerExecutor workers;
@@ -126,6 +130,12 @@ final class RecordEncoder {
             @Nullable ByteBuffer json, Optional<ResolvedSchema> chosen, JsonNotation notation, int index, String what) {
         if (json == null) {
             return null;
+        }
+        if (json.remaining() > MAX_ELEMENTS && JsonElements.count(json) > MAX_ELEMENTS) {
+            throw new RequestRejectedException(
+                    ProblemCode.RECORD_TOO_LARGE,
+                    "In records[" + index + "], the " + what + " has more than " + MAX_ELEMENTS
+                            + " JSON elements, which is too many to serialize with this broker's heap. Serialize it in the client, or increase MILLRACE_HEAP.");
         }
         String text = StandardCharsets.UTF_8.decode(json.duplicate()).toString();
         if (chosen.isEmpty()) {

@@ -2,9 +2,9 @@ package io.millrace.feature.search.output;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.util.ByteArrayBuilder;
 import io.millrace.filter.CandidateRecord;
 import io.millrace.log.record.RecordBatch;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Locale;
 
@@ -15,7 +15,8 @@ import java.util.Locale;
 abstract class RecordJson implements MatchWriter {
     static final JsonFactory JSON = new JsonFactory();
 
-    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream(1024);
+    /** Grows in segments, so a large record is not copied while it is written. */
+    private final ByteArrayBuilder bytes = new ByteArrayBuilder(1024);
 
     @Override
     public final byte[] write(RecordBatch batch, CandidateRecord record) {
@@ -38,7 +39,9 @@ abstract class RecordJson implements MatchWriter {
         } catch (IOException impossible) {
             throw new IllegalStateException("writing to memory failed", impossible);
         }
-        return bytes.toByteArray();
+        byte[] written = bytes.toByteArray();
+        bytes.reset();
+        return written;
     }
 
     /** Writes the rest of the object. */

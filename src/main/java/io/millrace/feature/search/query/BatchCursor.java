@@ -4,8 +4,11 @@ import io.millrace.common.Clock;
 import io.millrace.feature.search.output.MatchWriter;
 import io.millrace.filter.CandidateRecord;
 import io.millrace.filter.RecordFilter;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.InMemoryFetchResult;
 import io.millrace.http.decoding.SchemaNotLoadedException;
+import io.millrace.http.records.OutgoingRecord;
+import io.millrace.http.records.RecordBudget;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.LogCursor;
 import io.millrace.log.record.RecordHeader;
@@ -49,6 +52,8 @@ final class BatchCursor implements CandidateRecord {
     private long oldestMs;
     private long newestMs;
     private @Nullable String unreadable;
+    private @Nullable RecordBudget exportBudget;
+    private boolean lacksMemory;
 
     /** The schema that must be fetched before the current record can be examined. */
     private @Nullable SchemaTag missingSchema;
@@ -58,6 +63,25 @@ final class BatchCursor implements CandidateRecord {
         this.transactions = transactions;
         this.partition = partition;
         this.cursor = found.cursor(wantedFrom).until(wantedTo);
+    }
+
+    /**
+     * Makes a slice end early at a large record for which the budget has no heap now.
+     *
+     * @param exports whether the writer writes the whole record as text
+     */
+    BatchCursor within(RecordBudget budget, boolean exports) {
+        exportBudget = exports ? budget : null;
+        cursor.admitting(sizeBytes -> {
+            lacksMemory = !budget.tryDecompress(sizeBytes);
+            return !lacksMemory;
+        });
+        return this;
+    }
+
+    /** Returns whether the last slice ended for lack of memory. The rest must then be read again. */
+    boolean lacksMemory() {
+        return lacksMemory;
     }
 
     /** Runs one time slice. */
@@ -72,8 +96,13 @@ final class BatchCursor implements CandidateRecord {
         newestMs = Long.MIN_VALUE;
         unreadable = null;
         missingSchema = null;
+        lacksMemory = false;
         long deadlineNanos = clock.nowNanos() + TIME_SLICE_NANOS;
-        while (!ended && missingSchema == null && matchBytes < maxMatchBytes && clock.nowNanos() < deadlineNanos) {
+        while (!ended
+                && missingSchema == null
+                && !lacksMemory
+                && matchBytes < maxMatchBytes
+                && clock.nowNanos() < deadlineNanos) {
             advance(filter, writer);
         }
         return new ScanStep(
@@ -121,10 +150,14 @@ final class BatchCursor implements CandidateRecord {
             recordPending = false;
             if (!isAgain && !cursor.nextInBatch()) {
                 inBatch = false;
+
                 return;
             }
             try {
                 examine(cursor.record(), filter, writer);
+                if (lacksMemory) {
+                    return;
+                }
             } catch (SchemaNotLoadedException missing) {
                 missingSchema = missing.tag();
                 recordPending = true;
@@ -136,6 +169,13 @@ final class BatchCursor implements CandidateRecord {
 
     private void examine(RecordReader source, RecordFilter filter, MatchWriter writer) {
         RecordFilter.Verdict verdict = filter.test(this);
+        if (verdict == RecordFilter.Verdict.ACCEPTED && exportBudget != null) {
+            lacksMemory = !exportBudget.tryWrite(
+                    new OutgoingRecord("", partition, offset(), timestampMs(), key(), value(), headers()));
+            if (lacksMemory) {
+                return;
+            }
+        }
         records++;
         oldestMs = Math.min(oldestMs, source.timestampMs());
         newestMs = Math.max(newestMs, source.timestampMs());
@@ -182,6 +222,14 @@ final class BatchCursor implements CandidateRecord {
     @Override
     public List<RecordHeader> headers() {
         try {
+            int count = cursor.record().headerCount();
+            if (count > RecordReader.MAX_DECODED_HEADERS) {
+                if (exportBudget != null) {
+                    throw new RequestRejectedException(RecordBudget.tooLargeError(partition, offset()));
+                }
+                throw new CorruptRecordException(
+                        "a record has " + count + " headers, which is too many for this broker's heap");
+            }
             return cursor.record().headers();
         } catch (CorruptRecordException corrupt) {
             throw new UnreadableHeaders(corrupt);

@@ -7,12 +7,14 @@ import io.millrace.feature.search.query.SearchReads.Gap;
 import io.millrace.feature.search.query.SearchReads.LogStartMoved;
 import io.millrace.feature.search.query.SearchReads.ReadResult;
 import io.millrace.filter.RecordFilter;
+import io.millrace.http.HttpMemory;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
 import io.millrace.http.decoding.PayloadDecoder;
+import io.millrace.http.records.RecordBudget;
 import io.millrace.log.record.SchemaTag;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
@@ -62,6 +64,11 @@ final class Search {
     private final SearchReadBuffer readBuffer = new SearchReadBuffer();
     private final SearchReads reads;
     private final long startNanos;
+
+    /** The heap for the large records of the current read, in addition to {@link #RESERVED_BYTES}. */
+    private final HttpMemory.Reservation largeRecords;
+
+    private RecordBudget budget;
     private long emittedMatches;
     private int retries;
     private boolean busy;
@@ -83,7 +90,10 @@ final class Search {
             RecordFilter filter,
             MatchWriter writer,
             PayloadDecoder decoding,
-            SearchSink sink) {
+            SearchSink sink,
+            HttpMemory.Reservation largeRecords) {
+        this.largeRecords = largeRecords;
+        this.budget = new RecordBudget(largeRecords, false);
         this.dependencies = dependencies;
         this.request = request;
         this.filter = filter;
@@ -125,6 +135,7 @@ final class Search {
         }
         if (ended) {
             readBuffer.releaseAll();
+            largeRecords.close();
             return;
         }
         if (!emitMatches()) {
@@ -136,6 +147,7 @@ final class Search {
             return;
         }
         readBuffer.trimTo(SearchReads.READ_BYTES);
+        releaseLargeRecords();
         List<PartitionScan> wanted = merge.toRead(SearchReads.PARTITIONS_AT_ONCE);
         if (!wanted.isEmpty()) {
             read(wanted, 0);
@@ -184,11 +196,22 @@ final class Search {
         dependencies
                 .workers()
                 .executeBlocking(
-                        () -> turn.cursor().scan(filter, writer, dependencies.clock(), reads.partitionBytes()), false)
+                        () -> turn.cursor()
+                                .within(budget, request.isExport())
+                                .scan(filter, writer, dependencies.clock(), reads.partitionBytes()),
+                        false)
                 .onComplete(scanned -> {
                     busy = false;
                     if (ended) {
                         advance();
+                    } else if (scanned.cause() instanceof RequestRejectedException tooLarge) {
+                        finish(SearchProgress.FAILED, tooLarge.problem().detail());
+                    } else if (scanned.succeeded() && turn.cursor().lacksMemory()) {
+                        take(turn, scanned.result());
+                        readBuffer.release(
+                                turn.scan()); // Waiting with the decompressed record could block the other searches.
+                        releaseLargeRecords();
+                        retryLater(Optional.of(HttpMemory.exhaustedError()));
                     } else if (scanned.succeeded()) {
                         take(turn, scanned.result());
                         turn.cursor()
@@ -202,6 +225,11 @@ final class Search {
                         failUnexpectedly(scanned.cause());
                     }
                 });
+    }
+
+    private void releaseLargeRecords() {
+        largeRecords.close();
+        budget = new RecordBudget(largeRecords, false);
     }
 
     /** Fetches the schema that the next record needs, and then continues whether or not it was found. */

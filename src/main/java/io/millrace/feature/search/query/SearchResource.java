@@ -295,7 +295,8 @@ public final class SearchResource {
                 decodes ? records.filter(filter) : filter,
                 decodes && made.isForReaders() ? records.writer(made.writer()) : made.writer(),
                 records.payloads(),
-                made.sink());
+                made.sink(),
+                memory.newReservation());
         made.sink().onEnd(() -> {
             search.end();
             place.release();

@@ -21,6 +21,7 @@ import io.millrace.http.RouteTable;
 import io.millrace.http.app.AppRecordWriter;
 import io.millrace.http.cluster.VisibleTopics;
 import io.millrace.http.records.OutgoingRecord;
+import io.millrace.http.records.RecordBudget;
 import io.millrace.http.spec.Param;
 import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
@@ -141,7 +142,7 @@ final class FailedJobResource {
         DeadLetterHeaders.Parsed headers = job.parsedHeaders();
         OutgoingRecord record = job.original();
         String error = headers.error();
-        if (record.sizeBytes() > MAX_CONTENT_BYTES || AppRecordWriter.heapToWrite(record) > MAX_CONTENT_HEAP) {
+        if (record.sizeBytes() > MAX_CONTENT_BYTES || RecordBudget.heapToWrite(record, false) > MAX_CONTENT_HEAP) {
             error = ("The record is too large to list (" + record.sizeBytes() + " bytes). " + error).strip();
             record = new OutgoingRecord(
                     record.topic(), record.partition(), record.offset(), record.timestampMs(), null, null, List.of());

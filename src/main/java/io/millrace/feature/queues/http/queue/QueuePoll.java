@@ -159,7 +159,8 @@ final class QueuePoll {
     }
 
     private Future<Void> round(QueueId queue, OptionalInt onlyLeader) {
-        jobs.requireMemory();
+
+        jobs.startRound();
         latest = queue;
         error = Optional.empty();
         skippedGaps = false;
@@ -219,7 +220,7 @@ final class QueuePoll {
         }
         skippedGaps |= unsent.stream().anyMatch(returned -> returned.type() == AcknowledgeType.REJECT);
         if (!unsent.isEmpty()) {
-            error = Optional.of(LargeRecordPermit.TAKEN); // Reported only if the request gets no record.
+            error = Optional.of(jobs.shortage()); // Reported only if the request gets no record.
         }
         gaps.forEach(offset -> unsent.add(new Acknowledgement(offset, offset, AcknowledgeType.GAP)));
         skippedGaps |= !gaps.isEmpty();

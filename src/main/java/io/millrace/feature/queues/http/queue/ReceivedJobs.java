@@ -9,6 +9,7 @@ import io.millrace.feature.queues.partition.LargeRecordPermit;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.app.AppRecordWriter;
 import io.millrace.http.records.OutgoingRecord;
+import io.millrace.http.records.RecordBudget;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,24 +21,24 @@ final class ReceivedJobs implements AutoCloseable {
     /** Only compressed batches can reach this. */
     private static final int MAX_BYTES = 4 << 20;
 
-    /** What writing one record may take. The rest is for the broker's other work. */
-    private static final long MAX_RECORD_HEAP = Runtime.getRuntime().maxMemory() / 3 * 2;
-
     /** Lets the records behind an oversized one through. */
     private static final long OVERSIZED_DELAY_MS = 30_000;
 
     private final HttpMemory memory;
+    private final HttpMemory.Reservation reservation;
     private final LargeRecordPermit.Claim permit;
     private final Receipt.Owner owner;
     private final BooleanSupplier hasDlq;
     private final List<Job> jobs = new ArrayList<>();
     private long bytes;
+    private boolean lacksMemory;
     private Optional<OperationError> oversized = Optional.empty();
 
     private record Job(OutgoingRecord record, int deliveries, String receipt) {}
 
     ReceivedJobs(HttpMemory memory, LargeRecordPermit permit, Receipt.Owner owner, BooleanSupplier hasDlq) {
         this.memory = memory;
+        this.reservation = memory.newReservation();
         this.permit = permit.claim(owner.id(), LargeRecordPermit.LARGE_BYTES);
         this.owner = owner;
         this.hasDlq = hasDlq;
@@ -56,15 +57,24 @@ final class ReceivedJobs implements AutoCloseable {
         return oversized;
     }
 
-    /** Acquired records cannot be rejected for lack of memory, so it is checked before a fetch. */
-    void requireMemory() {
-        memory.reserveOrReject(HttpMemory.SMALL_BYTES);
-        memory.release(HttpMemory.SMALL_BYTES);
+    /** Gives a new round another chance at the memory. */
+    void startRound() {
+        lacksMemory = false;
+    }
+
+    /** Returns why records went back unsent. */
+    OperationError shortage() {
+        return lacksMemory
+                ? new OperationError(
+                        OperationError.Reason.THROTTLED,
+                        HttpMemory.exhaustedError().detail())
+                : LargeRecordPermit.TAKEN;
     }
 
     /** Returns whether a record of this size may be decompressed now. */
     boolean admits(int recordBytes) {
         return bytes < MAX_BYTES
+                && !lacksMemory
                 && (recordBytes <= LargeRecordPermit.LARGE_BYTES
                         || (memory.isMostlyFree() && permit.admits(recordBytes)));
     }
@@ -80,15 +90,18 @@ final class ReceivedJobs implements AutoCloseable {
     Optional<Acknowledgement> add(QueueId queue, OutgoingRecord record, int deliveries) {
         long offset = record.offset();
         long recordBytes = record.sizeBytes();
-        boolean large = recordBytes > LargeRecordPermit.LARGE_BYTES;
-        if (large && AppRecordWriter.heapToWrite(record) > MAX_RECORD_HEAP) {
+        long heapBytes = RecordBudget.heapToWrite(record, false);
+        if (!memory.newReservation().canEverGrow(heapBytes)) {
             return Optional.of(refuse(record));
         }
         if (!admits(Math.toIntExact(recordBytes))) {
             return Optional.of(Acknowledgement.unsent(offset, offset));
         }
+        if (!reservation.tryGrow(heapBytes)) {
+            lacksMemory = true;
+            return Optional.of(Acknowledgement.unsent(offset, offset));
+        }
         bytes += recordBytes;
-        memory.forceReserve(recordBytes);
         Receipt receipt = new Receipt(owner, new PartitionId(queue.topicId(), record.partition()), offset);
         jobs.add(new Job(record, deliveries, receipt.encode(queue)));
         return Optional.empty();
@@ -119,7 +132,7 @@ final class ReceivedJobs implements AutoCloseable {
 
     @Override
     public void close() {
-        memory.release(bytes);
+        reservation.close();
         permit.close();
     }
 }

@@ -4,6 +4,7 @@ import io.millrace.common.PartitionId;
 import io.millrace.feature.queues.coordinator.Acknowledgement;
 import io.millrace.feature.queues.coordinator.Acknowledgement.AcknowledgeType;
 import io.millrace.feature.queues.http.share.RoutedShares.AcquiredPartition;
+import io.millrace.http.HttpMemory;
 import io.millrace.http.Problem;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.decoding.RecordFormatConverter;
@@ -36,26 +37,42 @@ final class AcquiredRecordArray {
     private Optional<RequestRejectedException> unreadable = Optional.empty();
     private final List<String> unreadableRecords = new ArrayList<>();
 
-    AcquiredRecordArray(EmbeddedFormat format, RecordFormatConverter converter) {
-        this.records = new RecordArray(format, Integer.MAX_VALUE);
+    /** Whether the remaining records go back unsent, because the response or the memory is full. */
+    private boolean full;
+
+    AcquiredRecordArray(
+            EmbeddedFormat format, RecordFormatConverter converter, int maxBytes, HttpMemory.Reservation memory) {
+        this.records = new RecordArray(format, maxBytes, memory);
         this.converter = converter;
     }
 
     /** Returns the schemas to fetch before these records are added. */
-    static Set<SchemaTag> missingSchemas(RecordFormatConverter converter, List<AcquiredPartition> partitions) {
+    Set<SchemaTag> missingSchemas(List<AcquiredPartition> partitions) {
         Set<SchemaTag> missing = new HashSet<>();
         for (AcquiredPartition partition : partitions) {
             partition.forEachRecord(
-                    "", (record, deliveries) -> converter.missing(record).forEach(missing::add));
+                    "",
+                    records.budget()::tryDecompress,
+                    (record, deliveries) -> converter.missing(record).forEach(missing::add));
         }
         return missing;
     }
 
     void add(String topic, AcquiredPartition partition) {
         PartitionId place = partition.partitionId();
-        partition
-                .forEachRecord(topic, (record, deliveries) -> add(place, record, deliveries))
-                .forEach(offset -> acknowledge(place, offset, AcknowledgeType.GAP));
+        boolean[] admitted = {true};
+        Set<Long> rest = partition.forEachRecord(
+                topic,
+                bytes -> admitted[0] = !full && records.budget().tryDecompress(bytes),
+                (record, deliveries) -> add(place, record, deliveries));
+        full |= !admitted[0];
+        rest.stream()
+                .sorted()
+                .forEach(offset -> acknowledge(
+                        place,
+                        admitted[0]
+                                ? new Acknowledgement(offset, offset, AcknowledgeType.GAP)
+                                : Acknowledgement.unsent(offset, offset)));
     }
 
     /**
@@ -64,9 +81,14 @@ final class AcquiredRecordArray {
      */
     private void add(PartitionId place, OutgoingRecord record, int deliveries) {
         try {
-            records.add(converter.read(record), deliveries);
-            noteHandedOver(undeliveredAcks.computeIfAbsent(place, known -> new ArrayList<>()), record.offset());
+            if (records.budget().tryWrite(record) && records.add(converter.read(record), deliveries)) {
+                noteHandedOver(undeliveredAcks.computeIfAbsent(place, known -> new ArrayList<>()), record.offset());
+            } else {
+                full = true;
+                acknowledge(place, Acknowledgement.unsent(record.offset(), record.offset()));
+            }
         } catch (RequestRejectedException mismatch) {
+
             unreadable = unreadable.or(() -> Optional.of(mismatch));
             unreadableRecords.add(record.topic() + "-" + record.partition() + " at offset " + record.offset());
             acknowledge(place, record.offset(), AcknowledgeType.RELEASE);
@@ -106,6 +128,9 @@ final class AcquiredRecordArray {
 
     /** Returns why a record could not be delivered, if that happened. */
     Optional<RequestRejectedException> unreadable() {
+        if (full && count() == 0 && unreadable.isEmpty()) {
+            return Optional.of(new RequestRejectedException(HttpMemory.exhaustedError()));
+        }
         if (unreadableRecords.size() <= 1) {
             return unreadable;
         }

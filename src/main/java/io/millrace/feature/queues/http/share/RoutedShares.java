@@ -78,15 +78,10 @@ public final class RoutedShares {
      */
     public record AcquiredPartition(PartitionId partitionId, ByteBuffer batches, List<AcquiredRun> acquired) {
         /**
-         * Passes each acquired record and its delivery count to {@code action}.
+         * Passes each acquired record and its delivery count to {@code action}, up to one whose decompressed size is declined.
          *
-         * @return the acquired offsets without a record, which compaction and transaction markers leave
+         * @return the acquired offsets from there on, and those without a record, which compaction and transaction markers leave
          */
-        public Set<Long> forEachRecord(String topic, ObjIntConsumer<OutgoingRecord> action) {
-            return forEachRecord(topic, bytes -> true, action);
-        }
-
-        /** Ends at a record whose decompressed size is declined. The result then also has all offsets from there on. */
         public Set<Long> forEachRecord(String topic, IntPredicate admits, ObjIntConsumer<OutgoingRecord> action) {
             Map<Long, Integer> expected = new HashMap<>();
             for (AcquiredRun run : acquired) {

@@ -40,6 +40,9 @@ final class ShareConsumer {
      */
     private static final long TURN_OF_SEVERAL_MS = 100;
 
+    /** Records beyond the limit have to be fetched again, so it leaves room for JSON and decompression. */
+    private static final int MIN_RESPONSE_LIMIT_BYTES = 4 << 20;
+
     final String groupId;
     final String name;
     final ShareSettings settings;
@@ -164,7 +167,8 @@ final class ShareConsumer {
                 .toList();
         if (places.isEmpty()) {
             return clock.remainingMs() <= 0 || closed
-                    ? Future.succeededFuture(new AcquiredRecordArray(settings.format(), converter))
+                    ? Future.succeededFuture(
+                            new AcquiredRecordArray(settings.format(), converter, 0, memory.newReservation()))
                     : clock.pause()
                             .compose(later -> membership.heartbeat())
                             .compose(told -> pollOn(reader, maxBytes, clock));
@@ -174,55 +178,49 @@ final class ShareConsumer {
                 ? Math.min(TURN_OF_SEVERAL_MS, clock.fetchWaitMs())
                 : clock.fetchWaitMs();
         ShareFetchParams wishes = RoutedShares.fetchParams((int) waitMs, maxBytes, settings.maxRecords());
-        return fetch(places, Map.of(), wishes).compose(this::withSchemas).compose(visited -> {
-            AcquiredRecordArray found = unpack(visited.partitions());
-            boolean over = found.count() > 0 || clock.remainingMs() <= 0 || closed;
-            Future<?> said = found.autoAcknowledgements().isEmpty()
-                    ? Future.succeededFuture()
-                    : fetch(List.of(), found.autoAcknowledgements(), ShareFetchParams.NOTHING);
-            return said.compose(done -> {
-                if (found.count() == 0 && found.unreadable().isPresent()) {
-                    return Future.failedFuture(found.unreadable().get());
-                }
-                if (over && found.count() == 0) {
-                    Problems.throwIfPresent(visited.acknowledged().values().stream()
-                            .flatMap(Optional::stream)
-                            .filter(error -> error.reason() == OperationError.Reason.THROTTLED)
-                            .findFirst());
-                }
-                if (over) {
-                    deferredError = found.unreadable();
-                    return Future.succeededFuture(found);
-                }
-                boolean waited =
-                        beganMs - clock.remainingMs() >= waitMs / 2; // Otherwise a partition is temporarily unreadable.
-                return (waited ? Future.<Void>succeededFuture() : clock.pause())
-                        .compose(later -> pollOn(reader, maxBytes, clock));
+        Future<Visited> fetched = fetch(places, Map.of(), wishes);
+        return fetched.compose(visited -> unpack(visited.partitions(), maxBytes))
+                .compose(found -> {
+                    Visited visited = fetched.result();
+                    boolean over = found.count() > 0 || clock.remainingMs() <= 0 || closed;
+                    Future<?> said = found.autoAcknowledgements().isEmpty()
+                            ? Future.succeededFuture()
+                            : fetch(List.of(), found.autoAcknowledgements(), ShareFetchParams.NOTHING);
+                    return said.compose(done -> {
+                        if (found.count() == 0 && found.unreadable().isPresent()) {
+                            return Future.failedFuture(found.unreadable().get());
+                        }
+                        if (over && found.count() == 0) {
+                            Problems.throwIfPresent(visited.acknowledged().values().stream()
+                                    .flatMap(Optional::stream)
+                                    .filter(error -> error.reason() == OperationError.Reason.THROTTLED)
+                                    .findFirst());
+                        }
+                        if (over) {
+                            deferredError = found.unreadable();
+                            return Future.succeededFuture(found);
+                        }
+                        boolean waited = beganMs - clock.remainingMs()
+                                >= waitMs / 2; // Otherwise a partition is temporarily unreadable.
+                        return (waited ? Future.<Void>succeededFuture() : clock.pause())
+                                .compose(later -> pollOn(reader, maxBytes, clock));
+                    });
+                });
+    }
+
+    /** The fetch was limited by the size of its batches, which can decompress to any size. */
+    private Future<AcquiredRecordArray> unpack(List<AcquiredPartition> partitions, int maxBytes) {
+        return memory.withReservation(reservation -> {
+            AcquiredRecordArray found = new AcquiredRecordArray(
+                    settings.format(), converter, Math.max(maxBytes, MIN_RESPONSE_LIMIT_BYTES), reservation);
+            Future<Void> schemas = settings.format().hasSchema()
+                    ? converter.fetch(found.missingSchemas(partitions))
+                    : Future.succeededFuture();
+            return schemas.map(loaded -> {
+                partitions.forEach(partition -> found.add(membership.topic(partition.partitionId()), partition));
+                return found;
             });
         });
-    }
-
-    private Future<Visited> withSchemas(Visited visited) {
-        return settings.format().hasSchema()
-                ? converter
-                        .fetch(AcquiredRecordArray.missingSchemas(converter, visited.partitions()))
-                        .map(visited)
-                : Future.succeededFuture(visited);
-    }
-
-    private AcquiredRecordArray unpack(List<AcquiredPartition> partitions) {
-        long bytes = 2
-                * partitions.stream()
-                        .mapToLong(partition -> partition.batches().remaining())
-                        .sum();
-        memory.forceReserve(bytes); // The records are already acquired, whether or not memory is available.
-        try {
-            AcquiredRecordArray found = new AcquiredRecordArray(settings.format(), converter);
-            partitions.forEach(partition -> found.add(membership.topic(partition.partitionId()), partition));
-            return found;
-        } finally {
-            memory.release(bytes);
-        }
     }
 
     private Future<Visited> fetch(

@@ -1,0 +1,118 @@
+package io.millrace.interop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.millrace.testkit.Await;
+import io.millrace.testkit.Clients;
+import io.millrace.testkit.FatJarNode;
+import io.millrace.testkit.HttpProbe;
+import io.millrace.testkit.HttpProbe.Answer;
+import io.millrace.testkit.RequiresFeature;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Small input that expands beyond a heap of 256 MB gets an error, and the broker keeps running. */
+@Tag("slow")
+class HttpOversizeIT {
+    private static final String TEXT = "application/vnd.kafka.text.v2+json";
+
+    private static FatJarNode node;
+    private static HttpProbe http;
+
+    @BeforeAll
+    static void start(@TempDir Path home) throws Exception {
+        node = new FatJarNode(
+                home, Map.of("offsets.topic.num.partitions", "1", "share.coordinator.state.topic.num.partitions", "1"));
+        node.start();
+        http = new HttpProbe(node.http());
+        produceCompressed("escaped", List.of("\1".repeat(20_000_000)));
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    private static void produceCompressed(String topic, List<String> values) throws Exception {
+        http.createTopic(topic, 1);
+        try (KafkaProducer<String, String> producer = Clients.producer(
+                node.bootstrap(), Map.of("compression.type", "zstd", "max.request.size", "30000000"))) {
+            for (var sent : values.stream()
+                    .map(value -> producer.send(new ProducerRecord<>(topic, value)))
+                    .toList()) {
+                sent.get();
+            }
+        }
+    }
+
+    private static String repeated(String element, int count) {
+        return "[" + String.join(",", Collections.nCopies(count, element)) + "]";
+    }
+
+    @Test
+    void rejectsBodiesWithTooManyElements() {
+        String objects = repeated("{}", 2_000_000);
+
+        List<Answer> answers = List.of(
+                http.post("/admin/topics", "{\"configs\":" + objects + "}"),
+                http.postKafka("/topics/escaped", "json", "{\"records\":[{\"value\":1,\"key\":" + objects + "}]}"),
+                http.postKafka(
+                        "/topics/escaped",
+                        "json",
+                        "{\"records\":[{\"value\":1,\"headers\":" + repeated("{\"key\":\"a\"}", 600_000) + "}]}"));
+
+        assertThat(answers).extracting(Answer::status).containsOnly(413);
+    }
+
+    @Test
+    void readNamesARecordWhoseJsonDoesNotFit() {
+        Answer answer = http.send("GET", "/topics/escaped/partitions/0/records?offset=0", "", "", "Accept", TEXT);
+
+        assertThat(answer.status()).isEqualTo(422);
+        assertThat(answer.body()).contains("offset 0", "MILLRACE_HEAP");
+    }
+
+    @Test
+    @RequiresFeature("search")
+    void searchPreviewsARecordWhoseJsonDoesNotFit() {
+        Answer answer = http.get("/topics/escaped/search?limit=1&max_bytes=100");
+
+        assertThat(answer.body()).contains("event: match");
+    }
+
+    @Test
+    @RequiresFeature("queues")
+    void sharePollDeliversCompressedRecordsInParts() throws Exception {
+        int count = 200;
+        produceCompressed("jobs", Collections.nCopies(count, "a".repeat(400_000)));
+        http.send(
+                "PATCH",
+                "/admin/groups/workers/configs",
+                "application/json",
+                "{\"configs\":{\"share.auto.offset.reset\":\"earliest\"}}");
+        http.post("/consumers/workers", "{\"type\":\"share\",\"name\":\"one\",\"format\":\"text\"}");
+        http.post("/consumers/workers/instances/one/subscription", "{\"topics\":[\"jobs\"]}");
+
+        Answer first = Await.until(
+                "the poll returns records",
+                Await.PATIENCE,
+                () -> http.send("GET", "/consumers/workers/instances/one/records", "", "", "Accept", TEXT),
+                answer -> answer.status() == 200 && !answer.array().isEmpty());
+        Answer second =
+                http.send("GET", "/consumers/workers/instances/one/records?timeout=30000", "", "", "Accept", TEXT);
+
+        assertThat(first.body().length()).isLessThan(5 << 20);
+        assertThat(second.array().getJsonObject(0).getInteger("offset"))
+                .isEqualTo(first.array().size());
+        assertThat(second.array().getJsonObject(0).getInteger("delivery_count")).isEqualTo(1);
+    }
+}
