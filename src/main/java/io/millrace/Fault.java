@@ -6,7 +6,7 @@ import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A fault for {@link Millrace#inject}. It applies to the Kafka requests that match all its selectors, until it reaches
+ * A fault for {@link Millrace#inject}. It applies to the requests that match all its selectors, until it reaches
  * a limit or is removed. Immutable.
  *
  * <pre>{@code
@@ -21,7 +21,7 @@ public final class Fault {
         this.fields = fields;
     }
 
-    /** Rejects requests of an API, such as {@code Produce}, with an error, such as {@code NOT_ENOUGH_REPLICAS}. */
+    /** Rejects requests of an API with an error: {@code Produce} with {@code NOT_ENOUGH_REPLICAS}, or {@code HttpProduce} with {@code 503}. */
     public static Fault error(String api, String error) {
         return of("error").api(api).with("error", error);
     }
@@ -56,7 +56,10 @@ public final class Fault {
         return of("expire_locks").group(group);
     }
 
-    /** Selects a Kafka API by its name in the protocol guide, such as {@code OffsetCommit}. */
+    /**
+     * Selects a Kafka API by its name in the protocol guide, such as {@code OffsetCommit}, or requests under {@code /api/v1}:
+     * {@code HttpProduce}, {@code HttpReceive}, {@code HttpAcknowledge}, {@code HttpStream}, {@code HttpCommit}, or {@code Http} for all.
+     */
     public Fault api(String name) {
         return with("api", name);
     }

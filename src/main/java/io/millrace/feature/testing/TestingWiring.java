@@ -18,6 +18,7 @@ import io.millrace.feature.testing.fault.FaultTable;
 import io.millrace.feature.testing.fault.ImmediateFaults;
 import io.millrace.feature.testing.http.AddressResource;
 import io.millrace.feature.testing.http.FaultResource;
+import io.millrace.feature.testing.http.HttpFaults;
 import io.millrace.feature.testing.http.ResetResource;
 import io.millrace.feature.testing.http.WaitResource;
 import io.millrace.feature.testing.kafka.TestingInterceptor;
@@ -91,6 +92,7 @@ final class TestingWiring implements BrokerFeature {
         ImmediateFaults immediate =
                 new ImmediateFaults(http.services(), calls, extensions.find(AcquisitionLocks.class));
         new FaultResource(new ClusterFaults(calls, faults, immediate, broker.random())).addTo(routes);
+        routes.intercept(new HttpFaults(faults, gate));
         new AddressResource(http.mutatingServices().metadata(), broker.nodeId()).addTo(routes);
     }
 

@@ -29,7 +29,10 @@ final class InjectCommand implements Callable<Integer> {
     @Parameters(paramLabel = "ACTION", description = "One of: ${COMPLETION-CANDIDATES}.")
     private FaultAction action = FaultAction.ERROR;
 
-    @Option(names = "--api", paramLabel = "name", description = "Select requests of this Kafka API, such as Produce.")
+    @Option(
+            names = "--api",
+            paramLabel = "name",
+            description = "Select requests of this API, such as Produce or HttpProduce.")
     private Optional<String> api = Optional.empty();
 
     @Option(names = "--topic", paramLabel = "name", description = "Select this topic.")
@@ -47,7 +50,7 @@ final class InjectCommand implements Callable<Integer> {
     @Option(
             names = "--error",
             paramLabel = "name",
-            description = "The Kafka error to return, such as NOT_ENOUGH_REPLICAS.")
+            description = "The error to return, such as NOT_ENOUGH_REPLICAS, or 503 for HTTP.")
     private Optional<String> error = Optional.empty();
 
     @Option(names = "--delay", paramLabel = "duration", description = "How long to delay each request.")

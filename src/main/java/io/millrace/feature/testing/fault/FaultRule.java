@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 public record FaultRule(
         FaultAction action,
 
-        @Doc("The Kafka API, such as Produce or OffsetCommit") @Nullable
+        @Doc("The Kafka API, such as Produce or OffsetCommit, or a part of the application API, such as HttpProduce")
+        @Nullable
         String api,
 
         @Nullable String topic,
@@ -21,7 +22,8 @@ public record FaultRule(
         @Nullable String clientId,
         @Nullable String transactionalId,
 
-        @Doc("The name of a Kafka error, such as NOT_ENOUGH_REPLICAS, or its code") @Nullable
+        @Doc("The name of a Kafka error, such as NOT_ENOUGH_REPLICAS, or its code. For HTTP, a status such as 503")
+        @Nullable
         String error,
 
         @Range(min = 1, max = MAX_DELAY_MS) @Nullable Long delayMs,

@@ -23,7 +23,10 @@ public record FaultResource(ClusterFaults faults) {
                 .handle(
                         FaultRule.class,
                         FaultStatus.class,
-                        (request, rule) -> faults.inject(FaultRules.normalize(rule)));
+                        (request, rule) -> faults.inject(
+                                HttpFaultRules.covers(rule)
+                                        ? HttpFaultRules.normalize(rule)
+                                        : FaultRules.normalize(rule)));
         routes.get("/testing/faults", admin, "Lists the injected faults with their hits")
                 .handle(FaultList.class, request -> faults.list(ClusterFaults.ALL));
         routes.delete("/testing/faults", admin, "Removes all faults")
