@@ -1,5 +1,6 @@
 package io.millrace.cluster.health;
 
+import io.millrace.cluster.rpc.WireFormat;
 import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
 import java.io.DataInput;
@@ -21,7 +22,7 @@ public record HealthReport(
         int nodeId, long metadataVersion, int demotedLeader, Optional<Disk> disk, Map<Integer, Long> silentMs) {
     public static final int NO_BROKER = -1;
     public static final PeerRequest<HealthReport, HealthReport> EXCHANGE =
-            new PeerRequest<>("health-report", 1, new Codec(), new Codec());
+            new PeerRequest<>("health-report", WireFormat.SHORT_STRINGS) {};
 
     public HealthReport {
         silentMs = Map.copyOf(silentMs);
@@ -43,39 +44,4 @@ public record HealthReport(
         return disk.isPresent() && disk.get().slowForMs() > 0;
     }
 
-    private static final class Codec implements PeerCodec<HealthReport> {
-        @Override
-        public void write(DataOutput out, HealthReport report) throws IOException {
-            out.writeInt(report.nodeId());
-            out.writeLong(report.metadataVersion());
-            out.writeInt(report.demotedLeader());
-            out.writeBoolean(report.disk().isPresent());
-            if (report.disk().isPresent()) {
-                Disk disk = report.disk().get();
-                out.writeUTF(disk.directory());
-                out.writeLong(disk.fsyncMs());
-                out.writeLong(disk.slowForMs());
-            }
-            out.writeInt(report.silentMs().size());
-            for (Map.Entry<Integer, Long> silent : report.silentMs().entrySet()) {
-                out.writeInt(silent.getKey());
-                out.writeLong(silent.getValue());
-            }
-        }
-
-        @Override
-        public HealthReport read(DataInput in) throws IOException {
-            int nodeId = in.readInt();
-            long metadataVersion = in.readLong();
-            int demotedLeader = in.readInt();
-            Optional<Disk> disk = in.readBoolean()
-                    ? Optional.of(new Disk(in.readUTF(), in.readLong(), in.readLong()))
-                    : Optional.empty();
-            Map<Integer, Long> silentMs = new HashMap<>();
-            for (int left = in.readInt(); left > 0; left--) {
-                silentMs.put(in.readInt(), in.readLong());
-            }
-            return new HealthReport(nodeId, metadataVersion, demotedLeader, disk, silentMs);
-        }
-    }
 }

@@ -1,5 +1,6 @@
 package io.millrace.cluster.metadata;
 
+import io.millrace.cluster.rpc.WireFormat;
 import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
@@ -29,7 +30,7 @@ public final class ClusterWideMetadata implements MetadataCommands {
     static final long APPLY_TIMEOUT_MS = 5_000;
 
     private static final PeerRequest<Long, Boolean> AWAIT_APPLIED =
-            new PeerRequest<>("metadata-acts-on", 1, new VersionCodec(), new AppliedCodec());
+            new PeerRequest<>("metadata-acts-on") {};
 
     private final int nodeId;
     private final MetadataCommands metadata;
@@ -72,29 +73,7 @@ public final class ClusterWideMetadata implements MetadataCommands {
         return Future.all(asked);
     }
 
-    private static final class VersionCodec implements PeerCodec<Long> {
-        @Override
-        public void write(DataOutput out, Long version) throws IOException {
-            out.writeLong(version);
-        }
 
-        @Override
-        public Long read(DataInput in) throws IOException {
-            return in.readLong();
-        }
-    }
-
-    private static final class AppliedCodec implements PeerCodec<Boolean> {
-        @Override
-        public void write(DataOutput out, Boolean acting) throws IOException {
-            out.writeBoolean(acting);
-        }
-
-        @Override
-        public Boolean read(DataInput in) throws IOException {
-            return in.readBoolean();
-        }
-    }
 
     @Override
     public Set<Integer> liveBrokers(ClusterState state) {

@@ -73,9 +73,16 @@ public final class EventBusPeerCalls implements PeerCalls {
 
     private <Q, R> void callRemote(
             InFlightPeerCalls.Call<R> call, int toNodeId, PeerRequest<Q, R> kind, Q question, long timeoutMs) {
+        Buffer request;
+        try {
+            request = kind.encodeRequest(question);
+        } catch (IOException | RuntimeException unwritable) {
+            call.complete(encodingError(kind, unwritable));
+            return;
+        }
         DeliveryOptions options = new DeliveryOptions().setSendTimeout(timeoutMs);
         vertx.eventBus()
-                .<Buffer>request(address(toNodeId, kind), PeerMessages.encodeRequest(kind, question), options)
+                .<Buffer>request(address(toNodeId, kind), request, options)
                 .onComplete(
                         message -> complete(call, kind, message.body()),
                         failure -> call.failWithoutResponse(reason(failure, timeoutMs)));
@@ -93,7 +100,7 @@ public final class EventBusPeerCalls implements PeerCalls {
 
     private static <R> void complete(InFlightPeerCalls.Call<R> call, PeerRequest<?, R> kind, Buffer answer) {
         try {
-            call.complete(PeerMessages.decodeResponse(kind, answer));
+            call.complete(kind.decodeResponse(answer));
         } catch (IOException unreadable) {
             log.warn("Failed to decode an inter-broker response of type {}", kind.name(), unreadable);
             call.failWithoutResponse("sent a response that cannot be decoded");
@@ -110,16 +117,25 @@ public final class EventBusPeerCalls implements PeerCalls {
 
     private <Q, R> void handleRequest(PeerRequest<Q, R> kind, Message<Buffer> message) {
         try {
-            invokeHandler(kind, PeerMessages.decodeRequest(kind, message.body()))
-                    .onSuccess(outcome -> message.reply(PeerMessages.encodeResponse(kind, outcome)));
+            invokeHandler(kind, kind.decodeRequest(message.body()))
+                    .onSuccess(outcome -> reply(kind, message, outcome));
         } catch (IOException unreadable) {
             log.warn("Failed to decode an inter-broker request of type {}", kind.name(), unreadable);
-            message.reply(PeerMessages.encodeResponse(
-                    kind,
-                    Outcome.refused(
-                            Reason.UNSUPPORTED_VERSION,
-                            "Broker " + nodeId + " cannot decode the request: " + unreadable.getMessage())));
+            reply(kind, message, Outcome.refused(Reason.UNSUPPORTED_VERSION, "Broker " + nodeId + " cannot decode the request: " + unreadable.getMessage()));
         }
+    }
+
+    private <R> void reply(PeerRequest<?, R> kind, Message<Buffer> request, Outcome<R> outcome) {
+        try {
+            request.reply(kind.encodeResponse(outcome));
+        } catch (IOException | RuntimeException unwritable) {
+            request.fail(0, encodingError(kind, unwritable).error().message());
+        }
+    }
+
+    private <R> Outcome<R> encodingError(PeerRequest<?, R> kind, Exception cause) {
+        log.error("Failed to encode an inter-broker message of type {}", kind.name(), cause);
+        return Outcome.refused(Reason.UNKNOWN_SERVER_ERROR, "Broker " + nodeId + " failed to encode a " + kind.name() + " message: " + cause.getMessage());
     }
 
     /** Never fails: an exception from the handler is logged and returned as an error. */

@@ -1,5 +1,6 @@
 package io.millrace.http.cluster;
 
+import io.millrace.cluster.rpc.WireFormat;
 import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
 import io.millrace.common.Outcome;
@@ -23,56 +24,9 @@ record AppendRpc(short acks, int timeoutMs, List<AppendCommand> commands) {
     static final PeerRequest<AppendRpc, List<Outcome<AppendReply>>> AUDIT_KIND = kind("audit-append");
 
     private static PeerRequest<AppendRpc, List<Outcome<AppendReply>>> kind(String name) {
-        return new PeerRequest<>(
-                name, 1, new RequestCodec(), PeerFields.listOf(PeerFields.outcomeOf(new ReplyCodec())));
+        return new PeerRequest<>(name) {};
     }
 
-    private static final class RequestCodec implements PeerCodec<AppendRpc> {
-        private static final PeerCodec<AppendCommand> COMMAND = new CommandCodec();
 
-        @Override
-        public void write(DataOutput out, AppendRpc call) throws IOException {
-            out.writeShort(call.acks());
-            out.writeInt(call.timeoutMs());
-            PeerFields.writeList(out, call.commands(), COMMAND);
-        }
 
-        @Override
-        public AppendRpc read(DataInput in) throws IOException {
-            return new AppendRpc(in.readShort(), in.readInt(), PeerFields.readList(in, COMMAND));
-        }
-    }
-
-    private static final class CommandCodec implements PeerCodec<AppendCommand> {
-        @Override
-        public void write(DataOutput out, AppendCommand command) throws IOException {
-            PeerFields.writeTopicId(out, command.topicId());
-            PeerFields.writeText(out, command.topic());
-            out.writeInt(command.partition());
-            PeerFields.writeBytes(out, command.records());
-        }
-
-        @Override
-        public AppendCommand read(DataInput in) throws IOException {
-            return new AppendCommand(
-                    PeerFields.readTopicId(in),
-                    PeerFields.readText(in),
-                    in.readInt(),
-                    ByteBuffer.wrap(PeerFields.readBytes(in)));
-        }
-    }
-
-    private static final class ReplyCodec implements PeerCodec<AppendReply> {
-        @Override
-        public void write(DataOutput out, AppendReply reply) throws IOException {
-            out.writeLong(reply.baseOffset());
-            out.writeLong(reply.logAppendTimeMs());
-            out.writeLong(reply.logStartOffset());
-        }
-
-        @Override
-        public AppendReply read(DataInput in) throws IOException {
-            return new AppendReply(in.readLong(), in.readLong(), in.readLong());
-        }
-    }
 }

@@ -1,5 +1,6 @@
 package io.millrace.http.cluster;
 
+import io.millrace.cluster.rpc.WireFormat;
 import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
 import io.millrace.http.ApiReply;
@@ -26,7 +27,9 @@ record ForwardRpc(
         Map<String, String> headers,
         Buffer body) {
     static final PeerRequest<ForwardRpc, ApiReply> KIND =
-            new PeerRequest<>("http-request", 1, new RequestCodec(), new ResponseCodec());
+            new PeerRequest<>("http-request", WireFormat.STANDARD
+ .convert(Buffer.class, ByteBuffer.class, body -> ByteBuffer.wrap(body.getBytes()), bytes -> Buffer.buffer(bytes.array()))
+ .omit(ApiReply.class, "headers", Map.of())) {};
 
     static ForwardRpc of(String handler, ApiRequest request) {
         return new ForwardRpc(
@@ -37,61 +40,5 @@ record ForwardRpc(
                 request.query(),
                 request.headers(),
                 request.body());
-    }
-
-    private static void writeMap(DataOutput out, Map<String, String> map) throws IOException {
-        out.writeInt(map.size());
-        for (Map.Entry<String, String> entry : map.entrySet()) {
-            PeerFields.writeText(out, entry.getKey());
-            PeerFields.writeText(out, entry.getValue());
-        }
-    }
-
-    private static Map<String, String> readMap(DataInput in) throws IOException {
-        int count = in.readInt();
-        Map<String, String> map = new HashMap<>();
-        for (int index = 0; index < count; index++) {
-            map.put(PeerFields.readText(in), PeerFields.readText(in));
-        }
-        return map;
-    }
-
-    private static final class RequestCodec implements PeerCodec<ForwardRpc> {
-        @Override
-        public void write(DataOutput out, ForwardRpc call) throws IOException {
-            PeerFields.writeText(out, call.handler());
-            PeerFields.writeText(out, call.method());
-            PeerFields.writeText(out, call.target());
-            writeMap(out, call.path());
-            writeMap(out, call.query());
-            writeMap(out, call.headers());
-            PeerFields.writeBytes(out, ByteBuffer.wrap(call.body().getBytes()));
-        }
-
-        @Override
-        public ForwardRpc read(DataInput in) throws IOException {
-            return new ForwardRpc(
-                    PeerFields.readText(in),
-                    PeerFields.readText(in),
-                    PeerFields.readText(in),
-                    readMap(in),
-                    readMap(in),
-                    readMap(in),
-                    Buffer.buffer(PeerFields.readBytes(in)));
-        }
-    }
-
-    private static final class ResponseCodec implements PeerCodec<ApiReply> {
-        @Override
-        public void write(DataOutput out, ApiReply reply) throws IOException {
-            out.writeInt(reply.status());
-            PeerFields.writeText(out, reply.mediaType());
-            PeerFields.writeBytes(out, ByteBuffer.wrap(reply.body().getBytes()));
-        }
-
-        @Override
-        public ApiReply read(DataInput in) throws IOException {
-            return new ApiReply(in.readInt(), PeerFields.readText(in), Buffer.buffer(PeerFields.readBytes(in)));
-        }
     }
 }

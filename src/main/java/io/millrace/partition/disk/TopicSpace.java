@@ -1,5 +1,6 @@
 package io.millrace.partition.disk;
 
+import io.millrace.cluster.rpc.WireFormat;
 import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
@@ -35,11 +36,6 @@ import org.slf4j.LoggerFactory;
 /**
  * Reports what the disks of a topic's brokers mean for its deletion and its size limit. A broker that does not respond counts as having
  * enough space. Immutable.
- *
- * <pre>
- *  request:  topic ID 2 x int64
- *  response: node ID int32, available bytes int64, would purge boolean
- * </pre>
  */
 public record TopicSpace(
         int nodeId,
@@ -52,7 +48,7 @@ public record TopicSpace(
         PeerCalls peers) {
     private static final Logger log = LoggerFactory.getLogger(TopicSpace.class);
     private static final PeerRequest<TopicId, Report> KIND =
-            new PeerRequest<>("topic-space", 1, new RequestCodec(), new ResponseCodec());
+            new PeerRequest<>("topic-space") {};
     private static final long TIMEOUT_MS = 2_000;
     private static final long INTERVAL_MS = 1_000;
 
@@ -150,30 +146,5 @@ public record TopicSpace(
                         .toList());
     }
 
-    private static final class RequestCodec implements PeerCodec<TopicId> {
-        @Override
-        public void write(DataOutput out, TopicId id) throws IOException {
-            out.writeLong(id.mostSignificantBits());
-            out.writeLong(id.leastSignificantBits());
-        }
 
-        @Override
-        public TopicId read(DataInput in) throws IOException {
-            return new TopicId(in.readLong(), in.readLong());
-        }
-    }
-
-    private static final class ResponseCodec implements PeerCodec<Report> {
-        @Override
-        public void write(DataOutput out, Report report) throws IOException {
-            out.writeInt(report.nodeId());
-            out.writeLong(report.availableBytes());
-            out.writeBoolean(report.wouldPurge());
-        }
-
-        @Override
-        public Report read(DataInput in) throws IOException {
-            return new Report(in.readInt(), in.readLong(), in.readBoolean());
-        }
-    }
 }

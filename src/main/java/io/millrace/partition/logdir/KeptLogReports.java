@@ -1,5 +1,6 @@
 package io.millrace.partition.logdir;
 
+import io.millrace.cluster.rpc.WireFormat;
 import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
@@ -24,16 +25,10 @@ import java.util.stream.Stream;
 
 /**
  * Asks brokers for their logs of deleted topics. Thread-safe because its one mutable field is volatile.
- *
- * <pre>
- *  request:  query UTF, topic ID 2 x int64
- *  response: count int32, then topic ID 2 x int64, partition int32, start, end and high watermark int64, last epoch int32, size int64,
- *            open transaction int64, intact boolean
- * </pre>
  */
 public final class KeptLogReports {
     private static final PeerRequest<Request, List<KeptLog>> KIND =
-            new PeerRequest<>("kept-logs", 1, new RequestCodec(), new ResponseCodec());
+            new PeerRequest<>("kept-logs", WireFormat.SHORT_STRINGS) {};
     private static final long TIMEOUT_MS = 10_000;
 
     /** How long after a check the restore that it was for may be committed. */
@@ -132,61 +127,6 @@ public final class KeptLogReports {
         };
     }
 
-    private static void writeTopicId(DataOutput out, TopicId id) throws IOException {
-        out.writeLong(id.mostSignificantBits());
-        out.writeLong(id.leastSignificantBits());
-    }
 
-    private static final class RequestCodec implements PeerCodec<Request> {
-        @Override
-        public void write(DataOutput out, Request request) throws IOException {
-            out.writeUTF(request.query().name());
-            writeTopicId(out, request.topicId());
-        }
 
-        @Override
-        public Request read(DataInput in) throws IOException {
-            String name = in.readUTF();
-            Query query = Stream.of(Query.values())
-                    .filter(known -> known.name().equals(name))
-                    .findFirst()
-                    .orElseThrow(() -> new IOException("unknown query " + name + " for kept logs"));
-            return new Request(query, new TopicId(in.readLong(), in.readLong()));
-        }
-    }
-
-    private static final class ResponseCodec implements PeerCodec<List<KeptLog>> {
-        @Override
-        public void write(DataOutput out, List<KeptLog> kept) throws IOException {
-            out.writeInt(kept.size());
-            for (KeptLog log : kept) {
-                writeTopicId(out, log.partition().topicId());
-                out.writeInt(log.partition().partition());
-                out.writeLong(log.startOffset());
-                out.writeLong(log.endOffset());
-                out.writeLong(log.highWatermark());
-                out.writeInt(log.lastEpoch());
-                out.writeLong(log.sizeBytes());
-                out.writeLong(log.openTransactionOffset());
-                out.writeBoolean(log.intact());
-            }
-        }
-
-        @Override
-        public List<KeptLog> read(DataInput in) throws IOException {
-            List<KeptLog> kept = new ArrayList<>();
-            for (int left = in.readInt(); left > 0; left--) {
-                kept.add(new KeptLog(
-                        new PartitionId(new TopicId(in.readLong(), in.readLong()), in.readInt()),
-                        in.readLong(),
-                        in.readLong(),
-                        in.readLong(),
-                        in.readInt(),
-                        in.readLong(),
-                        in.readLong(),
-                        in.readBoolean()));
-            }
-            return kept;
-        }
-    }
 }

@@ -1,5 +1,7 @@
 package io.millrace.cluster.rpc;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import io.vertx.core.buffer.Buffer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.OperationError.Reason;
@@ -24,31 +26,11 @@ class EventBusPeerCallsTest {
     private static final int ANSWERING = 2;
     private static final int LONG_MS = 60_000;
     private static final int SHORT_MS = 50;
-    private static final PeerRequest<String, String> ECHO = new PeerRequest<>("echo", 1, new Text(), new Text());
-    private static final PeerRequest<String, String> NEWER_ECHO = new PeerRequest<>("echo", 2, new Text(), new Text());
+    private static final PeerRequest<String, String> ECHO = new PeerRequest<>("echo", WireFormat.SHORT_STRINGS) {};
 
     private final Vertx vertx = Vertx.vertx();
     private final EventBusPeerCalls asking = new EventBusPeerCalls(vertx, ASKING);
     private final EventBusPeerCalls answering = new EventBusPeerCalls(vertx, ANSWERING);
-
-    /** Words that can be read, but for one. */
-    private static final class Text implements PeerCodec<String> {
-        private static final String POISON = "poison";
-
-        @Override
-        public void write(DataOutput out, String message) throws IOException {
-            out.writeUTF(message);
-        }
-
-        @Override
-        public String read(DataInput in) throws IOException {
-            String message = in.readUTF();
-            if (message.equals(POISON)) {
-                throw new IOException("this word is not readable");
-            }
-            return message;
-        }
-    }
 
     @AfterEach
     void close() {
@@ -161,19 +143,39 @@ class EventBusPeerCallsTest {
     }
 
     @Test
-    void refusesWhatItCannotRead() {
-        await(answering.serve(ECHO, question -> Future.succeededFuture(Outcome.done(Text.POISON))));
+    void rejectsAMessageThatItCannotRead() {
+        PeerRequest<Byte, String> otherRequest = new PeerRequest<>("echo") {};
+        PeerRequest<String, Long> otherResponse = new PeerRequest<>("echo", WireFormat.SHORT_STRINGS) {};
+        await(answering.serve(ECHO, request -> Future.succeededFuture(Outcome.done(request))));
 
-        assertThat(reason(ask(ANSWERING, Text.POISON, LONG_MS))).isEqualTo(Reason.UNSUPPORTED_VERSION);
-        assertThat(reason(ask(ANSWERING, "hello", LONG_MS))).isEqualTo(Reason.NODE_NOT_AVAILABLE);
+        assertThat(reason(await(asking.call(ANSWERING, otherRequest, (byte) 1, LONG_MS)))).isEqualTo(Reason.UNSUPPORTED_VERSION);
+        assertThat(await(asking.call(ANSWERING, otherResponse, "a", LONG_MS)).error().reason()).isEqualTo(Reason.NODE_NOT_AVAILABLE);
     }
 
     @Test
-    void doesNotGuessAtMessagesOfAnotherVersion() {
-        await(answering.serve(ECHO, question -> Future.succeededFuture(Outcome.done(question))));
+    void doesNotGuessAtMessagesOfAnotherVersion() throws IOException {
+        Buffer newer = ECHO.encodeRequest("hello").setByte(0, (byte) 2);
 
-        assertThat(reason(await(asking.call(ANSWERING, NEWER_ECHO, "hello", LONG_MS))))
-                .isEqualTo(Reason.NODE_NOT_AVAILABLE);
+        assertThatThrownBy(() -> ECHO.decodeRequest(newer)).hasMessageContaining("version 2");
+    }
+
+    @Test
+    void reportsAMessageThatCannotBeEncoded() {
+        String tooLong = "x".repeat(70_000);
+        await(answering.serve(ECHO, request -> Future.succeededFuture(Outcome.done(tooLong))));
+
+        assertThat(ask(ANSWERING, tooLong, LONG_MS).error().message()).contains("Broker " + ASKING + " failed to encode");
+        assertThat(ask(ANSWERING, "a", LONG_MS).error().message()).contains("Broker " + ANSWERING + " failed to encode");
+    }
+
+    @Test
+    void rejectsACountThatExceedsTheMessage() {
+        PeerRequest<List<Long>, Boolean> numbers = new PeerRequest<>("numbers") {};
+
+        for (int count : List.of(-1, Integer.MAX_VALUE)) {
+            Buffer bytes = Buffer.buffer().appendByte((byte) 1).appendInt(count);
+            assertThatThrownBy(() -> numbers.decodeRequest(bytes)).hasMessageContaining("invalid count");
+        }
     }
 
     @Test

@@ -44,9 +44,6 @@ class OffsetLookupRpcTest {
     }
 
     private static OffsetLookupRpc send(OffsetQuery query) throws IOException {
-        PeerCodec<OffsetLookupRpc> codec = OffsetLookupRpc.KIND.requestCodec();
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        codec.write(new DataOutputStream(bytes), new OffsetLookupRpc(PARTITION, query));
-        return codec.read(new DataInputStream(new ByteArrayInputStream(bytes.toByteArray())));
+return OffsetLookupRpc.KIND.decodeRequest(OffsetLookupRpc.KIND.encodeRequest(new OffsetLookupRpc(PARTITION, query)));
     }
 }

@@ -1,5 +1,6 @@
 package io.millrace.feature.queues.partition;
 
+import io.millrace.cluster.rpc.WireFormat;
 import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
@@ -21,7 +22,7 @@ import java.util.Optional;
 /** Asks partition leaders which record blocks a group that is ordered by key. Immutable. */
 public record BlockingRecords(PeerCalls peers, ClusterView cluster) {
     private static final PeerRequest<ShareKey, Optional<BlockingRecord>> KIND =
-            new PeerRequest<>("share-blocking-record", 1, new RequestCodec(), new ResponseCodec());
+            new PeerRequest<>("share-blocking-record") {};
 
     /** Shorter than the group monitor waits for the lag. */
     private static final long TIMEOUT_MS = 1_000;
@@ -63,36 +64,5 @@ public record BlockingRecords(PeerCalls peers, ClusterView cluster) {
                 });
     }
 
-    private static final class RequestCodec implements PeerCodec<ShareKey> {
-        @Override
-        public void write(DataOutput out, ShareKey key) throws IOException {
-            PeerFields.writeText(out, key.groupId());
-            PeerFields.writeTopicId(out, key.topicId());
-            out.writeInt(key.partition());
-        }
 
-        @Override
-        public ShareKey read(DataInput in) throws IOException {
-            return new ShareKey(PeerFields.readText(in), PeerFields.readTopicId(in), in.readInt());
-        }
-    }
-
-    private static final class ResponseCodec implements PeerCodec<Optional<BlockingRecord>> {
-        @Override
-        public void write(DataOutput out, Optional<BlockingRecord> record) throws IOException {
-            out.writeBoolean(record.isPresent());
-            if (record.isPresent()) {
-                out.writeLong(record.get().offset());
-                out.writeInt(record.get().waiting());
-                out.writeLong(record.get().heldBack());
-            }
-        }
-
-        @Override
-        public Optional<BlockingRecord> read(DataInput in) throws IOException {
-            return in.readBoolean()
-                    ? Optional.of(new BlockingRecord(in.readLong(), in.readInt(), in.readLong()))
-                    : Optional.empty();
-        }
-    }
 }

@@ -1,5 +1,6 @@
 package io.millrace.feature.queues.partition;
 
+import io.millrace.cluster.rpc.WireFormat;
 import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
@@ -20,7 +21,7 @@ import java.util.Optional;
 /** Queries partition leaders for the counts of a share group's records, and for the bounds that it has reached. Immutable. */
 public record LeaderCounts(PeerCalls peers, ClusterView cluster) {
     private static final PeerRequest<Request, Optional<Report>> KIND =
-            new PeerRequest<>("share-counts", 1, new RequestCodec(), new ResponseCodec());
+            new PeerRequest<>("share-counts") {};
 
     /** Longer than a leader waits for a share partition to load. */
     private static final long LOAD_TIMEOUT_MS = 10_000;
@@ -70,57 +71,5 @@ public record LeaderCounts(PeerCalls peers, ClusterView cluster) {
                         Reason.NOT_LEADER, "Partition " + request.key().partition() + " has no leader.")));
     }
 
-    private static final class RequestCodec implements PeerCodec<Request> {
-        @Override
-        public void write(DataOutput out, Request request) throws IOException {
-            PeerFields.writeText(out, request.key().groupId());
-            PeerFields.writeTopicId(out, request.key().topicId());
-            out.writeInt(request.key().partition());
-            out.writeBoolean(request.loads());
-        }
 
-        @Override
-        public Request read(DataInput in) throws IOException {
-            return new Request(
-                    new ShareKey(PeerFields.readText(in), PeerFields.readTopicId(in), in.readInt()), in.readBoolean());
-        }
-    }
-
-    private static final class ResponseCodec implements PeerCodec<Optional<Report>> {
-        @Override
-        public void write(DataOutput out, Optional<Report> report) throws IOException {
-            out.writeBoolean(report.isPresent());
-            if (report.isPresent()) {
-                ShareCounts counts = report.get().counts();
-                out.writeLong(counts.startOffset());
-                out.writeLong(counts.firstWaitingOffset());
-                out.writeLong(counts.endOffset());
-                out.writeLong(counts.waiting());
-                out.writeLong(counts.locked());
-                out.writeLong(counts.delayed());
-                out.writeLong(counts.done());
-                out.writeLong(counts.failed());
-                out.writeLong(report.get().archiving());
-                PeerFields.writeText(out, report.get().bound().orElse(""));
-            }
-        }
-
-        @Override
-        public Optional<Report> read(DataInput in) throws IOException {
-            if (!in.readBoolean()) {
-                return Optional.empty();
-            }
-            ShareCounts counts = new ShareCounts(
-                    in.readLong(),
-                    in.readLong(),
-                    in.readLong(),
-                    in.readLong(),
-                    in.readLong(),
-                    in.readLong(),
-                    in.readLong(),
-                    in.readLong());
-            return Optional.of(new Report(
-                    counts, in.readLong(), Optional.of(PeerFields.readText(in)).filter(bound -> !bound.isEmpty())));
-        }
-    }
 }

@@ -1,5 +1,7 @@
 package io.millrace.feature.queues.state;
 
+import java.util.stream.IntStream;
+import io.millrace.cluster.rpc.WireFormat;
 import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
 import io.millrace.common.TopicId;
@@ -17,172 +19,67 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The wire format of inter-broker share state requests. Stateless.
- *
- * <pre>
- *   request:  type 1, group, topic id 16, partition 4, then by type
- *             0 initialize  state epoch 4, start offset 8
- *             1 read        leader epoch 4
- *             2 write       state epoch 4, leader epoch 4, start offset 8, completed count 8, ranges, extension
- *             3 delete
- *             4 read delays  offset 8
- *   response: state epoch 4, leader epoch 4, start offset 8, completed count 8, ranges, extension,
- *             unlisted offset 8, delayed count 8
- *   extension: has totals 1, done 8, failed 8, a due time 8 for each range
- *   ranges:   count 4, for each: first offset 8, last offset 8, state 1, delivery count 2
- * </pre>
- *
- * <p>Version 0.4 ends its messages before the extension, and ignores what follows.
- */
+/** The inter-broker share state request. Version 0.4 has no due times and totals, so they follow its fields as an extension. Stateless. */
 final class ShareStateMessages {
     static final PeerRequest<ShareCommand, ShareState> COMMAND =
-            new PeerRequest<>("share-state", 1, new CommandCodec(), new StateCodec());
+            new PeerRequest<>("share-state", WireFormat.SHORT_STRINGS.variants(ShareCommand.class, ShareCommand.Initialize.class, ShareCommand.Read.class, ShareCommand.Write.class, ShareCommand.Delete.class, ShareCommand.ReadDelays.class)
+ .convert(ShareCommand.Write.class, Write.class, Write::of, Write::restore).convert(ShareState.class, State.class, State::of, State::restore)) {};
 
-    private static final int INITIALIZE = 0;
-    private static final int READ = 1;
-    private static final int WRITE = 2;
-    private static final int DELETE = 3;
-    private static final int READ_DELAYS = 4;
 
     private ShareStateMessages() {}
 
-    private static void writeRuns(DataOutput out, List<StoredRun> runs) throws IOException {
-        out.writeInt(runs.size());
-        for (StoredRun run : runs) {
-            out.writeLong(run.first());
-            out.writeLong(run.last());
-            out.writeByte(run.state().code());
-            out.writeShort(run.deliveries());
+
+
+
+
+
+
+    private record Run(long first, long last, byte state, short deliveries) {
+        static List<Run> of(List<StoredRun> runs) {
+            return runs.stream().map(run -> new Run(run.first(), run.last(), (byte) run.state().code(), (short) run.deliveries())).toList();
+        }
+
+        /** @param dueMs one for each run, or none */
+        static List<StoredRun> restore(List<Run> runs, List<Long> dueMs) {
+            return IntStream.range(0, runs.size())
+                    .mapToObj(index -> runs.get(index).restore(dueMs.isEmpty() ? 0 : dueMs.get(index)))
+                    .toList();
+        }
+
+        StoredRun restore(long dueMs) {
+            return new StoredRun(first, last, RecordState.of(state), deliveries, dueMs);
         }
     }
 
-    /** The list is not presized, so that a corrupt count cannot exhaust memory. */
-    private static List<StoredRun> readRuns(DataInput in) throws IOException {
-        int count = in.readInt();
-        List<StoredRun> runs = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            runs.add(new StoredRun(in.readLong(), in.readLong(), RecordState.of(in.readByte()), in.readShort()));
-        }
-        return runs;
+    private static List<Long> dueTimes(List<StoredRun> runs) {
+        return runs.stream().map(StoredRun::dueMs).toList();
     }
 
-    private static void writeExtension(DataOutput out, List<StoredRun> runs, Optional<ShareTotals> totals)
-            throws IOException {
-        out.writeBoolean(totals.isPresent());
-        out.writeLong(totals.orElse(ShareTotals.ZERO).done());
-        out.writeLong(totals.orElse(ShareTotals.ZERO).failed());
-        for (StoredRun run : runs) {
-            out.writeLong(run.dueMs());
-        }
-    }
+    private record Write(ShareKey key, int stateEpoch, int leaderEpoch, long startOffset, long completedCount, List<Run> changes, Optional<Extension> extension) {
+        record Extension(Optional<ShareTotals> totals, List<Long> dueMs) {}
 
-    /** Adds the due times to the runs, and returns the totals. Only a response without an extension has none. */
-    private static Optional<ShareTotals> readExtension(DataInput in, List<StoredRun> runs) throws IOException {
-        boolean hasTotals;
-        try {
-            hasTotals = in.readBoolean();
-        } catch (EOFException fromEarlierVersion) {
-            return Optional.empty();
-        }
-        ShareTotals totals = new ShareTotals(in.readLong(), in.readLong());
-        for (int i = 0; i < runs.size(); i++) {
-            StoredRun run = runs.get(i);
-            runs.set(i, new StoredRun(run.first(), run.last(), run.state(), run.deliveries(), in.readLong()));
-        }
-        return hasTotals ? Optional.of(totals) : Optional.empty();
-    }
-
-    private static final class CommandCodec implements PeerCodec<ShareCommand> {
-        @Override
-        public void write(DataOutput out, ShareCommand command) throws IOException {
-            if (command instanceof ShareCommand.Initialize initialize) {
-                writeKey(out, INITIALIZE, command.key());
-                out.writeInt(initialize.stateEpoch());
-                out.writeLong(initialize.startOffset());
-            } else if (command instanceof ShareCommand.Read read) {
-                writeKey(out, READ, command.key());
-                out.writeInt(read.leaderEpoch());
-            } else if (command instanceof ShareCommand.Write write) {
-                writeKey(out, WRITE, command.key());
-                out.writeInt(write.stateEpoch());
-                out.writeInt(write.leaderEpoch());
-                out.writeLong(write.startOffset());
-                out.writeLong(write.completedCount());
-                writeRuns(out, write.changes());
-                writeExtension(out, write.changes(), write.totals());
-            } else if (command instanceof ShareCommand.ReadDelays read) {
-                writeKey(out, READ_DELAYS, command.key());
-                out.writeLong(read.fromOffset());
-            } else {
-                writeKey(out, DELETE, command.key());
-            }
+        static Write of(ShareCommand.Write write) {
+            return new Write(write.key(), write.stateEpoch(), write.leaderEpoch(), write.startOffset(), write.completedCount(), Run.of(write.changes()),
+                    Optional.of(new Extension(write.totals(), dueTimes(write.changes()))));
         }
 
-        private static void writeKey(DataOutput out, int kind, ShareKey key) throws IOException {
-            out.writeByte(kind);
-            out.writeUTF(key.groupId());
-            out.writeLong(key.topicId().mostSignificantBits());
-            out.writeLong(key.topicId().leastSignificantBits());
-            out.writeInt(key.partition());
-        }
-
-        @Override
-        public ShareCommand read(DataInput in) throws IOException {
-            int kind = in.readByte();
-            ShareKey key = new ShareKey(in.readUTF(), new TopicId(in.readLong(), in.readLong()), in.readInt());
-            return switch (kind) {
-                case INITIALIZE -> new ShareCommand.Initialize(key, in.readInt(), in.readLong());
-                case READ -> new ShareCommand.Read(key, in.readInt());
-                case WRITE -> {
-                    int stateEpoch = in.readInt();
-                    int leaderEpoch = in.readInt();
-                    long startOffset = in.readLong();
-                    long completedCount = in.readLong();
-                    List<StoredRun> changes = readRuns(in);
-                    Optional<ShareTotals> totals = readExtension(in, changes);
-                    yield new ShareCommand.Write(
-                            key, stateEpoch, leaderEpoch, startOffset, completedCount, changes, totals);
-                }
-                case READ_DELAYS -> new ShareCommand.ReadDelays(key, in.readLong());
-                case DELETE -> new ShareCommand.Delete(key);
-                default -> throw new IOException("unknown share state request type " + kind);
-            };
+        ShareCommand.Write restore() {
+            List<StoredRun> runs = Run.restore(changes, extension.map(Extension::dueMs).orElse(List.of()));
+            return new ShareCommand.Write(key, stateEpoch, leaderEpoch, startOffset, completedCount, runs, extension.flatMap(Extension::totals));
         }
     }
 
-    private static final class StateCodec implements PeerCodec<ShareState> {
-        @Override
-        public void write(DataOutput out, ShareState state) throws IOException {
-            out.writeInt(state.stateEpoch());
-            out.writeInt(state.leaderEpoch());
-            out.writeLong(state.startOffset());
-            out.writeLong(state.settledCount());
-            writeRuns(out, state.runs());
-            writeExtension(out, state.runs(), Optional.of(state.totals()));
-            out.writeLong(state.unlistedOffset());
-            out.writeLong(state.delayedCount());
+    private record State(int stateEpoch, int leaderEpoch, long startOffset, long settledCount, List<Run> runs, Optional<Extension> extension) {
+        record Extension(ShareTotals totals, List<Long> dueMs, long unlistedOffset, long delayedCount) {}
+
+        static State of(ShareState state) {
+            Extension extension = new Extension(state.totals(), dueTimes(state.runs()), state.unlistedOffset(), state.delayedCount());
+            return new State(state.stateEpoch(), state.leaderEpoch(), state.startOffset(), state.settledCount(), Run.of(state.runs()), Optional.of(extension));
         }
 
-        @Override
-        public ShareState read(DataInput in) throws IOException {
-            int stateEpoch = in.readInt();
-            int leaderEpoch = in.readInt();
-            long startOffset = in.readLong();
-            long settledCount = in.readLong();
-            List<StoredRun> runs = readRuns(in);
-            Optional<ShareTotals> totals = readExtension(in, runs);
-            return totals.isEmpty()
-                    ? new ShareState(stateEpoch, leaderEpoch, startOffset, settledCount, runs)
-                    : new ShareState(
-                            stateEpoch,
-                            leaderEpoch,
-                            startOffset,
-                            settledCount,
-                            runs,
-                            totals.get(),
-                            in.readLong(),
-                            in.readLong());
+        ShareState restore() {
+            Extension more = extension.orElse(new Extension(ShareTotals.ZERO, List.of(), ShareState.ALL_LISTED, 0));
+            return new ShareState(stateEpoch, leaderEpoch, startOffset, settledCount, Run.restore(runs, more.dueMs()), more.totals(), more.unlistedOffset(), more.delayedCount());
         }
     }
 }

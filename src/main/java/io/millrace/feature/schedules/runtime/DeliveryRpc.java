@@ -33,67 +33,12 @@ final class DeliveryRpc {
 
     private static final short ACKS_ALL = -1;
 
-    private static final PeerCodec<ProducerIdentity> IDENTITY = codec(
-            (out, producer) -> {
-                out.writeLong(producer.producerId());
-                out.writeShort(producer.epoch());
-            },
-            in -> new ProducerIdentity(in.readLong(), in.readShort()));
-
-    static final PeerRequest<String, ProducerIdentity> INIT =
-            new PeerRequest<>("schedule-init", 1, codec(PeerFields::writeText, PeerFields::readText), IDENTITY);
-
-    private static final PeerCodec<TopicPartition> PARTITION = codec(
-            (out, partition) -> {
-                PeerFields.writeText(out, partition.topic());
-                out.writeInt(partition.partition());
-            },
-            in -> new TopicPartition(PeerFields.readText(in), in.readInt()));
-
-    static final PeerRequest<Add, ProducerIdentity> ADD = new PeerRequest<>(
-            "schedule-add",
-            1,
-            codec(
-                    (out, add) -> {
-                        PeerFields.writeText(out, add.transactionalId());
-                        IDENTITY.write(out, add.producer());
-                        PeerFields.writeList(out, add.partitions(), PARTITION);
-                    },
-                    in -> new Add(PeerFields.readText(in), IDENTITY.read(in), PeerFields.readList(in, PARTITION))),
-            IDENTITY);
-
-    static final PeerRequest<End, ProducerIdentity> END = new PeerRequest<>(
-            "schedule-end",
-            1,
-            codec(
-                    (out, end) -> {
-                        PeerFields.writeText(out, end.transactionalId());
-                        IDENTITY.write(out, end.producer());
-                        out.writeBoolean(end.commit());
-                    },
-                    in -> new End(PeerFields.readText(in), IDENTITY.read(in), in.readBoolean())),
-            IDENTITY);
+    static final PeerRequest<String, ProducerIdentity> INIT = new PeerRequest<>("schedule-init") {};
+    static final PeerRequest<Add, ProducerIdentity> ADD = new PeerRequest<>("schedule-add") {};
+    static final PeerRequest<End, ProducerIdentity> END = new PeerRequest<>("schedule-end") {};
 
     /** The response is the batch's base offset. */
-    static final PeerRequest<Append, Long> APPEND = new PeerRequest<>(
-            "schedule-append",
-            1,
-            codec(
-                    (out, append) -> {
-                        PeerFields.writeText(out, append.transactionalId());
-                        PeerFields.writeTopicId(out, append.command().topicId());
-                        PeerFields.writeText(out, append.command().topic());
-                        out.writeInt(append.command().partition());
-                        PeerFields.writeBytes(out, append.command().records());
-                    },
-                    in -> new Append(
-                            PeerFields.readText(in),
-                            new AppendCommand(
-                                    PeerFields.readTopicId(in),
-                                    PeerFields.readText(in),
-                                    in.readInt(),
-                                    ByteBuffer.wrap(PeerFields.readBytes(in))))),
-            codec(DataOutput::writeLong, DataInput::readLong));
+    static final PeerRequest<Append, Long> APPEND = new PeerRequest<>("schedule-append") {};
 
     record Add(String transactionalId, ProducerIdentity producer, List<TopicPartition> partitions) {}
 
@@ -101,13 +46,7 @@ final class DeliveryRpc {
 
     record Append(String transactionalId, AppendCommand command) {}
 
-    private interface Writer<T> {
-        void write(DataOutput out, T message) throws IOException;
-    }
 
-    private interface Reader<T> {
-        T read(DataInput in) throws IOException;
-    }
 
     private DeliveryRpc() {}
 
@@ -147,17 +86,4 @@ final class DeliveryRpc {
                         .orElseGet(() -> Outcome.done(add.producer())));
     }
 
-    private static <T> PeerCodec<T> codec(Writer<T> writer, Reader<T> reader) {
-        return new PeerCodec<>() {
-            @Override
-            public void write(DataOutput out, T message) throws IOException {
-                writer.write(out, message);
-            }
-
-            @Override
-            public T read(DataInput in) throws IOException {
-                return reader.read(in);
-            }
-        };
-    }
 }
