@@ -1,7 +1,10 @@
 package io.millrace.metadata;
 
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
 import io.millrace.common.PartitionId;
 import io.millrace.common.TopicId;
+import io.millrace.common.TopicPartition;
 import io.millrace.common.collection.PersistentMap;
 import io.millrace.metadata.move.MoveImage;
 import io.millrace.security.access.Access;
@@ -221,5 +224,30 @@ public record ClusterImage(
                 .filter(BrokerRegistration::voter)
                 .map(BrokerRegistration::nodeId)
                 .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Returns the leader of a partition, or why it has none. */
+    public Outcome<Integer> leaderOf(TopicId topicId, int partition) {
+        return leaderOf(topic(topicId), topicId, partition);
+    }
+
+    public Outcome<Integer> leaderOf(TopicPartition partition) {
+        return leaderOf(topic(partition.topic()), partition.topic(), partition.partition());
+    }
+
+    private static Outcome<Integer> leaderOf(Optional<TopicRegistration> topic, Object nameOrId, int partition) {
+        return topic.isPresent()
+                ? topic.get().leaderOf(partition)
+                : Outcome.refused(
+                        Reason.UNKNOWN_TOPIC_OR_PARTITION,
+                        "Partition " + nameOrId + "-" + partition + " does not exist.");
+    }
+
+    /** Returns the node IDs of the {@link #reachableBrokers}, in ascending order. */
+    public List<Integer> reachableNodeIds() {
+        return reachableBrokers().stream()
+                .map(BrokerRegistration::nodeId)
+                .sorted()
+                .toList();
     }
 }

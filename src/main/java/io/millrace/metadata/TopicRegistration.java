@@ -1,5 +1,7 @@
 package io.millrace.metadata;
 
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
 import io.millrace.common.collection.PersistentList;
 import java.util.ArrayList;
@@ -38,6 +40,29 @@ public record TopicRegistration(
     /** Returns the partition with this index; empty if the index is out of range or negative. */
     public Optional<PartitionRegistration> partition(int number) {
         return number >= 0 && number < partitions.size() ? Optional.of(partitions.get(number)) : Optional.empty();
+    }
+
+    /** Returns the leader of a partition, or why it has none. */
+    public Outcome<Integer> leaderOf(int number) {
+        if (partition(number).isEmpty()) {
+            return Outcome.refused(
+                    Reason.UNKNOWN_TOPIC_OR_PARTITION, "Partition " + name + "-" + number + " does not exist.");
+        }
+        PartitionRegistration partition = partitions.get(number);
+        return partition
+                .noLeaderError(name)
+                .<Outcome<Integer>>map(Outcome.Refused::new)
+                .orElseGet(() -> Outcome.done(partition.leader()));
+    }
+
+    /** Returns the brokers that lead any of the partitions, in ascending order. */
+    public List<Integer> leaders() {
+        return partitions.stream()
+                .filter(PartitionRegistration::hasLeader)
+                .map(PartitionRegistration::leader)
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /** Returns the brokers that host a replica of any of the topic's partitions, in ascending order. */

@@ -1,12 +1,7 @@
 package io.millrace.cluster.health;
 
-import io.millrace.cluster.rpc.WireFormat;
-import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
-import java.util.HashMap;
+import io.millrace.cluster.rpc.WireFormat;
 import java.util.Map;
 import java.util.Optional;
 
@@ -43,5 +38,4 @@ public record HealthReport(
     boolean hasSlowDisk() {
         return disk.isPresent() && disk.get().slowForMs() > 0;
     }
-
 }

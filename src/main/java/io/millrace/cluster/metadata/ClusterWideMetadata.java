@@ -1,20 +1,14 @@
 package io.millrace.cluster.metadata;
 
-import io.millrace.cluster.rpc.WireFormat;
 import io.millrace.cluster.rpc.PeerCalls;
-import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
 import io.millrace.common.Outcome;
-import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.runtime.ControllerVerticle;
 import io.millrace.metadata.runtime.MetadataCommands;
 import io.vertx.core.Future;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,8 +23,7 @@ public final class ClusterWideMetadata implements MetadataCommands {
     /** Shorter than client request timeouts. A broker that is unresponsive for this long is about to be fenced. */
     static final long APPLY_TIMEOUT_MS = 5_000;
 
-    private static final PeerRequest<Long, Boolean> AWAIT_APPLIED =
-            new PeerRequest<>("metadata-acts-on") {};
+    private static final PeerRequest<Long, Boolean> AWAIT_APPLIED = new PeerRequest<>("metadata-acts-on") {};
 
     private final int nodeId;
     private final MetadataCommands metadata;
@@ -65,15 +58,11 @@ public final class ClusterWideMetadata implements MetadataCommands {
     /** Starting and fenced brokers serve no clients yet, and apply the change before they do. */
     private Future<?> awaitAllApplied() {
         long version = cluster.image().version();
-        List<Future<Outcome<Boolean>>> asked = cluster.image().brokers().values().stream()
-                .filter(broker -> broker.reachable() && broker.nodeId() != nodeId)
-                .map(BrokerRegistration::nodeId)
-                .map(other -> peers.call(other, AWAIT_APPLIED, version, APPLY_TIMEOUT_MS))
+        List<Integer> others = cluster.image().reachableNodeIds().stream()
+                .filter(broker -> broker != nodeId)
                 .toList();
-        return Future.all(asked);
+        return peers.callEach(others, AWAIT_APPLIED, version, APPLY_TIMEOUT_MS);
     }
-
-
 
     @Override
     public Set<Integer> liveBrokers(ClusterState state) {

@@ -1,23 +1,22 @@
 package io.millrace.cluster.quota;
 
-import io.millrace.cluster.rpc.WireFormat;
-import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
+import io.millrace.cluster.rpc.WireFormat;
 import io.millrace.security.quota.ClientQuotas.QuotaKey;
 import io.millrace.security.quota.QuotaKind;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
-import java.util.HashMap;
 import java.util.Map;
 
 /**
  * The RPC with which a broker reports its clients' quota demand to another broker.
  */
 final class QuotaDemandRpc {
-    static final PeerRequest<Demands, Boolean> KIND =
-            new PeerRequest<>("quota-demands", WireFormat.SHORT_STRINGS.convert(QuotaKind.class, String.class, QuotaKind::kafkaName, name -> QuotaKind.forName(name).orElseThrow())) {};
-
+    static final PeerRequest<Demands, Boolean> KIND = new PeerRequest<>(
+            "quota-demands",
+            WireFormat.SHORT_STRINGS.convert(
+                    QuotaKind.class,
+                    String.class,
+                    QuotaKind::kafkaName,
+                    name -> QuotaKind.forName(name).orElseThrow())) {};
 
     private QuotaDemandRpc() {}
 
@@ -27,6 +26,4 @@ final class QuotaDemandRpc {
             parts = Map.copyOf(parts);
         }
     }
-
-
 }

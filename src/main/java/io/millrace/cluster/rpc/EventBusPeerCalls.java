@@ -117,11 +117,15 @@ public final class EventBusPeerCalls implements PeerCalls {
 
     private <Q, R> void handleRequest(PeerRequest<Q, R> kind, Message<Buffer> message) {
         try {
-            invokeHandler(kind, kind.decodeRequest(message.body()))
-                    .onSuccess(outcome -> reply(kind, message, outcome));
+            invokeHandler(kind, kind.decodeRequest(message.body())).onSuccess(outcome -> reply(kind, message, outcome));
         } catch (IOException unreadable) {
             log.warn("Failed to decode an inter-broker request of type {}", kind.name(), unreadable);
-            reply(kind, message, Outcome.refused(Reason.UNSUPPORTED_VERSION, "Broker " + nodeId + " cannot decode the request: " + unreadable.getMessage()));
+            reply(
+                    kind,
+                    message,
+                    Outcome.refused(
+                            Reason.UNSUPPORTED_VERSION,
+                            "Broker " + nodeId + " cannot decode the request: " + unreadable.getMessage()));
         }
     }
 
@@ -135,7 +139,9 @@ public final class EventBusPeerCalls implements PeerCalls {
 
     private <R> Outcome<R> encodingError(PeerRequest<?, R> kind, Exception cause) {
         log.error("Failed to encode an inter-broker message of type {}", kind.name(), cause);
-        return Outcome.refused(Reason.UNKNOWN_SERVER_ERROR, "Broker " + nodeId + " failed to encode a " + kind.name() + " message: " + cause.getMessage());
+        return Outcome.refused(
+                Reason.UNKNOWN_SERVER_ERROR,
+                "Broker " + nodeId + " failed to encode a " + kind.name() + " message: " + cause.getMessage());
     }
 
     /** Never fails: an exception from the handler is logged and returned as an error. */

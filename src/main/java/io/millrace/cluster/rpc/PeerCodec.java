@@ -1,6 +1,5 @@
 package io.millrace.cluster.rpc;
 
-import java.util.Set;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import java.io.DataInputStream;
@@ -17,6 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -53,29 +53,43 @@ record PeerCodec(Writer writer, Reader reader) {
         return format.rules(WireFormat.Converted.class, plain)
                 .map(rule -> converted((WireFormat.Converted<?, ?>) rule, format))
                 .findFirst()
-                .or(() -> format.rules(WireFormat.Variants.class, plain).map(rule -> variants(rule.subtypes(), format)).findFirst())
-                .orElseGet(() -> plain.isRecord() ? RecordCodec.of(plain, format)
+                .or(() -> format.rules(WireFormat.Variants.class, plain)
+                        .map(rule -> variants(rule.subtypes(), format))
+                        .findFirst())
+                .orElseGet(() -> plain.isRecord()
+                        ? RecordCodec.of(plain, format)
                         : plain.isEnum() ? ofEnum(plain, format) : ofScalar(plain, format));
     }
 
     private static IllegalArgumentException unsupported(Type type) {
-        return new IllegalArgumentException(type.getTypeName() + " cannot be part of an inter-broker message; see WireFormat");
+        return new IllegalArgumentException(
+                type.getTypeName() + " cannot be part of an inter-broker message; see WireFormat");
     }
 
     private static PeerCodec ofScalar(Class<?> type, WireFormat format) {
         return switch (type.getName()) {
-            case "boolean", "java.lang.Boolean" -> new PeerCodec((out, value) -> out.writeBoolean((Boolean) value), DataInputStream::readBoolean);
-            case "byte", "java.lang.Byte" -> new PeerCodec((out, value) -> out.writeByte((Byte) value), DataInputStream::readByte);
-            case "short", "java.lang.Short" -> new PeerCodec((out, value) -> out.writeShort((Short) value), DataInputStream::readShort);
-            case "int", "java.lang.Integer" -> new PeerCodec((out, value) -> out.writeInt((Integer) value), DataInputStream::readInt);
-            case "long", "java.lang.Long" -> new PeerCodec((out, value) -> out.writeLong((Long) value), DataInputStream::readLong);
-            case "double", "java.lang.Double" -> new PeerCodec((out, value) -> out.writeDouble((Double) value), DataInputStream::readDouble);
-            case "java.nio.ByteBuffer" -> new PeerCodec((out, value) -> writeBytes(out, (ByteBuffer) value), in -> ByteBuffer.wrap(readBytes(in)));
-            case "java.lang.String" -> format.hasShortStrings()
-                    ? new PeerCodec((out, value) -> out.writeUTF((String) value), in -> in.readUTF())
-                    : new PeerCodec(
-                            (out, value) -> writeBytes(out, ByteBuffer.wrap(((String) value).getBytes(StandardCharsets.UTF_8))),
-                            in -> new String(readBytes(in), StandardCharsets.UTF_8));
+            case "boolean", "java.lang.Boolean" ->
+                new PeerCodec((out, value) -> out.writeBoolean((Boolean) value), DataInputStream::readBoolean);
+            case "byte", "java.lang.Byte" ->
+                new PeerCodec((out, value) -> out.writeByte((Byte) value), DataInputStream::readByte);
+            case "short", "java.lang.Short" ->
+                new PeerCodec((out, value) -> out.writeShort((Short) value), DataInputStream::readShort);
+            case "int", "java.lang.Integer" ->
+                new PeerCodec((out, value) -> out.writeInt((Integer) value), DataInputStream::readInt);
+            case "long", "java.lang.Long" ->
+                new PeerCodec((out, value) -> out.writeLong((Long) value), DataInputStream::readLong);
+            case "double", "java.lang.Double" ->
+                new PeerCodec((out, value) -> out.writeDouble((Double) value), DataInputStream::readDouble);
+            case "java.nio.ByteBuffer" ->
+                new PeerCodec(
+                        (out, value) -> writeBytes(out, (ByteBuffer) value), in -> ByteBuffer.wrap(readBytes(in)));
+            case "java.lang.String" ->
+                format.hasShortStrings()
+                        ? new PeerCodec((out, value) -> out.writeUTF((String) value), in -> in.readUTF())
+                        : new PeerCodec(
+                                (out, value) -> writeBytes(
+                                        out, ByteBuffer.wrap(((String) value).getBytes(StandardCharsets.UTF_8))),
+                                in -> new String(readBytes(in), StandardCharsets.UTF_8));
             default -> throw unsupported(type);
         };
     }
@@ -119,18 +133,21 @@ record PeerCodec(Writer writer, Reader reader) {
 
     private static <T, W> PeerCodec converted(WireFormat.Converted<T, W> rule, WireFormat format) {
         PeerCodec wire = of(rule.wireType(), format);
-        return new PeerCodec((out, value) -> wire.write(out, rule.toWire().apply(rule.type().cast(value))), in -> {
-            W value = rule.wireType().cast(wire.read(in));
-            try {
-                return rule.fromWire().apply(value);
-            } catch (RuntimeException invalid) {
-                throw new IOException("invalid " + rule.type().getSimpleName() + ": " + invalid.getMessage(), invalid);
-            }
-        });
+        return new PeerCodec(
+                (out, value) -> wire.write(out, rule.toWire().apply(rule.type().cast(value))), in -> {
+                    W value = rule.wireType().cast(wire.read(in));
+                    try {
+                        return rule.fromWire().apply(value);
+                    } catch (RuntimeException invalid) {
+                        throw new IOException(
+                                "invalid " + rule.type().getSimpleName() + ": " + invalid.getMessage(), invalid);
+                    }
+                });
     }
 
     private static PeerCodec variants(List<Class<?>> subtypes, WireFormat format) {
-        List<PeerCodec> codecs = subtypes.stream().map(subtype -> of(subtype, format)).toList();
+        List<PeerCodec> codecs =
+                subtypes.stream().map(subtype -> of(subtype, format)).toList();
         return new PeerCodec(
                 (out, value) -> {
                     int index = subtypes.indexOf(value.getClass());
@@ -227,6 +244,8 @@ record PeerCodec(Writer writer, Reader reader) {
                         error.write(out, ((Outcome<?>) value).error());
                     }
                 },
-                in -> in.readBoolean() ? Outcome.done(result.read(in)) : new Outcome.Refused<>((OperationError) error.read(in)));
+                in -> in.readBoolean()
+                        ? Outcome.done(result.read(in))
+                        : new Outcome.Refused<>((OperationError) error.read(in)));
     }
 }

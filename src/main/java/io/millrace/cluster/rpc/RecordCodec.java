@@ -35,13 +35,17 @@ final class RecordCodec {
         List<String> names = Stream.of(components).map(RecordComponent::getName).toList();
         List<String> declared = new ArrayList<>(names);
         defaults = new Object[components.length];
-        for (WireFormat.Omitted omitted : format.rules(WireFormat.Omitted.class, type).toList()) {
+        for (WireFormat.Omitted omitted :
+                format.rules(WireFormat.Omitted.class, type).toList()) {
             if (!declared.remove(omitted.component())) {
                 throw new IllegalArgumentException(type.getName() + " has no component " + omitted.component());
             }
             defaults[names.indexOf(omitted.component())] = omitted.value();
         }
-        List<String> sent = format.rules(WireFormat.Ordered.class, type).map(WireFormat.Ordered::components).findFirst().orElse(declared);
+        List<String> sent = format.rules(WireFormat.Ordered.class, type)
+                .map(WireFormat.Ordered::components)
+                .findFirst()
+                .orElse(declared);
         if (!Set.copyOf(sent).equals(Set.copyOf(declared))) {
             throw new IllegalArgumentException("the order of " + type.getName() + " must list " + declared);
         }
@@ -58,7 +62,8 @@ final class RecordCodec {
                 })
                 .toList();
         try {
-            constructor = type.getDeclaredConstructor(Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new));
+            constructor = type.getDeclaredConstructor(
+                    Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new));
         } catch (NoSuchMethodException impossible) {
             throw new IllegalStateException(type.getName() + " has no canonical constructor", impossible);
         }
@@ -78,7 +83,9 @@ final class RecordCodec {
     private Object read(DataInputStream in) throws IOException {
         Object[] arguments = defaults.clone();
         for (Field field : fields) {
-            arguments[field.index()] = field.mayBeMissing() && in.available() == 0 ? Optional.empty() : field.codec().read(in);
+            arguments[field.index()] = field.mayBeMissing() && in.available() == 0
+                    ? Optional.empty()
+                    : field.codec().read(in);
         }
         try {
             return constructor.newInstance(arguments);
@@ -89,6 +96,7 @@ final class RecordCodec {
 
     private IOException invalid(ReflectiveOperationException failure) {
         Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
-        return new IOException("invalid " + constructor.getDeclaringClass().getSimpleName() + ": " + cause.getMessage(), cause);
+        return new IOException(
+                "invalid " + constructor.getDeclaringClass().getSimpleName() + ": " + cause.getMessage(), cause);
     }
 }

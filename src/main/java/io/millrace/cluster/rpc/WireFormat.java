@@ -40,7 +40,8 @@ public final class WireFormat {
         Class<?> type();
     }
 
-    record Converted<T, W>(Class<T> type, Class<W> wireType, Function<T, W> toWire, Function<W, T> fromWire) implements Rule {}
+    record Converted<T, W>(Class<T> type, Class<W> wireType, Function<T, W> toWire, Function<W, T> fromWire)
+            implements Rule {}
 
     record Omitted(Class<?> type, String component, Object value) implements Rule {}
 
@@ -84,6 +85,8 @@ public final class WireFormat {
     }
 
     <R extends Rule> Stream<R> rules(Class<R> kind, Class<?> type) {
-        return rules.stream().filter(rule -> rule.type() == type && kind.isInstance(rule)).map(kind::cast);
+        return rules.stream()
+                .filter(rule -> rule.type() == type && kind.isInstance(rule))
+                .map(kind::cast);
     }
 }

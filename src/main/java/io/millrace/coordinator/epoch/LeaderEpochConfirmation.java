@@ -89,11 +89,8 @@ public final class LeaderEpochConfirmation implements LeadershipCheck {
         if (separated.isPresent() || !canQueryFollowers()) {
             return Future.succeededFuture(separated);
         }
-        List<Future<Outcome<Boolean>>> asked = successors.stream()
-                .map(follower -> peers.call(follower, LeaderEpochRpc.KIND, term, FOLLOWER_TIMEOUT_MS))
-                .toList();
-        return Future.all(asked)
-                .compose(all -> all.list().stream().allMatch(Outcome.done(true)::equals)
+        return peers.callEach(successors, LeaderEpochRpc.KIND, term, FOLLOWER_TIMEOUT_MS)
+                .compose(follows -> follows.keySet().containsAll(successors) && !follows.containsValue(false)
                         ? Future.succeededFuture(Optional.empty())
                         : confirmByMetadata(term, deadlineNanos));
     }

@@ -11,6 +11,7 @@ import io.millrace.coordinator.group.event.CommittedOffset;
 import io.millrace.coordinator.group.monitor.StartOffset;
 import io.millrace.coordinator.group.service.ShareProgress;
 import io.millrace.feature.BrokerServices;
+import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -41,16 +42,14 @@ final class GroupProgress {
 
     /** Returns the first unfinished offset of each partition, omitting those for which it is unknown. Never fails. */
     Future<Map<PartitionId, Long>> read(String groupId, Set<PartitionId> partitions) {
-        Future<Outcome<Map<PartitionId, Long>>> response = services.coordinators()
-                .ofKnownGroup(groupId)
-                .fold(
-                        coordinator -> services.peers()
-                                .call(
-                                        coordinator.nodeId(),
-                                        GroupProgressRequest.KIND,
-                                        new GroupProgressRequest(groupId, partitions),
-                                        TIMEOUT_MS),
-                        error -> Future.succeededFuture(new Outcome.Refused<>(error)));
+        Outcome<Integer> coordinator =
+                services.coordinators().ofKnownGroup(groupId).map(BrokerRegistration::nodeId);
+        Future<Outcome<Map<PartitionId, Long>>> response = services.peers()
+                .call(
+                        coordinator,
+                        GroupProgressRequest.KIND,
+                        new GroupProgressRequest(groupId, partitions),
+                        TIMEOUT_MS);
         return response.map(outcome -> outcome.fold(offsets -> offsets, error -> {
             log.debug(
                     "Group {} holds all expired records, because its offsets are unknown: {}",

@@ -1,15 +1,8 @@
 package io.millrace.feature.holds;
 
-import io.millrace.cluster.rpc.WireFormat;
-import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
+import io.millrace.cluster.rpc.WireFormat;
 import io.millrace.common.PartitionId;
-import io.millrace.common.TopicId;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
@@ -17,8 +10,4 @@ import java.util.Set;
 record GroupProgressRequest(String groupId, Set<PartitionId> partitions) {
     static final PeerRequest<GroupProgressRequest, Map<PartitionId, Long>> KIND =
             new PeerRequest<>("group-progress", WireFormat.SHORT_STRINGS) {};
-
-
-
-
 }

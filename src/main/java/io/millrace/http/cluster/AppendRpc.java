@@ -1,15 +1,9 @@
 package io.millrace.http.cluster;
 
-import io.millrace.cluster.rpc.WireFormat;
-import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
 import io.millrace.common.Outcome;
 import io.millrace.partition.service.AppendCommand;
 import io.millrace.partition.service.AppendReply;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.List;
 
 /** A produce request for partitions led by another broker. Immutable. */
@@ -26,7 +20,4 @@ record AppendRpc(short acks, int timeoutMs, List<AppendCommand> commands) {
     private static PeerRequest<AppendRpc, List<Outcome<AppendReply>>> kind(String name) {
         return new PeerRequest<>(name) {};
     }
-
-
-
 }

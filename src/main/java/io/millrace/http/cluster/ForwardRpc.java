@@ -1,16 +1,11 @@
 package io.millrace.http.cluster;
 
-import io.millrace.cluster.rpc.WireFormat;
-import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
+import io.millrace.cluster.rpc.WireFormat;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.vertx.core.buffer.Buffer;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -26,10 +21,15 @@ record ForwardRpc(
         Map<String, String> query,
         Map<String, String> headers,
         Buffer body) {
-    static final PeerRequest<ForwardRpc, ApiReply> KIND =
-            new PeerRequest<>("http-request", WireFormat.STANDARD
- .convert(Buffer.class, ByteBuffer.class, body -> ByteBuffer.wrap(body.getBytes()), bytes -> Buffer.buffer(bytes.array()))
- .omit(ApiReply.class, "headers", Map.of())) {};
+    static final PeerRequest<ForwardRpc, ApiReply> KIND = new PeerRequest<>(
+            "http-request",
+            WireFormat.STANDARD
+                    .convert(
+                            Buffer.class,
+                            ByteBuffer.class,
+                            body -> ByteBuffer.wrap(body.getBytes()),
+                            bytes -> Buffer.buffer(bytes.remaining()).setBytes(0, bytes))
+                    .omit(ApiReply.class, "headers", Map.of())) {};
 
     static ForwardRpc of(String handler, ApiRequest request) {
         return new ForwardRpc(

@@ -1,20 +1,14 @@
 package io.millrace.http.cluster;
 
-import io.millrace.partition.service.FetchPurpose;
-import java.util.Optional;
-import io.millrace.cluster.rpc.WireFormat;
-import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
-import io.millrace.common.AbortedTransaction;
+import io.millrace.cluster.rpc.WireFormat;
 import io.millrace.common.Outcome;
 import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
 import io.millrace.partition.service.FetchIsolation;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
-import java.nio.ByteBuffer;
+import io.millrace.partition.service.FetchPurpose;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The inter-broker requests that read remote partitions and wait for their data. Both carry a fetch command. Stateless.
@@ -33,15 +27,10 @@ final class ReadRpc {
             .omit(PartitionRead.class, "currentLeaderEpoch", -1)
             .omit(PartitionRead.class, "lastFetchedEpoch", -1);
 
-    static final PeerRequest<FetchCommand, List<Outcome<InMemoryFetchResult>>> KIND = new PeerRequest<>("http-read", FORMAT) {};
+    static final PeerRequest<FetchCommand, List<Outcome<InMemoryFetchResult>>> KIND =
+            new PeerRequest<>("http-read", FORMAT) {};
     /** Returns the number of readable bytes once there are any, or on timeout. */
-    static final PeerRequest<FetchCommand, Integer> AWAIT =
-            new PeerRequest<>("http-await", FORMAT) {};
+    static final PeerRequest<FetchCommand, Integer> AWAIT = new PeerRequest<>("http-await", FORMAT) {};
 
     private ReadRpc() {}
-
-
-
-
-
 }

@@ -1,14 +1,8 @@
 package io.millrace.partition.disk;
 
-import io.millrace.cluster.rpc.WireFormat;
-import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
+import io.millrace.cluster.rpc.WireFormat;
 import io.millrace.common.PartitionId;
-import io.millrace.common.TopicId;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -17,7 +11,6 @@ import java.util.List;
 final class LowDiskSpaceRpc {
     static final PeerRequest<LowSpaceReport, Boolean> KIND =
             new PeerRequest<>("disk-shortage", WireFormat.SHORT_STRINGS) {};
-
 
     private LowDiskSpaceRpc() {}
 
@@ -34,7 +27,4 @@ final class LowDiskSpaceRpc {
             replicas = List.copyOf(replicas);
         }
     }
-
-
-
 }

@@ -1,8 +1,6 @@
 package io.millrace.partition.disk;
 
-import io.millrace.cluster.rpc.WireFormat;
 import io.millrace.cluster.rpc.PeerCalls;
-import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
@@ -21,9 +19,6 @@ import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -47,8 +42,7 @@ public record TopicSpace(
         BlockingPool workers,
         PeerCalls peers) {
     private static final Logger log = LoggerFactory.getLogger(TopicSpace.class);
-    private static final PeerRequest<TopicId, Report> KIND =
-            new PeerRequest<>("topic-space") {};
+    private static final PeerRequest<TopicId, Report> KIND = new PeerRequest<>("topic-space") {};
     private static final long TIMEOUT_MS = 2_000;
     private static final long INTERVAL_MS = 1_000;
 
@@ -134,17 +128,9 @@ public record TopicSpace(
 
     private Future<List<Report>> ask(TopicRegistration topic) {
         List<Integer> brokers = topic.replicaBrokers();
-        List<Future<Outcome<Report>>> calls = cluster.image().reachableBrokers().stream()
-                .filter(broker -> brokers.contains(broker.nodeId()))
-                .map(broker -> peers.call(broker.nodeId(), KIND, topic.id(), TIMEOUT_MS))
+        List<Integer> reachable = cluster.image().reachableNodeIds().stream()
+                .filter(brokers::contains)
                 .toList();
-        return Future.all(calls)
-                .map(all -> calls.stream()
-                        .map(Future::result)
-                        .filter(outcome -> outcome instanceof Outcome.Done<?>)
-                        .map(Outcome::orElseThrow)
-                        .toList());
+        return peers.callEach(reachable, KIND, topic.id(), TIMEOUT_MS).map(reports -> List.copyOf(reports.values()));
     }
-
-
 }

@@ -1,9 +1,8 @@
 package io.millrace.partition.logdir;
 
-import io.millrace.cluster.rpc.WireFormat;
 import io.millrace.cluster.rpc.PeerCalls;
-import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
+import io.millrace.cluster.rpc.WireFormat;
 import io.millrace.common.Clock;
 import io.millrace.common.KeptLog;
 import io.millrace.common.Outcome;
@@ -14,14 +13,8 @@ import io.millrace.log.directory.LogManager;
 import io.millrace.metadata.ClusterView;
 import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Future;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Asks brokers for their logs of deleted topics. Thread-safe because its one mutable field is volatile.
@@ -83,19 +76,7 @@ public final class KeptLogReports {
     }
 
     private Future<Map<Integer, List<KeptLog>>> ask(Request request) {
-        Map<Integer, Future<Outcome<List<KeptLog>>>> calls = new TreeMap<>();
-        cluster.image()
-                .reachableBrokers()
-                .forEach(broker -> calls.put(broker.nodeId(), peers.call(broker.nodeId(), KIND, request, TIMEOUT_MS)));
-        return Future.all(List.copyOf(calls.values())).map(all -> {
-            Map<Integer, List<KeptLog>> reports = new TreeMap<>();
-            calls.forEach((node, call) -> {
-                if (call.result() instanceof Outcome.Done<List<KeptLog>> done) {
-                    reports.put(node, done.value());
-                }
-            });
-            return reports;
-        });
+        return peers.callEach(cluster.image().reachableNodeIds(), KIND, request, TIMEOUT_MS);
     }
 
     private List<KeptLog> respond(Request request) {
@@ -126,7 +107,4 @@ public final class KeptLogReports {
                         .toList();
         };
     }
-
-
-
 }

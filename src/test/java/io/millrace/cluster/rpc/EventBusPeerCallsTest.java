@@ -1,8 +1,7 @@
 package io.millrace.cluster.rpc;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import io.vertx.core.buffer.Buffer;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
@@ -10,8 +9,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import java.io.DataInput;
-import java.io.DataOutput;
+import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,7 +70,8 @@ class EventBusPeerCallsTest {
     void asksItselfWithoutBytesInBetween() {
         await(asking.serve(ECHO, question -> Future.succeededFuture(Outcome.done(question))));
 
-        assertThat(ask(ASKING, Text.POISON, LONG_MS)).isEqualTo(Outcome.done(Text.POISON));
+        String unencodable = "x".repeat(70_000);
+        assertThat(ask(ASKING, unencodable, LONG_MS)).isEqualTo(Outcome.done(unencodable));
     }
 
     @Test
@@ -148,8 +147,12 @@ class EventBusPeerCallsTest {
         PeerRequest<String, Long> otherResponse = new PeerRequest<>("echo", WireFormat.SHORT_STRINGS) {};
         await(answering.serve(ECHO, request -> Future.succeededFuture(Outcome.done(request))));
 
-        assertThat(reason(await(asking.call(ANSWERING, otherRequest, (byte) 1, LONG_MS)))).isEqualTo(Reason.UNSUPPORTED_VERSION);
-        assertThat(await(asking.call(ANSWERING, otherResponse, "a", LONG_MS)).error().reason()).isEqualTo(Reason.NODE_NOT_AVAILABLE);
+        assertThat(reason(await(asking.call(ANSWERING, otherRequest, (byte) 1, LONG_MS))))
+                .isEqualTo(Reason.UNSUPPORTED_VERSION);
+        assertThat(await(asking.call(ANSWERING, otherResponse, "a", LONG_MS))
+                        .error()
+                        .reason())
+                .isEqualTo(Reason.NODE_NOT_AVAILABLE);
     }
 
     @Test
@@ -164,8 +167,10 @@ class EventBusPeerCallsTest {
         String tooLong = "x".repeat(70_000);
         await(answering.serve(ECHO, request -> Future.succeededFuture(Outcome.done(tooLong))));
 
-        assertThat(ask(ANSWERING, tooLong, LONG_MS).error().message()).contains("Broker " + ASKING + " failed to encode");
-        assertThat(ask(ANSWERING, "a", LONG_MS).error().message()).contains("Broker " + ANSWERING + " failed to encode");
+        assertThat(ask(ANSWERING, tooLong, LONG_MS).error().message())
+                .contains("Broker " + ASKING + " failed to encode");
+        assertThat(ask(ANSWERING, "a", LONG_MS).error().message())
+                .contains("Broker " + ANSWERING + " failed to encode");
     }
 
     @Test

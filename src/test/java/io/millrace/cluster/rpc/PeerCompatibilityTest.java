@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.millrace.common.Outcome;
 import io.millrace.feature.Feature;
 import io.millrace.server.Features;
 import io.vertx.core.buffer.Buffer;
@@ -46,7 +45,8 @@ class PeerCompatibilityTest {
     private record Sample(String name, boolean isRequest, String hex, boolean extended, String value) {
         static Sample parse(String line) {
             String[] words = line.split(" ", 4);
-            return new Sample(words[0], words[1].equals("request"), words[2].replace("+", ""), words[2].endsWith("+"), words[3]);
+            return new Sample(
+                    words[0], words[1].equals("request"), words[2].replace("+", ""), words[2].endsWith("+"), words[3]);
         }
 
         Buffer bytes() {
@@ -58,21 +58,33 @@ class PeerCompatibilityTest {
         }
 
         Object decode(Buffer bytes) throws IOException {
-            return isRequest ? kind().decodeRequest(bytes) : kind().decodeResponse(bytes).orElseThrow();
+            return isRequest
+                    ? kind().decodeRequest(bytes)
+                    : kind().decodeResponse(bytes).orElseThrow();
         }
 
         <Q, R> Buffer encodeAgain(PeerRequest<Q, R> kind) throws IOException {
-            return isRequest ? kind.encodeRequest(kind.decodeRequest(bytes())) : kind.encodeResponse(kind.decodeResponse(bytes()));
+            return isRequest
+                    ? kind.encodeRequest(kind.decodeRequest(bytes()))
+                    : kind.encodeResponse(kind.decodeResponse(bytes()));
         }
     }
 
     @BeforeAll
     static void findRequestTypes() throws Exception {
-        Path root = Path.of(PeerRequest.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        Path root = Path.of(PeerRequest.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI());
         try (Stream<Path> files = Files.walk(root)) {
-            for (Path file : files.filter(path -> path.toString().endsWith(".class")).toList()) {
+            for (Path file :
+                    files.filter(path -> path.toString().endsWith(".class")).toList()) {
                 if (Files.readString(file, ISO_8859_1).contains("rpc/PeerRequest;")) {
-                    String name = root.relativize(file).toString().replace(".class", "").replaceAll("[/\\\\]", ".");
+                    String name = root.relativize(file)
+                            .toString()
+                            .replace(".class", "")
+                            .replaceAll("[/\\\\]", ".");
                     addRequestTypes(Class.forName(name));
                 }
             }
@@ -84,7 +96,9 @@ class PeerCompatibilityTest {
             if (field.getType() == PeerRequest.class && Modifier.isStatic(field.getModifiers())) {
                 field.setAccessible(true);
                 PeerRequest<?, ?> kind = (PeerRequest<?, ?>) field.get(null);
-                assertThat(KINDS.put(kind.name(), kind)).as("another type named " + kind.name()).isNull();
+                assertThat(KINDS.put(kind.name(), kind))
+                        .as("another type named " + kind.name())
+                        .isNull();
             }
         }
     }
@@ -98,7 +112,10 @@ class PeerCompatibilityTest {
         for (Class<?> owner : owners) {
             try (InputStream in = owner.getResourceAsStream(SAMPLES)) {
                 if (in != null) {
-                    new String(in.readAllBytes(), UTF_8).lines().map(Sample::parse).forEach(samples::add);
+                    new String(in.readAllBytes(), UTF_8)
+                            .lines()
+                            .map(Sample::parse)
+                            .forEach(samples::add);
                 }
             }
         }
@@ -111,8 +128,12 @@ class PeerCompatibilityTest {
         for (Sample sample : samples()) {
             String written = HEX.formatHex(sample.encodeAgain(sample.kind()).getBytes());
 
-            assertThat(describe(sample.decode(sample.bytes()))).as(sample.name()).isEqualTo(sample.value());
-            assertThat(sample.extended() ? written.substring(0, sample.hex().length()) : written).as(sample.name()).isEqualTo(sample.hex());
+            assertThat(describe(sample.decode(sample.bytes())))
+                    .as(sample.name())
+                    .isEqualTo(sample.value());
+            assertThat(sample.extended() ? written.substring(0, sample.hex().length()) : written)
+                    .as(sample.name())
+                    .isEqualTo(sample.hex());
         }
     }
 
@@ -121,7 +142,9 @@ class PeerCompatibilityTest {
         for (Sample sample : samples()) {
             Buffer truncated = sample.bytes().getBuffer(0, sample.bytes().length() - 1);
             if (!sample.value().matches(".*:empty[)\\]]+")) { // An optional may be missing at the end.
-                assertThatThrownBy(() -> sample.decode(truncated)).as(sample.name()).isInstanceOf(IOException.class);
+                assertThatThrownBy(() -> sample.decode(truncated))
+                        .as(sample.name())
+                        .isInstanceOf(IOException.class);
             }
         }
     }
@@ -130,13 +153,17 @@ class PeerCompatibilityTest {
     @Test
     void everyRequestTypeHasCodecs() {
         for (PeerRequest<?, ?> kind : KINDS.values()) {
-            assertThatThrownBy(() -> kind.decodeRequest(Buffer.buffer())).as(kind.name()).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> kind.decodeRequest(Buffer.buffer()))
+                    .as(kind.name())
+                    .isInstanceOf(IOException.class);
         }
     }
 
     private static String describe(Object value) {
         if (value instanceof ByteBuffer bytes) {
-            return HEX.formatHex(bytes.array());
+            byte[] copy = new byte[bytes.remaining()];
+            bytes.get(bytes.position(), copy);
+            return HEX.formatHex(copy);
         }
         if (value instanceof Buffer bytes) {
             return HEX.formatHex(bytes.getBytes());
@@ -145,10 +172,16 @@ class PeerCompatibilityTest {
             return optional.map(PeerCompatibilityTest::describe).orElse("empty");
         }
         if (value instanceof Collection<?> elements) {
-            return elements.stream().map(PeerCompatibilityTest::describe).toList().toString();
+            return elements.stream()
+                    .map(PeerCompatibilityTest::describe)
+                    .toList()
+                    .toString();
         }
         if (value instanceof Map<?, ?> map) {
-            return map.entrySet().stream().map(entry -> describe(entry.getKey()) + "=" + describe(entry.getValue())).toList().toString();
+            return map.entrySet().stream()
+                    .map(entry -> describe(entry.getKey()) + "=" + describe(entry.getValue()))
+                    .toList()
+                    .toString();
         }
         return value instanceof Record record ? describeRecord(record) : value.toString();
     }

@@ -3,15 +3,10 @@ package io.millrace.http.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.common.TopicId;
 import io.millrace.partition.service.FetchIsolation;
 import io.millrace.partition.service.OffsetService.OffsetQuery;
 import io.millrace.partition.service.PartitionRef;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -44,6 +39,7 @@ class OffsetLookupRpcTest {
     }
 
     private static OffsetLookupRpc send(OffsetQuery query) throws IOException {
-return OffsetLookupRpc.KIND.decodeRequest(OffsetLookupRpc.KIND.encodeRequest(new OffsetLookupRpc(PARTITION, query)));
+        return OffsetLookupRpc.KIND.decodeRequest(
+                OffsetLookupRpc.KIND.encodeRequest(new OffsetLookupRpc(PARTITION, query)));
     }
 }

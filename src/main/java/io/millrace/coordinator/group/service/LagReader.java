@@ -1,6 +1,7 @@
 package io.millrace.coordinator.group.service;
 
 import io.millrace.cluster.rpc.PeerCalls;
+import io.millrace.cluster.rpc.PeerSplit;
 import io.millrace.common.InternalGroups;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicPartition;
@@ -88,21 +89,19 @@ public final class LagReader {
     Future<List<GroupLag>> read(List<GroupView> groups, Map<String, GroupSummary> previous, LongSupplier nowMs) {
         List<Map<TopicPartition, StartOffset>> starts = new ArrayList<>();
         List<Pending> shared = new ArrayList<>();
-        Map<Integer, List<PendingReset>> resetsByLeader = new HashMap<>();
+        List<PendingReset> resets = new ArrayList<>();
         for (GroupView group : groups) {
             Map<TopicPartition, StartOffset> ofGroup = knownResets(previous.get(group.groupId()));
             starts.add(ofGroup);
             if (group.isShare()) {
                 group.partitions().forEach(partition -> shared.add(new Pending(group.groupId(), partition, ofGroup)));
             } else {
-                addPendingResets(group, ofGroup, resetsByLeader);
+                addPendingResets(group, ofGroup, resets);
             }
         }
         shared.forEach(partition -> partition.set(StartOffset.Missing.UNAVAILABLE));
-        List<Future<?>> reads = new ArrayList<>(List.of(readShares(shared)));
-        resetsByLeader.forEach((leader, resets) -> reads.add(readResets(leader, resets)));
         // Copied, because a read that has timed out can still complete.
-        return Future.all(reads)
+        return Future.all(readShares(shared), readResets(resets))
                 .compose(done ->
                         readLogs(groups, starts.stream().map(Map::copyOf).toList(), nowMs));
     }
@@ -119,8 +118,7 @@ public final class LagReader {
     }
 
     /** Only a member's first lookup counts: a later one may just be measuring its own lag. */
-    private void addPendingResets(
-            GroupView group, Map<TopicPartition, StartOffset> starts, Map<Integer, List<PendingReset>> byLeader) {
+    private void addPendingResets(GroupView group, Map<TopicPartition, StartOffset> starts, List<PendingReset> resets) {
         Map<String, MemberView> members =
                 group.members().stream().collect(Collectors.toMap(MemberView::memberId, member -> member));
         for (PartitionView partition : group.partitions()) {
@@ -135,22 +133,18 @@ public final class LagReader {
                             && known.memberId().equals(owner.memberId()))) {
                 continue;
             }
-            logs.leaderOf(partition.partition())
-                    .ifPresent(leader -> byLeader.computeIfAbsent(leader, unused -> new ArrayList<>())
-                            .add(new PendingReset(new Pending(group.groupId(), partition, starts), owner)));
+            resets.add(new PendingReset(new Pending(group.groupId(), partition, starts), owner));
         }
     }
 
     /** A leader that is down or runs an older version leaves the start offsets unknown. */
-    private Future<?> readResets(int leader, List<PendingReset> resets) {
-        return peers.call(
-                        leader,
-                        OffsetLookupMessages.KIND,
-                        resets.stream().map(PendingReset::key).toList(),
-                        TIMEOUT_MS)
-                .map(outcome -> {
-                    List<Long> offsets = outcome.fold(found -> found, error -> List.of());
-                    for (int i = 0; i < resets.size() && i < offsets.size(); i++) {
+    private Future<?> readResets(List<PendingReset> resets) {
+        return new PeerSplit<>(resets.stream().map(PendingReset::key).toList(), key -> logs.leaderOf(key.partition()))
+                .send(
+                        (leader, keys) -> peers.call(leader, OffsetLookupMessages.KIND, keys, TIMEOUT_MS),
+                        error -> OffsetLookups.UNKNOWN)
+                .map(offsets -> {
+                    for (int i = 0; i < resets.size(); i++) {
                         PendingReset reset = resets.get(i);
                         if (offsets.get(i) != OffsetLookups.UNKNOWN) {
                             reset.partition()

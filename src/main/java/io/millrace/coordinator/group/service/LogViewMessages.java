@@ -1,14 +1,9 @@
 package io.millrace.coordinator.group.service;
 
-import io.millrace.cluster.rpc.WireFormat;
-import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
+import io.millrace.cluster.rpc.WireFormat;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.group.monitor.LogView;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,7 +15,6 @@ final class LogViewMessages {
     /** Requests only the start and end offsets of the log. */
     static final long NO_OFFSET = -1;
 
-
     static final PeerRequest<List<PartitionOffset>, List<Optional<LogView>>> KIND =
             new PeerRequest<>("group-log-views", WireFormat.SHORT_STRINGS) {};
 
@@ -28,7 +22,4 @@ final class LogViewMessages {
 
     /** An offset in a partition. */
     record PartitionOffset(TopicPartition partition, long offset) {}
-
-
-
 }

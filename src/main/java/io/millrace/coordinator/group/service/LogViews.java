@@ -1,6 +1,7 @@
 package io.millrace.coordinator.group.service;
 
 import io.millrace.cluster.rpc.PeerCalls;
+import io.millrace.cluster.rpc.PeerSplit;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.UnreadRecords;
@@ -9,7 +10,6 @@ import io.millrace.common.config.topic.HoldSettings;
 import io.millrace.coordinator.group.monitor.LogView;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
@@ -18,9 +18,8 @@ import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.partition.waiting.PartitionSnapshot;
 import io.vertx.core.Future;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,18 +65,17 @@ public final class LogViews {
 
     /** Returns the state of the logs at these offsets, omitting unavailable ones. Never fails. */
     Future<Map<LogViewMessages.PartitionOffset, LogView>> viewsAt(List<LogViewMessages.PartitionOffset> offsets) {
-        Map<Integer, List<LogViewMessages.PartitionOffset>> byLeader = new LinkedHashMap<>();
         // Many groups are at the same offset: it is looked up once.
-        offsets.stream()
-                .distinct()
-                .forEach(offset -> leaderOf(offset.partition())
-                        .ifPresent(leader -> byLeader.computeIfAbsent(leader, unused -> new ArrayList<>())
-                                .add(offset)));
-        Map<LogViewMessages.PartitionOffset, LogView> views = new HashMap<>();
-        List<Future<Void>> asked = byLeader.entrySet().stream()
-                .map(entry -> queryLeader(entry.getKey(), entry.getValue(), views))
-                .toList();
-        return Future.all(asked).map(unused -> views);
+        List<LogViewMessages.PartitionOffset> distinct =
+                offsets.stream().distinct().toList();
+        return new PeerSplit<>(distinct, offset -> leaderOf(offset.partition()))
+                .<Optional<LogView>>send(this::queryLeader, error -> Optional.empty())
+                .map(found -> {
+                    Map<LogViewMessages.PartitionOffset, LogView> views = new HashMap<>();
+                    Iterator<Optional<LogView>> next = found.iterator();
+                    distinct.forEach(offset -> next.next().ifPresent(view -> views.put(offset, view)));
+                    return views;
+                });
     }
 
     /** Returns the end offsets visible to consumers, omitting unavailable partitions. Never fails. */
@@ -126,30 +124,15 @@ public final class LogViews {
                 .isPresent();
     }
 
-    Optional<Integer> leaderOf(TopicPartition partition) {
-        return cluster.image()
-                .topic(partition.topic())
-                .flatMap(topic -> topic.partition(partition.partition()))
-                .map(PartitionRegistration::leader)
-                .filter(leader -> leader != PartitionRegistration.NO_LEADER);
+    Outcome<Integer> leaderOf(TopicPartition partition) {
+        return cluster.image().leaderOf(partition);
     }
 
-    /** If a leader does not respond, its partitions stay unknown in this round. */
-    private Future<Void> queryLeader(
-            int leader,
-            List<LogViewMessages.PartitionOffset> offsets,
-            Map<LogViewMessages.PartitionOffset, LogView> views) {
-        Future<Outcome<List<Optional<LogView>>>> response = leader == nodeId
+    private Future<Outcome<List<Optional<LogView>>>> queryLeader(
+            int leader, List<LogViewMessages.PartitionOffset> offsets) {
+        return leader == nodeId
                 ? inspectLocal(offsets).map(Outcome::done)
                 : peers.call(leader, LogViewMessages.KIND, offsets, PEER_TIMEOUT_MS);
-        return response.map(outcome -> {
-            List<Optional<LogView>> found = outcome.fold(value -> value, error -> List.of());
-            for (int i = 0; i < offsets.size() && i < found.size(); i++) {
-                LogViewMessages.PartitionOffset offset = offsets.get(i);
-                found.get(i).ifPresent(view -> views.put(offset, view));
-            }
-            return null;
-        });
     }
 
     /** Returns results in request order; empty for partitions that this broker does not lead. */

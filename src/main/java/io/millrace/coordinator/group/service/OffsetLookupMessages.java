@@ -1,13 +1,7 @@
 package io.millrace.coordinator.group.service;
 
-import io.millrace.cluster.rpc.WireFormat;
-import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
-import io.millrace.common.TopicPartition;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
-import java.util.ArrayList;
+import io.millrace.cluster.rpc.WireFormat;
 import java.util.List;
 
 /**
@@ -18,6 +12,4 @@ final class OffsetLookupMessages {
             new PeerRequest<>("group-offset-lookups", WireFormat.SHORT_STRINGS) {};
 
     private OffsetLookupMessages() {}
-
-
 }

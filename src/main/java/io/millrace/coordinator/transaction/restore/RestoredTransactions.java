@@ -165,24 +165,17 @@ public final class RestoredTransactions {
      */
     private Future<List<Resolution>> askCoordinators(List<Query> queries) {
         Optional<TopicRegistration> states = cluster.image().topic(InternalTopics.TRANSACTION_STATE);
-        List<Integer> coordinators = states.stream()
+        List<Integer> coordinators = states.map(TopicRegistration::leaders).orElse(List.of());
+        boolean allHaveLeaders = states.stream()
                 .flatMap(topic -> topic.partitions().stream())
-                .map(PartitionRegistration::leader)
-                .distinct()
-                .toList();
-        return all(coordinators.stream()
-                        .filter(cluster.image().brokers()::containsKey)
-                        .map(broker -> peers.call(broker, RestoreMessages.RESOLVE, queries, RESOLVE_TIMEOUT_MS))
-                        .toList())
-                .map(outcomes -> {
-                    List<List<Resolution>> responses = outcomes.stream()
-                            .filter(outcome -> outcome instanceof Outcome.Done<?>)
-                            .map(Outcome::orElseThrow)
-                            .toList();
-                    boolean complete = responses.size() == coordinators.size()
+                .allMatch(PartitionRegistration::hasLeader);
+        return peers.callEach(coordinators, RestoreMessages.RESOLVE, queries, RESOLVE_TIMEOUT_MS)
+                .map(responses -> {
+                    boolean complete = allHaveLeaders
+                            && responses.size() == coordinators.size()
                             && states.equals(cluster.image().topic(InternalTopics.TRANSACTION_STATE));
                     return IntStream.range(0, queries.size())
-                            .mapToObj(index -> responses.stream()
+                            .mapToObj(index -> responses.values().stream()
                                     .map(response -> response.get(index))
                                     .filter(resolution -> resolution != Resolution.UNKNOWN)
                                     .max(Comparator.naturalOrder())

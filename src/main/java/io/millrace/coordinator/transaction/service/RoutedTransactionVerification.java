@@ -1,6 +1,7 @@
 package io.millrace.coordinator.transaction.service;
 
 import io.millrace.cluster.rpc.PeerCalls;
+import io.millrace.cluster.rpc.PeerSplit;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
@@ -10,7 +11,6 @@ import io.millrace.coordinator.transaction.ProducerIdentity;
 import io.millrace.coordinator.transaction.Transaction;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
-import io.millrace.metadata.TopicRegistration;
 import io.millrace.partition.transaction.TransactionCheck;
 import io.millrace.partition.transaction.TransactionVerification;
 import io.vertx.core.Future;
@@ -45,25 +45,19 @@ public final class RoutedTransactionVerification implements TransactionVerificat
     @Override
     public Future<List<Optional<OperationError>>> check(TransactionCheck check) {
         Outcome<Integer> coordinator = coordinator(check.transactionalId());
-        Future<Outcome<List<Optional<OperationError>>>> answer = coordinator instanceof Outcome.Done<Integer> known
-                ? peers.call(known.value(), TransactionMessages.CHECK, check, TIMEOUT_MS)
-                : Future.succeededFuture(coordinator.propagate());
-        return answer.map(answers -> TransactionMessages.perPartitionResults(check.partitions(), answers));
+        return new PeerSplit<>(check.partitions(), partition -> coordinator)
+                .send((broker, all) -> peers.call(broker, TransactionMessages.CHECK, check, TIMEOUT_MS), Optional::of);
     }
 
     private Outcome<Integer> coordinator(String transactionalId) {
-        Optional<TopicRegistration> topic = cluster.image().topic(InternalTopics.TRANSACTION_STATE);
-        int leader = topic.map(registration -> registration
-                        .partitions()
-                        .get(ShardHash.partitionOf(
-                                transactionalId, registration.partitions().size()))
-                        .leader())
-                .orElse(-1);
-        return cluster.image().brokers().containsKey(leader)
-                ? Outcome.done(leader)
-                : Outcome.refused(
+        return cluster.image()
+                .topic(InternalTopics.TRANSACTION_STATE)
+                .map(topic -> topic.leaderOf(ShardHash.partitionOf(
+                        transactionalId, topic.partitions().size())))
+                .filter(Outcome.Done.class::isInstance)
+                .orElseGet(() -> Outcome.refused(
                         Reason.COORDINATOR_NOT_AVAILABLE,
                         "The coordinator of transactional ID '" + transactionalId
-                                + "' is not available. Retry shortly.");
+                                + "' is not available. Retry shortly."));
     }
 }

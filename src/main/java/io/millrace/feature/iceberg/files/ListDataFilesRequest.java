@@ -1,13 +1,7 @@
 package io.millrace.feature.iceberg.files;
 
-import io.millrace.cluster.rpc.WireFormat;
-import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
-import java.util.HashMap;
-import java.util.HashSet;
+import io.millrace.cluster.rpc.WireFormat;
 import java.util.Map;
 import java.util.Set;
 
@@ -28,6 +22,4 @@ public final class ListDataFilesRequest {
      * @param names the file names by table UUID
      */
     public record Response(Set<Integer> shards, Map<String, Set<String>> names) {}
-
-
 }

@@ -1,15 +1,7 @@
 package io.millrace.feature.iceberg.replication;
 
-import io.millrace.cluster.rpc.WireFormat;
-import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
-import io.millrace.common.TopicId;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
+import io.millrace.cluster.rpc.WireFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,10 +27,4 @@ final class FileListRequests {
 
     /** The selected tables of the coordinator shards that responded. */
     record Referenced(Set<Integer> shards, List<TableFileSet> tables) {}
-
-
-
-
-
-
 }

@@ -83,25 +83,19 @@ final class ReferencedDataFiles {
             return Future.succeededFuture(new References(false, List.of()));
         }
         List<PartitionRegistration> partitions = topic.get().partitions();
-        List<Future<Outcome<Referenced>>> responses = partitions.stream()
-                .filter(PartitionRegistration::hasLeader)
-                .map(PartitionRegistration::leader)
-                .distinct()
-                .map(leader -> peers.call(leader, FileListRequests.REFERENCED, selection, FileListRequests.TIMEOUT_MS))
-                .toList();
-        return Future.all(responses).map(all -> {
-            List<TableFileSet> tables = new ArrayList<>();
-            List<Integer> responded = new ArrayList<>();
-            for (Future<Outcome<Referenced>> response : responses) {
-                if (response.result() instanceof Outcome.Done<Referenced> done) {
-                    responded.addAll(done.value().shards());
-                    tables.addAll(done.value().tables());
-                }
-            }
-            return new References(
-                    responded.size() == partitions.size()
-                            && Set.copyOf(responded).size() == partitions.size(),
-                    tables);
-        });
+        return peers.callEach(
+                        topic.get().leaders(), FileListRequests.REFERENCED, selection, FileListRequests.TIMEOUT_MS)
+                .map(responses -> {
+                    List<TableFileSet> tables = new ArrayList<>();
+                    List<Integer> responded = new ArrayList<>();
+                    for (Referenced response : responses.values()) {
+                        responded.addAll(response.shards());
+                        tables.addAll(response.tables());
+                    }
+                    return new References(
+                            responded.size() == partitions.size()
+                                    && Set.copyOf(responded).size() == partitions.size(),
+                            tables);
+                });
     }
 }

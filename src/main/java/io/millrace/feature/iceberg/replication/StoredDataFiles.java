@@ -5,17 +5,14 @@ import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.feature.iceberg.files.BlockingAwait;
 import io.millrace.feature.iceberg.files.LocalDataFiles;
-import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterView;
 import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Future;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -55,24 +52,14 @@ final class StoredDataFiles {
     /** Collects an inventory of the tables, and evaluates it off the event loop. */
     <T> Future<T> query(List<TableFileSet> tables, Function<FileInventory, T> evaluation) {
         Set<String> uuids = tables.stream().map(TableFileSet::uuid).collect(Collectors.toSet());
-        Map<Integer, Future<Outcome<Map<String, Map<String, Long>>>>> responses = new TreeMap<>();
-        for (BrokerRegistration broker : cluster.image().reachableBrokers()) {
-            responses.put(
-                    broker.nodeId(),
-                    peers.call(broker.nodeId(), FileListRequests.STORED, uuids, FileListRequests.TIMEOUT_MS));
-        }
-        return Future.all(List.copyOf(responses.values())).compose(all -> {
-            Map<Integer, Map<String, Map<String, Long>>> listings = new HashMap<>();
-            List<Integer> unresponsive = new ArrayList<>();
-            responses.forEach((nodeId, response) -> {
-                if (response.result() instanceof Outcome.Done<Map<String, Map<String, Long>>> done) {
-                    listings.put(nodeId, done.value());
-                } else {
-                    unresponsive.add(nodeId);
-                }
-            });
-            return pool.run(() -> evaluation.apply(new FileInventory(listings, unresponsive)));
-        });
+        List<Integer> brokers = cluster.image().reachableNodeIds();
+        return peers.callEach(brokers, FileListRequests.STORED, uuids, FileListRequests.TIMEOUT_MS)
+                .compose(listings -> {
+                    List<Integer> unresponsive = brokers.stream()
+                            .filter(broker -> !listings.containsKey(broker))
+                            .toList();
+                    return pool.run(() -> evaluation.apply(new FileInventory(listings, unresponsive)));
+                });
     }
 
     /** Returns an inventory of one table. The calling thread must be allowed to block. */

@@ -11,7 +11,7 @@ import io.millrace.feature.iceberg.runtime.TableEndOffsetsRequest.Response;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
-import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.partition.ConfiguredPartitions;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
@@ -125,25 +125,19 @@ public final class TableEndOffsetSync {
 
     private Future<?> requestEndOffsets(List<HostedPartition> waiting) {
         ClusterImage image = cluster.image();
-        Set<Integer> coordinators = image.topic(InternalTopics.TABLES).stream()
-                .flatMap(tables -> tables.partitions().stream())
-                .filter(PartitionRegistration::hasLeader)
-                .map(PartitionRegistration::leader)
-                .collect(Collectors.toSet());
+        List<Integer> coordinators = image.topic(InternalTopics.TABLES)
+                .map(TopicRegistration::leaders)
+                .orElse(List.of());
         int shardCount = image.topic(InternalTopics.TABLES)
                 .map(tables -> tables.partitions().size())
                 .orElse(0);
-        return Future.all(coordinators.stream()
-                        .map(node -> peers.call(node, TableEndOffsetsRequest.KIND, nodeId, TIMEOUT_MS))
-                        .toList())
-                .onSuccess(all -> context.runOnContext(ignored -> {
+        return peers.callEach(coordinators, TableEndOffsetsRequest.KIND, nodeId, TIMEOUT_MS)
+                .onSuccess(responses -> context.runOnContext(ignored -> {
                     Set<Integer> heard = new HashSet<>();
                     Map<TopicId, Map<Integer, Long>> offsets = new HashMap<>();
-                    for (Outcome<Response> answer : all.<Outcome<Response>>list()) {
-                        if (answer instanceof Outcome.Done<Response> done) {
-                            heard.addAll(done.value().shards());
-                            offsets.putAll(done.value().offsets());
-                        }
+                    for (Response response : responses.values()) {
+                        heard.addAll(response.shards());
+                        offsets.putAll(response.offsets());
                     }
                     waiting.forEach(hosted ->
                             applyEndOffset(hosted, offsets.get(hosted.topicId()), heard.size() == shardCount));

@@ -1,14 +1,7 @@
 package io.millrace.feature.iceberg.runtime;
 
-import io.millrace.cluster.rpc.WireFormat;
-import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
 import io.millrace.common.TopicId;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
@@ -17,8 +10,7 @@ import java.util.Set;
  * Stateless.
  */
 final class TableEndOffsetsRequest {
-    static final PeerRequest<Integer, Response> KIND =
-            new PeerRequest<>("table-ends") {};
+    static final PeerRequest<Integer, Response> KIND = new PeerRequest<>("table-ends") {};
 
     private TableEndOffsetsRequest() {}
 
@@ -29,6 +21,4 @@ final class TableEndOffsetsRequest {
      * @param offsets the first offset that is not in the table, by topic and partition
      */
     record Response(Set<Integer> shards, Map<TopicId, Map<Integer, Long>> offsets) {}
-
-
 }

@@ -1,13 +1,8 @@
 package io.millrace.feature.iceberg.runtime;
 
-import io.millrace.cluster.rpc.WireFormat;
-import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
+import io.millrace.cluster.rpc.WireFormat;
 import io.millrace.common.TopicId;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
-import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -19,8 +14,4 @@ import java.util.Map;
 record TopicDeletedRequest(String name, TopicId topic, Map<Integer, Long> endOffsets) {
     static final PeerRequest<TopicDeletedRequest, Boolean> KIND =
             new PeerRequest<>("table-topic-gone", WireFormat.SHORT_STRINGS) {};
-
-
-
-
 }

@@ -1,8 +1,6 @@
 package io.millrace.feature.queues.partition;
 
-import io.millrace.cluster.rpc.WireFormat;
 import io.millrace.cluster.rpc.PeerCalls;
-import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
 import io.millrace.common.Outcome;
 import io.millrace.common.PartitionId;
@@ -10,13 +8,8 @@ import io.millrace.coordinator.group.monitor.BlockingRecord;
 import io.millrace.feature.queues.coordinator.KeyOrderingStats;
 import io.millrace.feature.queues.coordinator.RecordState;
 import io.millrace.feature.queues.coordinator.ShareKey;
-import io.millrace.http.cluster.PeerFields;
 import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.PartitionRegistration;
 import io.vertx.core.Future;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
 import java.util.Optional;
 
 /** Asks partition leaders which record blocks a group that is ordered by key. Immutable. */
@@ -37,14 +30,8 @@ public record BlockingRecords(PeerCalls peers, ClusterView cluster) {
 
     /** The result is also empty if the leader is down or runs an older version. */
     public Future<Optional<BlockingRecord>> find(ShareKey key) {
-        Optional<PartitionRegistration> partition = cluster.image()
-                .topic(key.topicId())
-                .flatMap(topic -> topic.partition(key.partition()))
-                .filter(PartitionRegistration::hasLeader);
-        return partition.isEmpty()
-                ? Future.succeededFuture(Optional.empty())
-                : peers.call(partition.get().leader(), KIND, key, TIMEOUT_MS)
-                        .map(outcome -> outcome.fold(found -> found, error -> Optional.empty()));
+        return peers.call(cluster.image().leaderOf(key.topicId(), key.partition()), KIND, key, TIMEOUT_MS)
+                .map(outcome -> outcome.fold(found -> found, error -> Optional.empty()));
     }
 
     /** A backlog has waiting records for every key. Several keys therefore count together only if their records fail. */
@@ -63,6 +50,4 @@ public record BlockingRecords(PeerCalls peers, ClusterView cluster) {
                     return new BlockingRecord(key.offset(), key.waiting(), fillsLookAhead ? Long.MAX_VALUE : heldBack);
                 });
     }
-
-
 }

@@ -1,27 +1,18 @@
 package io.millrace.feature.queues.partition;
 
-import io.millrace.cluster.rpc.WireFormat;
 import io.millrace.cluster.rpc.PeerCalls;
-import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
-import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.PartitionId;
 import io.millrace.feature.queues.coordinator.ShareCounts;
 import io.millrace.feature.queues.coordinator.ShareKey;
-import io.millrace.http.cluster.PeerFields;
 import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.PartitionRegistration;
 import io.vertx.core.Future;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
 import java.util.Optional;
 
 /** Queries partition leaders for the counts of a share group's records, and for the bounds that it has reached. Immutable. */
 public record LeaderCounts(PeerCalls peers, ClusterView cluster) {
-    private static final PeerRequest<Request, Optional<Report>> KIND =
-            new PeerRequest<>("share-counts") {};
+    private static final PeerRequest<Request, Optional<Report>> KIND = new PeerRequest<>("share-counts") {};
 
     /** Longer than a leader waits for a share partition to load. */
     private static final long LOAD_TIMEOUT_MS = 10_000;
@@ -62,14 +53,7 @@ public record LeaderCounts(PeerCalls peers, ClusterView cluster) {
     }
 
     private Future<Outcome<Optional<Report>>> call(Request request, long timeoutMs) {
-        return cluster.image()
-                .topic(request.key().topicId())
-                .flatMap(topic -> topic.partition(request.key().partition()))
-                .filter(PartitionRegistration::hasLeader)
-                .map(partition -> peers.call(partition.leader(), KIND, request, timeoutMs))
-                .orElseGet(() -> Future.succeededFuture(Outcome.refused(
-                        Reason.NOT_LEADER, "Partition " + request.key().partition() + " has no leader.")));
+        return peers.call(
+                cluster.image().leaderOf(request.key().topicId(), request.key().partition()), KIND, request, timeoutMs);
     }
-
-
 }

@@ -84,8 +84,8 @@ public final class RoutedShareStates implements ShareStateStore {
     }
 
     private Future<Outcome<ShareState>> sendOnce(TopicRegistration topic, ShareCommand command) {
-        int leader = topic.partitions().get(partition(topic, command)).leader();
-        return peers.call(leader, ShareStateMessages.COMMAND, command, CALL_TIMEOUT_MS);
+        return peers.call(
+                topic.leaderOf(partition(topic, command)), ShareStateMessages.COMMAND, command, CALL_TIMEOUT_MS);
     }
 
     /**

@@ -1,42 +1,40 @@
 package io.millrace.feature.queues.state;
 
-import java.util.stream.IntStream;
-import io.millrace.cluster.rpc.WireFormat;
-import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
-import io.millrace.common.TopicId;
+import io.millrace.cluster.rpc.WireFormat;
 import io.millrace.feature.queues.coordinator.RecordState;
 import io.millrace.feature.queues.coordinator.ShareCommand;
 import io.millrace.feature.queues.coordinator.ShareKey;
 import io.millrace.feature.queues.coordinator.ShareState;
 import io.millrace.feature.queues.coordinator.ShareTotals;
 import io.millrace.feature.queues.coordinator.StoredRun;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.EOFException;
-import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** The inter-broker share state request. Version 0.4 has no due times and totals, so they follow its fields as an extension. Stateless. */
 final class ShareStateMessages {
-    static final PeerRequest<ShareCommand, ShareState> COMMAND =
-            new PeerRequest<>("share-state", WireFormat.SHORT_STRINGS.variants(ShareCommand.class, ShareCommand.Initialize.class, ShareCommand.Read.class, ShareCommand.Write.class, ShareCommand.Delete.class, ShareCommand.ReadDelays.class)
- .convert(ShareCommand.Write.class, Write.class, Write::of, Write::restore).convert(ShareState.class, State.class, State::of, State::restore)) {};
-
+    static final PeerRequest<ShareCommand, ShareState> COMMAND = new PeerRequest<>(
+            "share-state",
+            WireFormat.SHORT_STRINGS
+                    .variants(
+                            ShareCommand.class,
+                            ShareCommand.Initialize.class,
+                            ShareCommand.Read.class,
+                            ShareCommand.Write.class,
+                            ShareCommand.Delete.class,
+                            ShareCommand.ReadDelays.class)
+                    .convert(ShareCommand.Write.class, Write.class, Write::of, Write::restore)
+                    .convert(ShareState.class, State.class, State::of, State::restore)) {};
 
     private ShareStateMessages() {}
 
-
-
-
-
-
-
     private record Run(long first, long last, byte state, short deliveries) {
         static List<Run> of(List<StoredRun> runs) {
-            return runs.stream().map(run -> new Run(run.first(), run.last(), (byte) run.state().code(), (short) run.deliveries())).toList();
+            return runs.stream()
+                    .map(run ->
+                            new Run(run.first(), run.last(), (byte) run.state().code(), (short) run.deliveries()))
+                    .toList();
         }
 
         /** @param dueMs one for each run, or none */
@@ -55,31 +53,74 @@ final class ShareStateMessages {
         return runs.stream().map(StoredRun::dueMs).toList();
     }
 
-    private record Write(ShareKey key, int stateEpoch, int leaderEpoch, long startOffset, long completedCount, List<Run> changes, Optional<Extension> extension) {
-        record Extension(Optional<ShareTotals> totals, List<Long> dueMs) {}
+    private record Write(
+            ShareKey key,
+            int stateEpoch,
+            int leaderEpoch,
+            long startOffset,
+            long completedCount,
+            List<Run> changes,
+            Optional<WriteExtension> extension) {
+        record WriteExtension(Optional<ShareTotals> totals, List<Long> dueMs) {}
 
         static Write of(ShareCommand.Write write) {
-            return new Write(write.key(), write.stateEpoch(), write.leaderEpoch(), write.startOffset(), write.completedCount(), Run.of(write.changes()),
-                    Optional.of(new Extension(write.totals(), dueTimes(write.changes()))));
+            return new Write(
+                    write.key(),
+                    write.stateEpoch(),
+                    write.leaderEpoch(),
+                    write.startOffset(),
+                    write.completedCount(),
+                    Run.of(write.changes()),
+                    Optional.of(new WriteExtension(write.totals(), dueTimes(write.changes()))));
         }
 
         ShareCommand.Write restore() {
-            List<StoredRun> runs = Run.restore(changes, extension.map(Extension::dueMs).orElse(List.of()));
-            return new ShareCommand.Write(key, stateEpoch, leaderEpoch, startOffset, completedCount, runs, extension.flatMap(Extension::totals));
+            List<StoredRun> runs =
+                    Run.restore(changes, extension.map(WriteExtension::dueMs).orElse(List.of()));
+            return new ShareCommand.Write(
+                    key,
+                    stateEpoch,
+                    leaderEpoch,
+                    startOffset,
+                    completedCount,
+                    runs,
+                    extension.flatMap(WriteExtension::totals));
         }
     }
 
-    private record State(int stateEpoch, int leaderEpoch, long startOffset, long settledCount, List<Run> runs, Optional<Extension> extension) {
-        record Extension(ShareTotals totals, List<Long> dueMs, long unlistedOffset, long delayedCount) {}
+    private record State(
+            int stateEpoch,
+            int leaderEpoch,
+            long startOffset,
+            long settledCount,
+            List<Run> runs,
+            Optional<StateExtension> extension) {
+        record StateExtension(ShareTotals totals, List<Long> dueMs, long unlistedOffset, long delayedCount) {}
 
         static State of(ShareState state) {
-            Extension extension = new Extension(state.totals(), dueTimes(state.runs()), state.unlistedOffset(), state.delayedCount());
-            return new State(state.stateEpoch(), state.leaderEpoch(), state.startOffset(), state.settledCount(), Run.of(state.runs()), Optional.of(extension));
+            StateExtension extension = new StateExtension(
+                    state.totals(), dueTimes(state.runs()), state.unlistedOffset(), state.delayedCount());
+            return new State(
+                    state.stateEpoch(),
+                    state.leaderEpoch(),
+                    state.startOffset(),
+                    state.settledCount(),
+                    Run.of(state.runs()),
+                    Optional.of(extension));
         }
 
         ShareState restore() {
-            Extension more = extension.orElse(new Extension(ShareTotals.ZERO, List.of(), ShareState.ALL_LISTED, 0));
-            return new ShareState(stateEpoch, leaderEpoch, startOffset, settledCount, Run.restore(runs, more.dueMs()), more.totals(), more.unlistedOffset(), more.delayedCount());
+            StateExtension more =
+                    extension.orElse(new StateExtension(ShareTotals.ZERO, List.of(), ShareState.ALL_LISTED, 0));
+            return new ShareState(
+                    stateEpoch,
+                    leaderEpoch,
+                    startOffset,
+                    settledCount,
+                    Run.restore(runs, more.dueMs()),
+                    more.totals(),
+                    more.unlistedOffset(),
+                    more.delayedCount());
         }
     }
 }

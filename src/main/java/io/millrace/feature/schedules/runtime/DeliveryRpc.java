@@ -1,7 +1,6 @@
 package io.millrace.feature.schedules.runtime;
 
 import io.millrace.cluster.rpc.PeerCalls;
-import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
@@ -11,15 +10,10 @@ import io.millrace.coordinator.transaction.ProducerIdentity;
 import io.millrace.coordinator.transaction.Transaction;
 import io.millrace.coordinator.transaction.service.TransactionService;
 import io.millrace.feature.BrokerServices;
-import io.millrace.http.cluster.PeerFields;
 import io.millrace.partition.service.AppendCommand;
 import io.millrace.partition.service.AppendReply;
 import io.millrace.partition.service.TransactionScope;
 import io.vertx.core.Future;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -45,8 +39,6 @@ final class DeliveryRpc {
     record End(String transactionalId, ProducerIdentity producer, boolean commit) {}
 
     record Append(String transactionalId, AppendCommand command) {}
-
-
 
     private DeliveryRpc() {}
 
@@ -85,5 +77,4 @@ final class DeliveryRpc {
                         .<Outcome<ProducerIdentity>>map(Outcome.Refused::new)
                         .orElseGet(() -> Outcome.done(add.producer())));
     }
-
 }

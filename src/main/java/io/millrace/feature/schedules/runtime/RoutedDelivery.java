@@ -198,9 +198,8 @@ final class RoutedDelivery implements DeliveryCluster {
 
     private <Q> Future<Outcome<ProducerIdentity>> callCoordinator(PeerRequest<Q, ProducerIdentity> kind, Q request) {
         return here(services.coordinators().ofTransaction(transactionalId))
-                .compose(found -> found instanceof Outcome.Done<BrokerRegistration> broker
-                        ? here(services.peers().call(broker.value().nodeId(), kind, request, TIMEOUT_MS))
-                        : Future.succeededFuture(found.propagate()));
+                .compose(found ->
+                        here(services.peers().call(found.map(BrokerRegistration::nodeId), kind, request, TIMEOUT_MS)));
     }
 
     private <T> Future<T> here(Future<T> anywhere) {

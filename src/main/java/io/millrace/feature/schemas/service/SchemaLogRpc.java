@@ -1,23 +1,16 @@
 package io.millrace.feature.schemas.service;
 
-import io.millrace.cluster.rpc.WireFormat;
-import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
  * The RPC that reads {@code _schemas} from its leader.
  */
 final class SchemaLogRpc {
-    static final PeerRequest<Request, Response> KIND =
-            new PeerRequest<>("schema-log") {};
+    static final PeerRequest<Request, Response> KIND = new PeerRequest<>("schema-log") {};
 
     /** The offset that denotes the log end, where there is nothing to read. */
     static final long AT_END = -1;
-
 
     private SchemaLogRpc() {}
 
@@ -27,6 +20,4 @@ final class SchemaLogRpc {
     record Response(long highWatermark, ByteBuffer batches) {
         static final Response EMPTY = new Response(0, ByteBuffer.allocate(0));
     }
-
-
 }

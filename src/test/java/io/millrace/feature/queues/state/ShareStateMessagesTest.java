@@ -1,9 +1,8 @@
 package io.millrace.feature.queues.state;
 
-import io.millrace.common.Outcome;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.cluster.rpc.PeerCodec;
+import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
 import io.millrace.feature.queues.coordinator.RecordState;
 import io.millrace.feature.queues.coordinator.ShareCommand;
@@ -11,10 +10,6 @@ import io.millrace.feature.queues.coordinator.ShareKey;
 import io.millrace.feature.queues.coordinator.ShareState;
 import io.millrace.feature.queues.coordinator.ShareTotals;
 import io.millrace.feature.queues.coordinator.StoredRun;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +27,7 @@ class ShareStateMessagesTest {
         var kind = ShareStateMessages.COMMAND;
 
         assertThat(kind.decodeRequest(kind.encodeRequest(WRITE))).isEqualTo(WRITE);
-        assertThat(kind.decodeResponse(kind.encodeResponse(Outcome.done(STATE)))).isEqualTo(Outcome.done(STATE));
+        assertThat(kind.decodeResponse(kind.encodeResponse(Outcome.done(STATE))))
+                .isEqualTo(Outcome.done(STATE));
     }
 }

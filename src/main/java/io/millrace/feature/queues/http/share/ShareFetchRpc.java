@@ -1,25 +1,14 @@
 package io.millrace.feature.queues.http.share;
 
-import io.millrace.cluster.rpc.WireFormat;
-import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
+import io.millrace.cluster.rpc.WireFormat;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.common.PartitionId;
-import io.millrace.feature.queues.coordinator.Acknowledgement;
-import io.millrace.feature.queues.coordinator.Acknowledgement.AcknowledgeType;
-import io.millrace.feature.queues.coordinator.AcquiredRun;
 import io.millrace.feature.queues.http.share.RoutedShares.AcquiredPartition;
 import io.millrace.feature.queues.http.share.RoutedShares.Visited;
 import io.millrace.feature.queues.request.SessionlessShareRequest;
 import io.millrace.feature.queues.request.ShareFetchParams;
-import io.millrace.http.cluster.PeerFields;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,16 +20,11 @@ import java.util.Optional;
  * @param leaves whether the request only reports that the consumer has left
  */
 record ShareFetchRpc(SessionlessShareRequest request, ShareFetchParams params, boolean leaves) {
-    static final PeerRequest<ShareFetchRpc, Visited> KIND =
-            new PeerRequest<>("http-share", WireFormat.STANDARD.convert(ShareFetchParams.class, Limits.class, Limits::of, Limits::restore).convert(Visited.class, Response.class, Response::of, Response::restore)) {};
-
-
-
-
-
-
-
-
+    static final PeerRequest<ShareFetchRpc, Visited> KIND = new PeerRequest<>(
+            "http-share",
+            WireFormat.STANDARD
+                    .convert(ShareFetchParams.class, Limits.class, Limits::of, Limits::restore)
+                    .convert(Visited.class, Response.class, Response::of, Response::restore)) {};
 
     private record Limits(int maxWaitMs, int maxBytes, int maxRecords) {
         static Limits of(ShareFetchParams params) {
@@ -52,16 +36,21 @@ record ShareFetchRpc(SessionlessShareRequest request, ShareFetchParams params, b
         }
     }
 
-    private record Response(int lockMs, Map<PartitionId, Outcome<Boolean>> acknowledged, List<AcquiredPartition> partitions) {
+    private record Response(
+            int lockMs, Map<PartitionId, Outcome<Boolean>> acknowledged, List<AcquiredPartition> partitions) {
         static Response of(Visited result) {
             Map<PartitionId, Outcome<Boolean>> outcomes = new LinkedHashMap<>();
-            result.acknowledged().forEach((partition, error) -> outcomes.put(partition, error.<Outcome<Boolean>>map(Outcome.Refused::new).orElse(Outcome.done(true))));
+            result.acknowledged()
+                    .forEach((partition, error) -> outcomes.put(
+                            partition,
+                            error.<Outcome<Boolean>>map(Outcome.Refused::new).orElse(Outcome.done(true))));
             return new Response(result.lockMs(), outcomes, result.partitions());
         }
 
         Visited restore() {
             Map<PartitionId, Optional<OperationError>> errors = new LinkedHashMap<>();
-            acknowledged.forEach((partition, outcome) -> errors.put(partition, outcome.fold(done -> Optional.empty(), Optional::of)));
+            acknowledged.forEach((partition, outcome) ->
+                    errors.put(partition, outcome.fold(done -> Optional.empty(), Optional::of)));
             return new Visited(lockMs, errors, partitions);
         }
     }

@@ -1,21 +1,12 @@
 package io.millrace.feature.queues.http.share;
 
-import io.millrace.cluster.rpc.WireFormat;
-import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
 import io.millrace.common.PartitionId;
-import io.millrace.http.cluster.PeerFields;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
 import java.util.List;
 
 /** A request to redeliver records to a share group, for a partition led by another broker. Immutable. */
 record ShareRedeliveryRpc(String groupId, PartitionId partitionId, List<Long> offsets, int times) {
 
     /** The response is the log start offset. */
-    static final PeerRequest<ShareRedeliveryRpc, Long> KIND =
-            new PeerRequest<>("http-share-reopen") {};
-
-
+    static final PeerRequest<ShareRedeliveryRpc, Long> KIND = new PeerRequest<>("http-share-reopen") {};
 }
