@@ -81,6 +81,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: Log compaction is failing on {{ $labels.instance }}. See the broker log for the partitions and the cause.
+      - alert: BackupOverdue
+        expr: max by (instance) (millrace_backup_overdue) == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: The last backup of {{ $labels.instance }} is older than backup.max.age.ms.
       - alert: BackgroundBudgetExhausted
         expr: max by (instance) (rate(millrace_background_paused_seconds_total[30m])) > 0.4
         for: 5m

@@ -2,9 +2,11 @@ package io.millrace.feature;
 
 import io.millrace.cli.CommandContext;
 import io.millrace.cli.CommandTable;
+import io.millrace.common.Clock;
 import io.millrace.common.Extensions;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.ConfigException;
+import java.io.IOException;
 import java.util.List;
 
 /**
@@ -30,6 +32,13 @@ public interface Feature {
      * @throws ConfigException with one line for each error
      */
     default void validate(BrokerConfig config) throws ConfigException {}
+
+    /**
+     * Prepares the log directories of a starting broker, before it reads them.
+     *
+     * @throws IOException with a user-facing message, if the broker must not start
+     */
+    default void prepareDirectories(BrokerConfig config, Clock clock) throws IOException {}
 
     /**
      * Creates the feature's part of one broker, without starting anything. This is the last chance to provide

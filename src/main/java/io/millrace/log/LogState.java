@@ -132,7 +132,7 @@ public final class LogState {
         return diskBudget;
     }
 
-    OffsetGapMarker gaps() {
+    public OffsetGapMarker gaps() {
         return gaps;
     }
 

@@ -149,6 +149,11 @@ final class PartitionOwner implements PendingAppends.Completer {
         }
     }
 
+    /** Runs a task between two duty cycles. Any thread. */
+    void execute(Runnable task) {
+        context.runOnContext(ignored -> task.run());
+    }
+
     private void runDutyCycle() {
         if (stopping) {
             return;

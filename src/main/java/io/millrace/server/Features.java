@@ -13,6 +13,7 @@ public final class Features {
     /** Returns the features in startup order: each comes after the features whose extensions it uses. */
     public static List<Feature> all() {
         List<Feature> features = new ArrayList<>();
+        features.add(new io.millrace.feature.backup.BackupFeature());
         features.add(new io.millrace.feature.tiering.TieringFeature());
         features.add(new io.millrace.feature.schemas.SchemasFeature());
         features.add(new io.millrace.feature.queues.QueuesFeature());

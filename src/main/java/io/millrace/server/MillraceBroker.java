@@ -19,6 +19,7 @@ import io.millrace.feature.BrokerContext;
 import io.millrace.feature.BrokerFeature;
 import io.millrace.feature.BrokerResources;
 import io.millrace.feature.BrokerServices;
+import io.millrace.feature.Feature;
 import io.millrace.feature.FeatureContext;
 import io.millrace.feature.ShardHosts;
 import io.millrace.feature.StartupSteps;
@@ -118,6 +119,9 @@ public final class MillraceBroker implements RunningNode {
         config.ignoredConfigsWarning().ifPresent(log::warn);
         config.trailingCommentsWarning().ifPresent(log::warn);
         UnauthenticatedPorts.warning(config).ifPresent(log::warn);
+        for (Feature feature : Features.all()) {
+            feature.prepareDirectories(config, clock);
+        }
         NativeCodecs.prepare(config.logDirs());
         boolean alone = config.cluster().isStandalone();
         return start(config, clock, exit, alone ? MillraceBroker::bootstrapStandalone : MillraceBroker::joinCluster);

@@ -34,6 +34,8 @@ final class CodingRules {
             "coordinator.runtime.LoadedShard",
             "coordinator.transaction.restore.DeletionTimes",
             "coordinator.transaction.service.BlockProducerIds",
+            "feature.backup.source.BackupMonitor",
+            "feature.backup.source.SnapshotCapture",
             "feature.balancer.runtime.Balancer",
             "feature.balancer.runtime.RecentMoves",
             "feature.iceberg.IcebergWiring",

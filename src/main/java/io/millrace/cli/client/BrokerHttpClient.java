@@ -11,6 +11,7 @@ import io.millrace.monitoring.clients.ClientKey;
 import io.millrace.security.keys.KeySource;
 import io.millrace.security.keys.KeyStores;
 import io.millrace.security.keys.UnusableKeysException;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
@@ -33,6 +34,10 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
@@ -242,6 +247,42 @@ public final class BrokerHttpClient {
         return read(send("DELETE", path, ""), response);
     }
 
+    /** Sends GET requests on one connection, and returns their bodies. Confined to one thread. */
+    public final class Downloads {
+        private final HttpClient client = client();
+
+        /** An error response fails the command, unless {@code onError} throws something else. */
+        public byte[] get(String path, Consumer<Response> onError) throws InterruptedException {
+            HttpRequest request = request("GET", path, "");
+            try {
+                HttpResponse<byte[]> response = client.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray())
+                        .get(request.timeout().orElseThrow().toMillis(), TimeUnit.MILLISECONDS);
+                if (response.statusCode() / 100 != SUCCESS) {
+                    Response error =
+                            new Response(response.statusCode(), Json.decodeValue(Buffer.buffer(response.body())));
+                    onError.accept(error);
+                    requireSuccess(error);
+                }
+                return response.body();
+            } catch (TimeoutException late) {
+                throw CommandFailure.failed(describe(new HttpTimeoutException(path), Optional.empty()), late);
+            } catch (ExecutionException failed) {
+                throw CommandFailure.failed(
+                        describe(
+                                failed.getCause() instanceof IOException cause ? cause : new IOException(failed),
+                                Optional.empty()),
+                        failed);
+            } catch (DecodeException notJson) {
+                throw notABrokerError();
+            }
+        }
+    }
+
+    private CommandFailure notABrokerError() {
+        return CommandFailure.failed(
+                "The server at " + displayAddress + " is not a Millrace broker: its response is not JSON.");
+    }
+
     /** Binds a successful response to the route's record. An error response fails the command. */
     public <T> T read(Response response, Class<T> type) {
         Object json = requireSuccess(response);
@@ -321,8 +362,7 @@ public final class BrokerHttpClient {
             }
             return new Response(response.statusCode(), Json.decodeValue(response.body()));
         } catch (DecodeException e) {
-            throw CommandFailure.failed(
-                    "The server at " + displayAddress + " is not a Millrace broker: its response is not JSON.");
+            throw notABrokerError();
         } catch (IllegalArgumentException e) {
             throw invalidAddress();
         }

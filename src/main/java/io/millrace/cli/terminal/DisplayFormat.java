@@ -1,13 +1,12 @@
 package io.millrace.cli.terminal;
 
+import io.millrace.common.text.Amounts;
 import java.util.List;
 import java.util.Locale;
 
 /** Formats numbers and lists for display. */
 public final class DisplayFormat {
     private static final String[] BYTE_UNITS = {"B", "KB", "MB", "GB", "TB"};
-
-    private static final int MAX_LISTED = 20;
 
     private DisplayFormat() {}
 
@@ -18,8 +17,7 @@ public final class DisplayFormat {
 
     /** Joins names with commas. A long list is truncated and followed by the number of omitted names. */
     public static String names(List<String> names) {
-        String more = names.size() > MAX_LISTED ? " and " + (names.size() - MAX_LISTED) + " more" : "";
-        return String.join(", ", names.subList(0, Math.min(names.size(), MAX_LISTED))) + more;
+        return Amounts.names(names);
     }
 
     /** For example {@code 96.4 MB}, in powers of 1024 like the sizes that options and configs accept. */

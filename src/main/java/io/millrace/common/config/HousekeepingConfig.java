@@ -6,6 +6,7 @@ package io.millrace.common.config;
  * @param cleanerBufferBytes the total size of the offset maps of all cleaner threads
  * @param cleanerBackoffMs the time between compaction passes
  * @param scrubIntervalMs the time between scans for corruption
+ * @param backupMaxAgeMs the age at which the last backup raises an alert; -1 for never
  */
 public record HousekeepingConfig(
         long retentionCheckIntervalMs,
@@ -15,7 +16,8 @@ public record HousekeepingConfig(
         long cleanerBufferBytes,
         long cleanerBackoffMs,
         long scrubIntervalMs,
-        long scrubBytesPerSecond) {
+        long scrubBytesPerSecond,
+        long backupMaxAgeMs) {
     static HousekeepingConfig of(ConfigValues values) {
         return new HousekeepingConfig(
                 values.number("log.retention.check.interval.ms"),
@@ -25,6 +27,7 @@ public record HousekeepingConfig(
                 values.number("log.cleaner.dedupe.buffer.size"),
                 values.number("log.cleaner.backoff.ms"),
                 values.number("log.scrub.interval.ms"),
-                values.number("log.scrub.bytes.per.second"));
+                values.number("log.scrub.bytes.per.second"),
+                values.number("backup.max.age.ms"));
     }
 }

@@ -1,9 +1,11 @@
 package io.millrace.common.text;
 
+import java.util.List;
 import java.util.Locale;
 
 /** Formats numbers for human-readable messages: {@code 1,234}, {@code 2 days 3 h}. Stateless. */
 public final class Amounts {
+    private static final int MAX_LISTED = 20;
     private static final long[] SIZES_MS = {86_400_000, 3_600_000, 60_000, 1_000};
     private static final String[] UNITS = {"day", "h", "min", "s"};
     private static final String[] BYTE_UNITS = {"B", "KB", "MB", "GB", "TB"};
@@ -22,6 +24,12 @@ public final class Amounts {
     /** Formats a count of a noun with an irregular plural: {@code 2 copies}. */
     public static String count(long count, String one, String many) {
         return count(count) + " " + (count == 1 ? one : many);
+    }
+
+    /** Lists the first few names, and counts the others. */
+    public static String names(List<String> names) {
+        String more = names.size() > MAX_LISTED ? " and " + (names.size() - MAX_LISTED) + " more" : "";
+        return String.join(", ", names.subList(0, Math.min(names.size(), MAX_LISTED))) + more;
     }
 
     /** For example {@code 900 B}, {@code 12 KB}, {@code 1.5 GB}, in units of 1,024. */

@@ -3,7 +3,9 @@ package io.millrace.feature.tiering;
 import io.millrace.cli.CommandContext;
 import io.millrace.cli.CommandTable;
 import io.millrace.cli.topic.TopicSubcommand;
+import io.millrace.common.Clock;
 import io.millrace.common.Extensions;
+import io.millrace.common.config.BrokerConfig;
 import io.millrace.coordinator.restore.Correction;
 import io.millrace.feature.BrokerFeature;
 import io.millrace.feature.Feature;
@@ -11,6 +13,8 @@ import io.millrace.feature.FeatureContext;
 import io.millrace.feature.tiering.cli.BrokerRestore;
 import io.millrace.feature.tiering.cli.RestoreCommand;
 import io.millrace.feature.tiering.cli.TopicStoreCommand;
+import io.millrace.feature.tiering.restore.RemoteLogCatchUp;
+import java.io.IOException;
 
 /** Tiered storage, backup and restore. Stateless. */
 public final class TieringFeature implements Feature {
@@ -33,6 +37,11 @@ public final class TieringFeature implements Feature {
     @Override
     public void provideExtensions(Extensions extensions) {
         extensions.provide(TopicSubcommand.class, new TopicSubcommand("storage", TopicStoreCommand::new));
+    }
+
+    @Override
+    public void prepareDirectories(BrokerConfig config, Clock clock) throws IOException {
+        RemoteLogCatchUp.run(config, clock);
     }
 
     @Override

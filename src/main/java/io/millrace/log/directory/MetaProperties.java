@@ -5,6 +5,7 @@ import io.millrace.common.file.FileReplacement;
 import io.millrace.log.file.CheckpointFile;
 import java.io.IOException;
 import java.io.Reader;
+import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,7 +21,7 @@ import java.util.Properties;
  * @param directoryId 22 characters of URL-safe base64, unique to each directory
  */
 public record MetaProperties(String clusterId, int nodeId, String directoryId) {
-    static final String FILE_NAME = "meta.properties";
+    public static final String FILE_NAME = "meta.properties";
 
     /** Empty when the file is missing; {@code CheckpointFile.Damaged} when a property is missing or wrong. */
     static Optional<MetaProperties> read(Path directory) throws IOException {
@@ -61,9 +62,11 @@ public record MetaProperties(String clusterId, int nodeId, String directoryId) {
 
     /** Writes and fsyncs the file. */
     void write(Path directory) throws IOException {
-        String text =
-                "version=1\ncluster.id=" + clusterId + "\nnode.id=" + nodeId + "\ndirectory.id=" + directoryId + "\n";
-        FileReplacement.write(
-                directory.resolve(FILE_NAME), StandardCharsets.UTF_8.encode(text), FileReplacement.Durability.FULL);
+        FileReplacement.write(directory.resolve(FILE_NAME), encode(), FileReplacement.Durability.FULL);
+    }
+
+    public ByteBuffer encode() {
+        return StandardCharsets.UTF_8.encode(
+                "version=1\ncluster.id=" + clusterId + "\nnode.id=" + nodeId + "\ndirectory.id=" + directoryId + "\n");
     }
 }

@@ -3,6 +3,7 @@ package io.millrace.log.file;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.file.FileReplacement;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -71,12 +72,16 @@ public final class CheckpointFile {
 
     public static void writeLines(Path file, List<String> entries, FileReplacement.Durability durability)
             throws IOException {
+        FileReplacement.write(file, encodeLines(entries), durability);
+    }
+
+    static ByteBuffer encodeLines(List<String> entries) {
         StringBuilder text = new StringBuilder();
         text.append(VERSION).append('\n').append(entries.size()).append('\n');
         for (String entry : entries) {
             text.append(entry).append('\n');
         }
-        FileReplacement.write(file, StandardCharsets.UTF_8.encode(text.toString()), durability);
+        return StandardCharsets.UTF_8.encode(text.toString());
     }
 
     /** Entries of the form {@code topic partition offset}; none when the file is missing. */
@@ -98,9 +103,13 @@ public final class CheckpointFile {
     }
 
     public static void writeOffsets(Path file, Map<TopicPartition, Long> offsets) throws IOException {
+        FileReplacement.write(file, encodeOffsets(offsets), FileReplacement.Durability.FULL);
+    }
+
+    public static ByteBuffer encodeOffsets(Map<TopicPartition, Long> offsets) {
         List<String> lines = new ArrayList<>(offsets.size());
         offsets.forEach(
                 (partition, offset) -> lines.add(partition.topic() + " " + partition.partition() + " " + offset));
-        writeLines(file, lines);
+        return encodeLines(lines);
     }
 }

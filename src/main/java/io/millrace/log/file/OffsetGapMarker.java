@@ -2,6 +2,7 @@ package io.millrace.log.file;
 
 import io.millrace.common.file.FileReplacement;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,6 +59,11 @@ public final class OffsetGapMarker {
             gapsAllowed = true;
             tombstoneWatermark = offset;
         }
+    }
+
+    /** Returns the content of a file with this watermark. */
+    public static ByteBuffer encode(long watermark) {
+        return CheckpointFile.encodeLines(entriesOf(watermark));
     }
 
     /** Has a checksum, because a watermark that is too high would make in-sync followers discard their logs. */

@@ -3,6 +3,7 @@ package io.millrace.log.file;
 import io.millrace.common.TopicId;
 import io.millrace.common.file.FileReplacement;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -57,9 +58,10 @@ public final class PartitionMetadataFile {
 
     /** Writes and fsyncs the file. Its directory entry becomes durable when the directory is fsynced. */
     public static void write(Path directory, TopicId topicId) throws IOException {
-        FileReplacement.write(
-                directory.resolve(FILE_NAME),
-                StandardCharsets.UTF_8.encode("version: 0\ntopic_id: " + topicId),
-                FileReplacement.Durability.CONTENT);
+        FileReplacement.write(directory.resolve(FILE_NAME), encode(topicId), FileReplacement.Durability.CONTENT);
+    }
+
+    public static ByteBuffer encode(TopicId topicId) {
+        return StandardCharsets.UTF_8.encode("version: 0\ntopic_id: " + topicId);
     }
 }

@@ -5,18 +5,18 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /** Iterates over complete batches and verifies the checksum of each. Confined to one thread. */
-final class BatchScan {
+public final class BatchScan {
     private static final int WINDOW_BYTES = 1 << 20;
 
     private final RecordBatch batch = new RecordBatch();
 
     /** Receives a batch and its bytes, which are valid only during the call. */
-    interface Visitor {
+    public interface Visitor {
         void visit(RecordBatch batch, long position, ByteBuffer bytes);
     }
 
     /** Reads from a position until the buffer is full or the data ends. */
-    interface Source {
+    public interface Source {
         void read(ByteBuffer destination, long position) throws IOException;
     }
 
@@ -26,7 +26,7 @@ final class BatchScan {
      * @param what describes the data in error messages
      * @throws IOException if the data is corrupt or unreadable
      */
-    void run(Source source, long position, long end, String what, Visitor visitor) throws IOException {
+    public void run(Source source, long position, long end, String what, Visitor visitor) throws IOException {
         ByteBuffer window =
                 ByteBuffer.allocate((int) Math.min(WINDOW_BYTES, Math.max(RecordBatch.HEADER_BYTES, end - position)));
         long at = position;

@@ -6,6 +6,7 @@ import io.millrace.metadata.quorum.EntryId;
 import io.millrace.metadata.quorum.MetadataLogState;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -63,9 +64,21 @@ public final class MetadataBackupCodec {
      */
     public static void initializeLog(Path directory, ClusterState state) throws IOException {
         try (FileMetadataLog metadataLog = FileMetadataLog.open(directory)) {
-            EntryId last = new EntryId(0, state.image().version(), 0, 0);
-            metadataLog.installSnapshot(
-                    new MetadataLogState(last, state.image().brokers().keySet(), state));
+            metadataLog.installSnapshot(logStateOf(state));
         }
+    }
+
+    /** Returns the content of the file that {@link #initializeLog} writes. */
+    public static ByteBuffer toLogFile(ClusterState state) throws IOException {
+        List<ByteBuffer> parts = MetadataLogSnapshot.encode(logStateOf(state), 0);
+        ByteBuffer file = ByteBuffer.allocate(
+                parts.stream().mapToInt(ByteBuffer::remaining).sum());
+        parts.forEach(file::put);
+        return file.flip();
+    }
+
+    private static MetadataLogState logStateOf(ClusterState state) {
+        EntryId last = new EntryId(0, state.image().version(), 0, 0);
+        return new MetadataLogState(last, state.image().brokers().keySet(), state);
     }
 }

@@ -52,6 +52,33 @@ final class MetadataLogSnapshot {
      * @return the file, open for appending
      */
     static FileChannel write(Path path, MetadataLogState logState, long votedTerm) throws IOException {
+        List<ByteBuffer> frames = encode(logState, votedTerm);
+        Path beside = path.resolveSibling(path.getFileName() + ".tmp");
+        FileChannel channel = FileChannel.open(
+                beside,
+                StandardOpenOption.CREATE,
+                StandardOpenOption.TRUNCATE_EXISTING,
+                StandardOpenOption.READ,
+                StandardOpenOption.WRITE);
+        try {
+            OwnerOnlyPermissions.restrict(beside);
+            long position = 0;
+            for (ByteBuffer frame : frames) {
+                int frameBytes = frame.remaining();
+                writeFully(channel, frame, position);
+                position += frameBytes;
+            }
+            channel.force(true);
+            PortableFiles.move(beside, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        } catch (IOException failed) {
+            channel.close();
+            throw failed;
+        }
+        return channel;
+    }
+
+    /** Returns the header and the frames. */
+    static List<ByteBuffer> encode(MetadataLogState logState, long votedTerm) throws IOException {
         List<ByteBuffer> frames = new ArrayList<>();
         long end = HEADER_BYTES;
         List<MetadataChange> changes = logState.state().toChanges();
@@ -66,29 +93,8 @@ final class MetadataLogSnapshot {
             end += frame.remaining();
             frames.add(frame);
         }
-        Path beside = path.resolveSibling(path.getFileName() + ".tmp");
-        FileChannel channel = FileChannel.open(
-                beside,
-                StandardOpenOption.CREATE,
-                StandardOpenOption.TRUNCATE_EXISTING,
-                StandardOpenOption.READ,
-                StandardOpenOption.WRITE);
-        try {
-            OwnerOnlyPermissions.restrict(beside);
-            writeFully(channel, header(end), 0);
-            long position = HEADER_BYTES;
-            for (ByteBuffer frame : frames) {
-                int frameBytes = frame.remaining();
-                writeFully(channel, frame, position);
-                position += frameBytes;
-            }
-            channel.force(true);
-            PortableFiles.move(beside, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        } catch (IOException failed) {
-            channel.close();
-            throw failed;
-        }
-        return channel;
+        frames.add(0, header(end));
+        return frames;
     }
 
     static void writeFully(FileChannel channel, ByteBuffer bytes, long position) throws IOException {

@@ -32,6 +32,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -133,6 +134,13 @@ public final class DiskSpaceMonitor implements MetricsSource {
                 .filter(disk -> disk.contains(partition.log().directory()))
                 .anyMatch(disk -> disk.usableBytes() / HOLD_WARNING_FACTOR
                         < policyOf(disk, 0).holdBytes());
+    }
+
+    /** Returns the free space below which each disk is low on space, by the total size of the disk. */
+    public Map<Long, Long> lowBytesByDiskSize() {
+        return disks.stream()
+                .collect(Collectors.toMap(
+                        DiskUsage::totalBytes, disk -> policyOf(disk, 0).lowBytes(), Math::max));
     }
 
     /** Sets the only listener, which runs after each check. */

@@ -3,6 +3,7 @@ package io.millrace.partition.housekeeping;
 import io.millrace.common.Clock;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.HousekeepingConfig;
+import io.millrace.common.file.LastCompletion;
 import io.millrace.common.metrics.Exposition;
 import io.millrace.common.metrics.MetricsSource;
 import io.millrace.log.directory.LogManager;
@@ -48,7 +49,7 @@ public final class Housekeeping implements MetricsSource {
     private final BlockingPool files;
     private final BlockingPool cleaners;
     private final Compaction compaction;
-    private final LastScrub lastScrub;
+    private final LastCompletion lastScrub;
     private final LogScrubber logScrubber;
 
     /** The latest run of each job, finished or not. Confined to {@link #control}, like all fields below. */
@@ -77,7 +78,7 @@ public final class Housekeeping implements MetricsSource {
         this.cleanerBackoffMs = cleanerBackoffMs;
         this.logs = logs;
         this.files = scheduler.lane("Housekeeping", FILE_JOBS);
-        this.lastScrub = new LastScrub(config.primaryLogDir());
+        this.lastScrub = new LastCompletion(config.primaryLogDir().resolve(LogScrubber.COMPLETION_FILE));
         this.logScrubber = new LogScrubber(this.config, clock, logs, files, lastScrub);
         int cleanerThreads = this.config.cleanerThreads();
         this.cleaners = scheduler.lane("The log cleaner", cleanerThreads);

@@ -3,6 +3,7 @@ package io.millrace.partition.housekeeping;
 import io.millrace.common.ByteRateLimiter;
 import io.millrace.common.Clock;
 import io.millrace.common.config.HousekeepingConfig;
+import io.millrace.common.file.LastCompletion;
 import io.millrace.common.text.Amounts;
 import io.millrace.log.LogScrub;
 import io.millrace.log.PartitionLog;
@@ -26,6 +27,9 @@ import org.slf4j.LoggerFactory;
  * <p>Owned by the context that runs the steps, which are sequential. Only the reads run on a worker.
  */
 final class LogScrubber {
+    /** Has the time of the last complete scan, because a broker that restarts often may never complete one. */
+    static final String COMPLETION_FILE = "millrace-corruption-scan";
+
     static final long STEP_INTERVAL_MS = 100;
 
     private static final Logger log = LoggerFactory.getLogger(LogScrubber.class);
@@ -33,7 +37,7 @@ final class LogScrubber {
     private final Clock clock;
     private final LogManager logs;
     private final BlockingPool files;
-    private final LastScrub last;
+    private final LastCompletion last;
     private final long stepBytes;
     private final long intervalNanos;
 
@@ -46,7 +50,7 @@ final class LogScrubber {
     private long roundBytes;
     private int skippedLogs;
 
-    LogScrubber(HousekeepingConfig config, Clock clock, LogManager logs, BlockingPool files, LastScrub last) {
+    LogScrubber(HousekeepingConfig config, Clock clock, LogManager logs, BlockingPool files, LastCompletion last) {
         this.clock = clock;
         this.logs = logs;
         this.files = files;

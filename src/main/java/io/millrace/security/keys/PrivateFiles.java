@@ -1,13 +1,11 @@
 package io.millrace.security.keys;
 
 import io.millrace.common.file.FileReplacement;
+import io.millrace.common.file.OwnerOnly;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.List;
 import java.util.stream.Stream;
 
 /** Creates files that are readable only by their owner from the moment of creation. Stateless. */
@@ -17,13 +15,13 @@ public final class PrivateFiles {
     /** Replaces a file atomically: a full disk or power loss leaves the old content. */
     public static void write(Path file, String text) throws IOException {
         FileReplacement.write(
-                file, StandardCharsets.UTF_8.encode(text), FileReplacement.Durability.FULL, only(file, "rw-------"));
+                file, StandardCharsets.UTF_8.encode(text), FileReplacement.Durability.FULL, OwnerOnly.file(file));
     }
 
     /** Creates an empty file if it does not exist. */
     public static void create(Path file) throws IOException {
         if (Files.notExists(file)) {
-            Files.createFile(file, only(file, "rw-------"));
+            Files.createFile(file, OwnerOnly.file(file));
             FileReplacement.fsync(FileReplacement.directoryOf(file));
         }
     }
@@ -42,14 +40,6 @@ public final class PrivateFiles {
         if (parent != null) {
             Files.createDirectories(parent);
         }
-        Files.createDirectory(directory, only(directory, "rwx------"));
-    }
-
-    private static FileAttribute<?>[] only(Path path, String permissions) {
-        boolean posix = path.getFileSystem().supportedFileAttributeViews().contains("posix");
-        return (posix
-                        ? List.of(PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions)))
-                        : List.<FileAttribute<?>>of())
-                .toArray(FileAttribute<?>[]::new);
+        Files.createDirectory(directory, OwnerOnly.directory(directory));
     }
 }

@@ -6,6 +6,7 @@ import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.TopicConfig;
+import io.millrace.common.file.LastCompletion;
 import io.millrace.log.AppendOutcome;
 import io.millrace.log.PartitionLog;
 import io.millrace.log.directory.LogManager;
@@ -56,7 +57,7 @@ class LogScrubberTest {
 
     @Test
     void reportsAScanOnlyOnceItHasCompletedAndAlsoAfterARestart() throws IOException {
-        LastScrub last = new LastScrub(dir);
+        LastCompletion last = new LastCompletion(dir.resolve(LogScrubber.COMPLETION_FILE));
         try (LogManager logs = open()) {
             LogScrubber scrubber = new LogScrubber(config.housekeeping(), clock, logs, pool, last);
             HostedNode.await(scrubber.step());
@@ -67,12 +68,13 @@ class LogScrubberTest {
         }
 
         assertThat(last.completedMs()).isEqualTo(START_MS + 5_000);
-        assertThat(new LastScrub(dir).completedMs()).isEqualTo(START_MS + 5_000);
+        assertThat(new LastCompletion(dir.resolve(LogScrubber.COMPLETION_FILE)).completedMs())
+                .isEqualTo(START_MS + 5_000);
     }
 
     @Test
     void aScanThatSkipsAnUnreadableLogHasNotCompleted() throws IOException {
-        LastScrub last = new LastScrub(dir);
+        LastCompletion last = new LastCompletion(dir.resolve(LogScrubber.COMPLETION_FILE));
         try (LogManager logs = open()) {
             disk.failReads();
 
@@ -85,14 +87,16 @@ class LogScrubberTest {
 
     @Test
     void aTruncatedFileMeansThatTheTimeIsUnknown() throws IOException {
-        new LastScrub(dir).onCompleted(START_MS);
-        Path file = dir.resolve(LastScrub.FILE);
+        new LastCompletion(dir.resolve(LogScrubber.COMPLETION_FILE)).onCompleted(START_MS);
+        Path file = dir.resolve(LogScrubber.COMPLETION_FILE);
         byte[] whole = Files.readAllBytes(file);
 
         for (int length = 0; length < whole.length; length++) {
             Files.write(file, Arrays.copyOf(whole, length));
 
-            assertThat(new LastScrub(dir).completedMs()).as("%d bytes", length).isZero();
+            assertThat(new LastCompletion(dir.resolve(LogScrubber.COMPLETION_FILE)).completedMs())
+                    .as("%d bytes", length)
+                    .isZero();
         }
     }
 

@@ -119,6 +119,13 @@ final class LogKeys {
                         atLeast(1_000_000),
                         "The maximum read rate of the background corruption scan, in bytes per second."),
                 broker(
+                        "backup.max.age.ms",
+                        LONG,
+                        "93600000",
+                        atLeast(-1),
+                        "The age at which the last 'millrace backup' of a standalone broker raises the alert backup_overdue."
+                                + " A broker that has never been backed up does not raise it. -1 disables the alert."),
+                broker(
                         "producer.id.expiration.ms",
                         INT,
                         "86400000",

@@ -62,7 +62,7 @@ public final class StoredCluster implements AutoCloseable {
         return planner.plan(nodeId, backups.get());
     }
 
-    private Bucket bucket(String clusterId) {
+    Bucket bucket(String clusterId) {
         return new Bucket(store, new ObjectNames(config.prefix(), clusterId));
     }
 

@@ -1,0 +1,30 @@
+package io.millrace.feature.backup;
+
+import io.millrace.cli.CommandContext;
+import io.millrace.cli.CommandTable;
+import io.millrace.common.Clock;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.feature.BrokerFeature;
+import io.millrace.feature.Feature;
+import io.millrace.feature.FeatureContext;
+import io.millrace.feature.backup.cli.BackupCommand;
+import io.millrace.log.backup.BackupStartup;
+import java.io.IOException;
+
+/** Backups of a running standalone broker. Stateless. */
+public final class BackupFeature implements Feature {
+    @Override
+    public void addCommands(CommandTable commands, CommandContext context) {
+        commands.addAfter("start", "backup", () -> new BackupCommand(context.console(), context.clock()));
+    }
+
+    @Override
+    public void prepareDirectories(BrokerConfig config, Clock clock) throws IOException {
+        BackupStartup.prepare(config.logDirs(), clock);
+    }
+
+    @Override
+    public BrokerFeature create(FeatureContext context) {
+        return new BackupWiring(context);
+    }
+}

@@ -1,0 +1,212 @@
+package io.millrace.feature.backup.cli;
+
+import io.millrace.common.Clock;
+import io.millrace.common.file.FileRanges;
+import io.millrace.common.text.Amounts;
+import io.millrace.feature.backup.source.BackupResource;
+import io.millrace.feature.backup.source.SnapshotListing;
+import io.millrace.log.backup.BackupDirectory;
+import io.millrace.log.backup.BackupException;
+import io.millrace.log.backup.Manifest;
+import io.millrace.log.backup.Progress;
+import io.millrace.log.backup.Verification;
+import io.millrace.log.remote.BatchScan;
+import io.millrace.log.remote.CorruptChunkException;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.zip.CRC32C;
+
+/** Copies what a backup lacks of a snapshot. If that snapshot is lost, another continues with what has been copied. Confined to its command. */
+final class BackupUpdate implements AutoCloseable {
+    /** A large writeback would delay the fsyncs of a broker on the same disk. */
+    private static final int FSYNC_BYTES = 8 << 20;
+
+    /** @param unmodified whether nothing is known to have written to the file since its checksum was computed */
+    private record Copy(Manifest.Entry entry, Path file, boolean unmodified) {}
+
+    private final BackupDirectory backup;
+    private final Optional<Manifest> previous;
+    private final FileStore disk;
+    private final Map<String, Copy> copies = new HashMap<>();
+    private long copiedBytes;
+
+    BackupUpdate(BackupDirectory backup) throws IOException {
+        this.backup = backup;
+        this.previous = backup.manifest();
+        this.disk = Files.getFileStore(backup.root());
+        backup.beginUpdate();
+        for (Manifest.Entry entry : previous.map(Manifest::files).orElse(List.of())) {
+            Path file = backup.locate(entry.name());
+            if (Files.exists(file)) {
+                copies.put(entry.name(), new Copy(entry, file, !backup.isModified(file)));
+            }
+        }
+    }
+
+    long copiedBytes() {
+        return copiedBytes;
+    }
+
+    /** Makes all files durable, and returns the manifest that would commit them. */
+    Manifest copy(RemoteSnapshot snapshot, Clock clock, Consumer<String> report)
+            throws IOException, InterruptedException {
+        SnapshotListing listing = snapshot.listing();
+        if (previous.isPresent() && !previous.get().source().equals(listing.source())) {
+            throw new BackupException(
+                    backup.root() + " has a backup of another broker, or of this one before its data was replaced. Its"
+                            + " cluster and directory IDs are " + previous.get().source() + ", and the broker's are "
+                            + listing.source()
+                            + ". Choose another directory.");
+        }
+        requireSpace(listing, listing.files().stream().mapToLong(this::growthOf).sum());
+        Progress progress = new Progress(
+                "Backed up",
+                listing.files().stream()
+                        .mapToLong(SnapshotListing.File::sizeBytes)
+                        .sum(),
+                clock,
+                report);
+        List<Manifest.Entry> entries = new ArrayList<>();
+        for (int index = 0; index < listing.files().size(); index++) {
+            entries.add(update(snapshot, index, progress));
+        }
+        return new Manifest(listing.source(), listing.timeMs(), entries);
+    }
+
+    private long growthOf(SnapshotListing.File file) {
+        Copy copy = copies.get(file.name());
+        return Math.max(0, file.sizeBytes() - (copy == null ? 0 : copy.entry().sizeBytes()));
+    }
+
+    /** A disk with the size of one of the broker's may be that disk, which a path cannot tell across containers. */
+    private void requireSpace(SnapshotListing listing, long bytes) throws IOException {
+        long totalBytes = disk.getTotalSpace();
+        long usableBytes = disk.getUsableSpace();
+        long reservedBytes = listing.disks().stream()
+                .filter(other -> other.totalBytes() == totalBytes)
+                .mapToLong(SnapshotListing.Disk::reservedBytes)
+                .sum();
+        if (totalBytes > 0 && usableBytes - reservedBytes < bytes) {
+            throw new BackupException("Not enough disk space for the backup in " + backup.root() + ": it needs another "
+                    + Amounts.bytes(bytes) + ", and " + Amounts.bytes(usableBytes) + " are free"
+                    + (reservedBytes > 0
+                            ? ", of which it leaves " + Amounts.bytes(reservedBytes)
+                                    + " because the broker seems to use this disk"
+                            : "")
+                    + ". Free up space, or choose another disk.");
+        }
+    }
+
+    private Manifest.Entry update(RemoteSnapshot snapshot, int index, Progress progress)
+            throws IOException, InterruptedException {
+        SnapshotListing.File wanted = snapshot.listing().files().get(index);
+        Copy copy = copies.remove(wanted.name());
+        if (copy != null && copy.unmodified() && isCurrent(copy, wanted)) {
+            copies.put(wanted.name(), copy);
+            progress.add(wanted.sizeBytes());
+            return copy.entry();
+        }
+        Optional<CRC32C> prefix = copy == null ? Optional.empty() : prefixChecksum(snapshot, index, copy);
+        Path file;
+        long start = 0;
+        if (copy != null && prefix.isPresent()) {
+            file = copy.file();
+            start = copy.entry().sizeBytes();
+            BackupDirectory.truncate(file, start);
+        } else {
+            file = backup.stage(wanted.name());
+        }
+        CRC32C crc = prefix.orElseGet(CRC32C::new);
+        progress.add(start);
+        append(snapshot, index, file, start, crc, progress);
+        var entry = new Manifest.Entry(wanted.name(), wanted.sizeBytes(), (int) crc.getValue(), wanted.version());
+        copies.put(wanted.name(), new Copy(entry, file, true));
+        return entry;
+    }
+
+    private static boolean isCurrent(Copy copy, SnapshotListing.File wanted) throws IOException {
+        return copy.entry().version().equals(wanted.version())
+                && copy.entry().sizeBytes() == wanted.sizeBytes()
+                && Files.size(copy.file()) == wanted.sizeBytes();
+    }
+
+    /** Returns the checksum of a copy if it is intact, and the broker's file begins with it. */
+    private static Optional<CRC32C> prefixChecksum(RemoteSnapshot snapshot, int index, Copy copy)
+            throws IOException, InterruptedException {
+        SnapshotListing.File wanted = snapshot.listing().files().get(index);
+        long sizeBytes = copy.entry().sizeBytes();
+        if (sizeBytes > wanted.sizeBytes() || Files.size(copy.file()) < sizeBytes) {
+            return Optional.empty();
+        }
+        // A restart of the broker changes the versions of all segments.
+        for (long at = 0;
+                at < sizeBytes && !copy.entry().version().equals(wanted.version());
+                at += BackupResource.MAX_CHECKSUM_BYTES) {
+            int length = (int) Math.min(BackupResource.MAX_CHECKSUM_BYTES, sizeBytes - at);
+            if (snapshot.checksum(index, at, length)
+                    != Verification.checksum(copy.file(), at, length).getValue()) {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(Verification.checksum(copy.file(), 0, sizeBytes))
+                .filter(crc -> (int) crc.getValue() == copy.entry().crc());
+    }
+
+    private void append(RemoteSnapshot snapshot, int index, Path file, long start, CRC32C crc, Progress progress)
+            throws IOException, InterruptedException {
+        SnapshotListing.File wanted = snapshot.listing().files().get(index);
+        try (FileOutputStream out = new FileOutputStream(file.toFile(), true)) {
+            for (long at = start; at < wanted.sizeBytes(); at += BackupResource.MAX_READ_BYTES) {
+                int length = (int) Math.min(BackupResource.MAX_READ_BYTES, wanted.sizeBytes() - at);
+                requireSpace(snapshot.listing(), wanted.sizeBytes() - at);
+                byte[] bytes = snapshot.read(index, at, length);
+                crc.update(bytes);
+                out.write(bytes);
+                if (at / FSYNC_BYTES != (at + length) / FSYNC_BYTES) {
+                    out.getFD().sync();
+                }
+                copiedBytes += length;
+                progress.add(length);
+            }
+            if (start < wanted.sizeBytes() || start == 0) {
+                out.getFD().sync();
+            }
+        }
+        if (BackupDirectory.isSegment(file)) {
+            requireValidBatches(wanted, file, start);
+        }
+    }
+
+    /** Otherwise corruption on the broker's disk would replace a good copy. */
+    private static void requireValidBatches(SnapshotListing.File segment, Path file, long start) throws IOException {
+        try {
+            new BatchScan()
+                    .run(
+                            (into, at) -> FileRanges.read(file, at, into),
+                            start,
+                            segment.sizeBytes(),
+                            segment.name(),
+                            (batch, at, bytes) -> {});
+        } catch (CorruptChunkException corrupt) {
+            throw new BackupException(
+                    "The broker has corrupt records: " + corrupt.getMessage()
+                            + ". Restore the previous backup, or delete those records.",
+                    corrupt);
+        }
+    }
+
+    /** Undoes the update, unless it is committed. */
+    @Override
+    public void close() throws IOException {
+        backup.recover();
+    }
+}

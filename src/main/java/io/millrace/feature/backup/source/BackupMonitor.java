@@ -1,0 +1,62 @@
+package io.millrace.feature.backup.source;
+
+import io.millrace.common.Clock;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.file.LastCompletion;
+import io.millrace.common.metrics.Exposition;
+import io.millrace.common.metrics.MetricsSource;
+import io.millrace.common.text.Amounts;
+import io.millrace.http.alert.AlertSource;
+import io.millrace.http.alert.LastBackup;
+import io.millrace.http.alert.LocalAlert;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+
+/** Reports the last backup, and raises an alert when it is too old. Any thread may read; one thread at a time may write. */
+public final class BackupMonitor implements LastBackup, AlertSource, MetricsSource {
+    static final String FILE = "millrace-last-backup";
+
+    private final BrokerConfig config;
+    private final Clock clock;
+    private final LastCompletion last;
+
+    public BackupMonitor(BrokerConfig config, Clock clock) {
+        this.config = config;
+        this.clock = clock;
+        this.last = new LastCompletion(config.primaryLogDir().resolve(FILE));
+    }
+
+    /** Records the instant of a complete backup. Blocks on disk I/O. */
+    void onCompleted(long timeMs) {
+        last.onCompleted(timeMs);
+    }
+
+    /** A broker that has since joined a cluster can no longer be backed up. */
+    @Override
+    public OptionalLong timeMs() {
+        long timeMs = last.completedMs();
+        return timeMs > 0 && config.cluster().isStandalone() ? OptionalLong.of(timeMs) : OptionalLong.empty();
+    }
+
+    @Override
+    public List<LocalAlert> current() {
+        long maxAgeMs = config.housekeeping().backupMaxAgeMs();
+        long ageMs = clock.nowMs() - last.completedMs();
+        if (timeMs().isEmpty() || maxAgeMs < 0 || ageMs <= maxAgeMs) {
+            return List.of();
+        }
+        String message = "The last backup of broker " + config.nodeId() + " is " + Amounts.duration(ageMs)
+                + " old, and backup.max.age.ms allows " + Amounts.duration(maxAgeMs)
+                + ". Run 'millrace backup DIRECTORY', and check the job that should have.";
+        return List.of(new LocalAlert("backup_overdue", message, Map.of(), false));
+    }
+
+    @Override
+    public void addTo(Exposition out) {
+        out.gauge("millrace_backup_timestamp_seconds", "The instant of the last complete backup, or 0 if there is none")
+                .sample(timeMs().orElse(0) / 1_000);
+        out.gauge("millrace_backup_overdue", "1 if the last backup is older than backup.max.age.ms")
+                .sample(current().size());
+    }
+}

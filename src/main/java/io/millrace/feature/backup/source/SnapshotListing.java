@@ -1,0 +1,32 @@
+package io.millrace.feature.backup.source;
+
+import io.millrace.http.json.Doc;
+import java.util.List;
+
+/** The files of a data directory as of one instant, which the broker serves until the backup ends. Immutable. */
+public record SnapshotListing(
+        String id,
+
+        @Doc("The cluster ID and the ID of the primary log directory")
+        String source,
+
+        long timeMs,
+        List<File> files,
+        List<Disk> disks,
+        @Doc("What the backup does not contain") List<String> omissions) {
+
+    /** A file of a snapshot. */
+    public record File(
+            @Doc("The path in the data directory") String name,
+            long sizeBytes,
+
+            @Doc("Of two files with the same name and version, the shorter one is a prefix of the other")
+            String version) {}
+
+    /** A disk of the broker. */
+    public record Disk(
+            long totalBytes,
+
+            @Doc("The free space that a backup to this disk must leave")
+            long reservedBytes) {}
+}

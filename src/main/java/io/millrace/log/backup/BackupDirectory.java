@@ -1,0 +1,302 @@
+package io.millrace.log.backup;
+
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import io.millrace.common.file.FileReplacement;
+import io.millrace.common.file.OwnerOnly;
+import io.millrace.common.file.PortableFiles;
+import io.millrace.log.directory.DirectoryScan;
+import io.millrace.log.directory.MetaProperties;
+import io.millrace.log.file.DestructionReason;
+import io.millrace.log.file.LogFiles;
+import io.millrace.log.file.RecordDestruction;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A locked backup: a data directory, and its manifest in the subdirectory {@value #STATE}. Confined to one thread.
+ *
+ * <p>An update only appends to the listed files, and writes all others to a staging directory. Writing {@code manifest.next} commits it.
+ * Wherever it is interrupted, {@link #recover} therefore leaves either the previous backup or the new one.
+ */
+public final class BackupDirectory implements AutoCloseable {
+    static final String STATE = "millrace.backup";
+
+    private static final String LOST_AND_FOUND = "lost+found";
+    private static final DestructionReason REPLACED = new DestructionReason.WorkingCopy("backup");
+
+    /** Excludes absolute paths and {@code ..}. A topic's name can begin with dots. */
+    private static final Pattern NAME_PART = Pattern.compile("(?!\\.{1,2}$)[^\\\\:\\p{Cntrl}]+");
+
+    private final Path root;
+    private final Path current;
+    private final Path next;
+    private final Path staging;
+    private final FileChannel lock;
+
+    private BackupDirectory(Path root, boolean shared) throws IOException {
+        this.root = root;
+        Path state = root.resolve(STATE);
+        this.current = state.resolve("manifest");
+        this.next = state.resolve("manifest.next");
+        this.staging = state.resolve("staging");
+        Path file = state.resolve("lock");
+        this.lock = FileChannel.open(file, shared && Files.exists(file) ? Set.of(READ) : Set.of(CREATE, READ, WRITE));
+        try {
+            if (lock.tryLock(0, Long.MAX_VALUE, shared) == null) {
+                throw new OverlappingFileLockException();
+            }
+        } catch (OverlappingFileLockException held) {
+            lock.close();
+            throw new BackupException(
+                    "Another process is writing, verifying or starting the backup in " + root
+                            + ". Wait until it has finished.",
+                    held);
+        }
+    }
+
+    /** Returns whether a backup has been begun in a directory, and no broker has used it since. */
+    static boolean isBackup(Path root) {
+        // A version without backups leaves the manifest.
+        return Files.isDirectory(root.resolve(STATE)) && !DirectoryScan.of(root).usedByMillrace();
+    }
+
+    /** Opens a backup without changing it, so that it can be on a read-only disk. */
+    public static BackupDirectory openToRead(Path root) throws IOException {
+        if (!isBackup(root)) {
+            throw notABackupError(root, "Specify a directory that 'millrace backup' has written.");
+        }
+        return new BackupDirectory(root, true);
+    }
+
+    /** Opens a backup, or begins one in a directory that is empty or does not exist. */
+    public static BackupDirectory openToWrite(Path root) throws IOException {
+        if (!isBackup(root)) {
+            requireUsable(root);
+            createPrivately(root, root.resolve(STATE));
+            FileReplacement.fsync(root);
+            FileReplacement.fsync(FileReplacement.directoryOf(root));
+        }
+        return new BackupDirectory(root, false);
+    }
+
+    private static void requireUsable(Path root) throws IOException {
+        Path parent = FileReplacement.directoryOf(root);
+        if (!Files.isDirectory(parent)) {
+            throw new BackupException(
+                    parent + " does not exist. Check that its disk is mounted, or create the directory.");
+        }
+        Path real = Files.exists(root) ? root.toRealPath() : parent.toRealPath().resolve(root.getFileName());
+        for (Path above = real.getParent(); above != null; above = above.getParent()) {
+            if (Files.exists(above.resolve(MetaProperties.FILE_NAME))) {
+                throw new BackupException(root + " is inside the data directory " + above
+                        + ". Choose a directory outside it, on another disk.");
+            }
+        }
+        if (Files.exists(root) && !children(root).stream().allMatch(child -> child.endsWith(LOST_AND_FOUND))) {
+            throw notABackupError(root, "Choose an empty directory, or one that has a backup of this broker.");
+        }
+    }
+
+    private static BackupException notABackupError(Path root, String remedy) {
+        String what = Files.exists(root.resolve(MetaProperties.FILE_NAME))
+                ? " is the data directory of a broker. A backup becomes one when a broker starts from it. "
+                : Files.exists(root) ? " is not a backup. " : " does not exist. ";
+        return new BackupException(root + what + remedy);
+    }
+
+    public Path root() {
+        return root;
+    }
+
+    /** Returns the manifest of the last complete backup. */
+    public Optional<Manifest> manifest() throws IOException {
+        Path file = Files.exists(next) ? next : current;
+        if (Files.exists(file)) {
+            return Optional.of(Manifest.read(file));
+        }
+        if (Files.exists(root.resolve(MetaProperties.FILE_NAME))) {
+            throw new BackupException(
+                    "The manifest " + current + " is missing, so the backup cannot be verified. Use another backup,"
+                            + " or take a new one in an empty directory.");
+        }
+        return Optional.empty();
+    }
+
+    /** Returns whether a file of the manifest has been written to since the manifest. */
+    public boolean isModified(Path file) throws IOException {
+        return Files.getLastModifiedTime(file).compareTo(Files.getLastModifiedTime(current)) > 0;
+    }
+
+    /** Returns whether an update was interrupted before its commit, so that files can be longer than the manifest says. */
+    boolean mayHaveAppends() {
+        return Files.exists(staging) && !Files.exists(next);
+    }
+
+    /** Returns where a file of the {@link #manifest} is. */
+    public Path locate(String name) throws IOException {
+        Path staged = resolve(staging, name);
+        return Files.exists(next) && Files.exists(staged) ? staged : resolve(root, name);
+    }
+
+    private static Path resolve(Path directory, String name) throws BackupException {
+        List<String> parts = List.of(name.split("/", -1));
+        if (parts.get(0).equals(STATE) || !parts.stream().allMatch(NAME_PART.asMatchPredicate())) {
+            throw new BackupException(
+                    "'" + name + "' is not a valid name for a file of a backup. Remove the file from the broker.");
+        }
+        return directory.resolve(name);
+    }
+
+    public static boolean isSegment(Path file) {
+        String name = String.valueOf(file.getFileName());
+        return name.endsWith(LogFiles.RECORDS) && LogFiles.offsetOf(name).isPresent();
+    }
+
+    /** Returns the segments that a broker would load although no manifest lists them. */
+    List<String> unlistedSegments(Manifest manifest) throws IOException {
+        Set<String> listed = new HashSet<>();
+        Stream.concat(manifest.files().stream(), installed().stream()).forEach(entry -> listed.add(entry.name()));
+        List<String> names = new ArrayList<>();
+        for (Path log : children(root)) {
+            if (Files.isDirectory(log) && !log.endsWith(LOST_AND_FOUND)) {
+                children(log).stream()
+                        .filter(BackupDirectory::isSegment)
+                        .forEach(file -> names.add(log.getFileName() + "/" + file.getFileName()));
+            }
+        }
+        names.removeIf(listed::contains);
+        return names;
+    }
+
+    private List<Manifest.Entry> installed() throws IOException {
+        return Files.exists(current) ? Manifest.read(current).files() : List.of();
+    }
+
+    /** Must precede the first append. */
+    public void beginUpdate() throws IOException {
+        recover();
+        createPrivately(root, staging);
+        FileReplacement.fsync(root.resolve(STATE));
+    }
+
+    /** Creates the empty file that takes a name with the commit. */
+    public Path stage(String name) throws IOException {
+        Path file = resolve(staging, name);
+        createPrivately(root, FileReplacement.directoryOf(file));
+        RecordDestruction.delete(file, REPLACED);
+        return Files.createFile(file, OwnerOnly.file(file));
+    }
+
+    /** Replaces the backup. The content of the files must be durable. */
+    public void commit(Manifest manifest) throws IOException {
+        for (Path directory : stagingDirectories()) {
+            FileReplacement.fsync(directory);
+        }
+        manifest.write(next);
+        recover();
+    }
+
+    /** Completes an update that is committed, and undoes one that is not. */
+    public void recover() throws IOException {
+        if (Files.exists(next)) {
+            install(installed(), Manifest.read(next).files());
+            FileReplacement.move(next, current);
+        } else if (mayHaveAppends()) {
+            for (Manifest.Entry entry : installed()) {
+                truncate(resolve(root, entry.name()), entry.sizeBytes());
+            }
+        }
+        RecordDestruction.delete(staging, REPLACED);
+    }
+
+    /** Deletes only what a manifest lists. */
+    private void install(List<Manifest.Entry> previous, List<Manifest.Entry> files) throws IOException {
+        Set<String> names = new HashSet<>();
+        files.forEach(entry -> names.add(entry.name()));
+        Set<Path> changed = new HashSet<>();
+        for (Manifest.Entry entry : previous) {
+            if (!names.contains(entry.name())) {
+                Path file = resolve(root, entry.name());
+                do {
+                    RecordDestruction.delete(file, REPLACED);
+                    file = FileReplacement.directoryOf(file);
+                } while (Files.notExists(file) || children(file).isEmpty());
+                changed.add(file);
+            }
+        }
+        for (String name : names) {
+            Path staged = resolve(staging, name);
+            Path file = resolve(root, name);
+            if (Files.exists(staged)) {
+                createPrivately(root, FileReplacement.directoryOf(file));
+                PortableFiles.move(staged, file, StandardCopyOption.ATOMIC_MOVE);
+            }
+        }
+        stagingDirectories().forEach(directory -> changed.add(root.resolve(staging.relativize(directory))));
+        for (Path directory : changed) {
+            if (Files.exists(directory)) {
+                FileReplacement.fsync(directory);
+            }
+        }
+    }
+
+    private List<Path> stagingDirectories() throws IOException {
+        try (Stream<Path> staged = Files.walk(staging)) {
+            return staged.filter(Files::isDirectory).toList();
+        }
+    }
+
+    /** Durably removes what has been appended to a file. */
+    public static void truncate(Path file, long sizeBytes) throws IOException {
+        if (Files.exists(file) && Files.size(file) > sizeBytes) {
+            try (FileChannel channel = FileChannel.open(file, WRITE)) {
+                RecordDestruction.truncate(channel, file, sizeBytes, REPLACED);
+                channel.force(true);
+            }
+        }
+    }
+
+    /** Makes the backup an ordinary data directory, which no backup updates. */
+    void release() throws IOException {
+        Path former = root.resolve(STATE + ".started");
+        RecordDestruction.delete(former, REPLACED);
+        PortableFiles.move(root.resolve(STATE), former, lock::close, StandardCopyOption.ATOMIC_MOVE);
+        FileReplacement.fsync(root);
+        RecordDestruction.delete(former, REPLACED);
+    }
+
+    /** A backup has the broker's secrets. */
+    private static void createPrivately(Path root, Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            if (!directory.equals(root)) {
+                createPrivately(root, FileReplacement.directoryOf(directory));
+            }
+            Files.createDirectory(directory, OwnerOnly.directory(directory));
+        }
+    }
+
+    private static List<Path> children(Path directory) throws IOException {
+        try (Stream<Path> children = Files.list(directory)) {
+            return children.toList();
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        lock.close();
+    }
+}

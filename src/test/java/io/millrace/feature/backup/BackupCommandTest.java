@@ -1,0 +1,218 @@
+package io.millrace.feature.backup;
+
+import static io.millrace.feature.backup.Backups.backUp;
+import static io.millrace.feature.backup.Backups.createTopic;
+import static io.millrace.feature.backup.Backups.failure;
+import static io.millrace.feature.backup.Backups.http;
+import static io.millrace.feature.backup.Backups.produce;
+import static io.millrace.feature.backup.Backups.run;
+import static io.millrace.feature.backup.Backups.values;
+import static io.millrace.feature.backup.Backups.verify;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.millrace.testkit.CommittedReader;
+import io.millrace.testkit.HttpNode;
+import io.millrace.testkit.HttpProbe;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BackupCommandTest {
+    private static final String SEGMENT = "orders-0/00000000000000000000.log";
+
+    private final Path home;
+    private final Path data;
+    private final Path target;
+
+    BackupCommandTest(@TempDir Path home) {
+        this.home = home;
+        this.data = home.resolve("data");
+        this.target = home.resolve("backup");
+    }
+
+    @Test
+    void copiesAllLogDirectoriesDeletedTopicsAndSecretsIntoOneDirectoryThatStarts() throws Exception {
+        Files.writeString(Files.createDirectories(data.resolve("secrets")).resolve("node.pem"), "key");
+        try (HttpNode node = HttpNode.start(data, "log.dirs", data + "," + home.resolve("second"))) {
+            for (String topic : List.of("orders", "payments", "deleted")) {
+                createTopic(node.bootstrap(), topic, 1, Map.of());
+                produce(node.bootstrap(), topic, values(0, 10, 10));
+            }
+            assertThat(node.http().delete("/admin/topics/deleted").status()).isEqualTo(200);
+
+            backUp(http(node), target);
+
+            produce(node.bootstrap(), "orders", values(10, 20, 10));
+            assertThat(node.http().get("/metrics").body())
+                    .containsPattern("millrace_backup_timestamp_seconds(\\{.*})? [1-9]");
+        }
+        try (Stream<Path> files = Files.walk(target)) {
+            assertThat(files.filter(file -> !file.startsWith(target.resolve("millrace.backup"))))
+                    .allSatisfy(file -> assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                            .endsWith("------"));
+        }
+        assertThatThrownBy(() -> HttpNode.start(target, "log.dirs", target + "," + home.resolve("second")))
+                .hasMessageContaining("other directories in log.dirs have data");
+        try (HttpNode restored = HttpNode.start(target)) {
+            run(0, "topic", "restore", "deleted", "--http", http(restored));
+            for (String topic : List.of("orders", "payments", "deleted")) {
+                assertThat(CommittedReader.read(restored.bootstrap(), topic, 1)).isEqualTo(values(0, 10, 10));
+            }
+            assertThat(restored.http().get("/admin/alerts").json().getJsonArray("alerts"))
+                    .isEmpty();
+            assertThat(target.resolve("secrets/node.pem")).hasContent("key");
+            assertThat(failure(http(restored), target)).contains("is the data directory of a broker");
+        }
+    }
+
+    @Test
+    void copiesOnlyWhatIsNewOrCorruptAlsoAfterARestart() throws Exception {
+        try (HttpNode node = HttpNode.start(data)) {
+            createTopic(node.bootstrap(), "orders", 1, Map.of());
+            produce(node.bootstrap(), "orders", values(0, 300, 10_000));
+            assertThat(copied(node)).isGreaterThan(3_000_000);
+
+            produce(node.bootstrap(), "orders", values(300, 301, 10_000));
+            assertThat(copied(node)).isBetween(10_000L, 15_000L);
+        }
+        try (HttpNode node = HttpNode.start(data)) {
+            assertThat(copied(node)).isLessThan(5_000);
+
+            flipLastByte(target.resolve(SEGMENT));
+            assertThat(run(1, "backup", "--verify", target.toString()))
+                    .contains(SEGMENT + " does not match its checksum");
+            Files.delete(target.resolve(SEGMENT));
+            assertThat(copied(node)).isGreaterThan(3_000_000);
+        }
+        verify(target);
+        assertThat(target.resolve(SEGMENT)).hasSameBinaryContentAs(data.resolve(SEGMENT));
+    }
+
+    @Test
+    void aSnapshotKeepsTheRecordsOfATopicThatIsPurgedAndCreatedAgain() throws Exception {
+        try (HttpNode node =
+                HttpNode.start(data, "log.segment.delete.delay.ms", "0", "deleted.topics.retention.ms", "0")) {
+            createTopic(node.bootstrap(), "orders", 1, Map.of());
+            produce(node.bootstrap(), "orders", List.of("first"));
+            backUp(http(node), target);
+            HttpProbe http = HttpProbe.unvalidated(node.http().uri().toString());
+            JsonObject snapshot = http.post("/admin/backups", "").json();
+            var files = snapshot.getJsonArray("files");
+            int index = IntStream.range(0, files.size())
+                    .filter(each -> files.getJsonObject(each).getString("name").equals(SEGMENT))
+                    .findFirst()
+                    .orElseThrow();
+            String file = "/admin/backups/" + snapshot.getString("id") + "/files/" + index + "?length=";
+            long sizeBytes = files.getJsonObject(index).getLong("size_bytes");
+
+            http.delete("/admin/topics/orders");
+            createTopic(node.bootstrap(), "orders", 1, Map.of());
+            produce(node.bootstrap(), "orders", List.of("other"));
+
+            assertThat(http.get(file + sizeBytes).body()).contains("first");
+            assertThat(http.get(file + (sizeBytes + 1)).status()).isEqualTo(400);
+            backUp(http(node), target);
+            assertThat(Files.readString(target.resolve(SEGMENT), StandardCharsets.ISO_8859_1))
+                    .contains("other");
+            IntStream.range(0, 4).forEach(abandoned -> http.post("/admin/backups", ""));
+            assertThat(http.get(file + sizeBytes).body()).contains("no longer in progress");
+            backUp(http(node), target);
+        }
+    }
+
+    @Test
+    void rejectsATargetOrASourceThatWouldCostData() throws Exception {
+        Path occupied = Files.createDirectories(home.resolve("occupied"));
+        Files.writeString(occupied.resolve("notes.txt"), "mine");
+        try (HttpNode node = HttpNode.start(data)) {
+            createTopic(node.bootstrap(), "orders", 1, Map.of());
+            produce(node.bootstrap(), "orders", values(0, 10, 10));
+            backUp(http(node), target);
+
+            assertThat(failure(http(node), occupied)).contains("is not a backup");
+            assertThat(failure(http(node), data)).contains("is the data directory of a broker");
+            assertThat(failure(http(node), data.resolve("backup"))).contains("inside the data directory");
+            assertThat(failure(
+                            http(node),
+                            Files.createSymbolicLink(home.resolve("link"), data).resolve("backup")))
+                    .contains("inside the data directory");
+            assertThat(failure(http(node), home.resolve("unmounted/backup"))).contains("disk is mounted");
+            assertThat(occupied.toFile().list()).containsExactly("notes.txt");
+            produce(node.bootstrap(), "orders", values(10, 20, 10));
+        }
+        try (HttpNode other = HttpNode.start(home.resolve("other"))) {
+            assertThat(failure(http(other), target)).contains("a backup of another broker");
+        }
+        verify(target);
+    }
+
+    @Test
+    void corruptRecordsAndOfflinePartitionsDoNotReplaceAGoodBackup() throws Exception {
+        try (HttpNode node = HttpNode.start(data)) {
+            createTopic(node.bootstrap(), "orders", 1, Map.of());
+            produce(node.bootstrap(), "orders", values(0, 10, 10));
+            backUp(http(node), target);
+        }
+        byte[] good = Files.readAllBytes(target.resolve(SEGMENT));
+
+        flipLastByte(data.resolve(SEGMENT));
+        try (HttpNode node = HttpNode.start(data)) {
+            assertThat(failure(http(node), target)).contains("corrupt records", SEGMENT);
+        }
+        Files.move(data.resolve("orders-0"), home.resolve("lost"));
+        try (HttpNode node = HttpNode.start(data)) {
+            assertThat(failure(http(node), target)).contains("offline partitions orders-0");
+        }
+
+        verify(target);
+        assertThat(target.resolve(SEGMENT)).hasBinaryContent(good);
+    }
+
+    @Test
+    void needsAnAdministrator() throws Exception {
+        try (HttpNode node = HttpNode.start(
+                data,
+                "listeners",
+                "SASL_PLAINTEXT://127.0.0.1:0",
+                "listener.name.sasl_plaintext.plain.sasl.jaas.config",
+                "org.apache.kafka.common.security.plain.PlainLoginModule required user_ann=\"a\" user_bob=\"b\";",
+                "authorizer.class.name",
+                "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+                "http.login",
+                "true",
+                "super.users",
+                "User:ann")) {
+            assertThat(failure("bob:b@" + http(node), target)).contains("not authorized to ALTER");
+
+            backUp("ann:a@" + http(node), target);
+        }
+        verify(target);
+    }
+
+    @Test
+    void aReadOnlyApiGivesNoBackup() throws Exception {
+        try (HttpNode node = HttpNode.start(data, "http.read.only", "true")) {
+            assertThat(failure(http(node), target)).contains("read-only");
+        }
+    }
+
+    private long copied(HttpNode node) throws IOException, InterruptedException {
+        return backUp(http(node), target).getLong("copied_bytes");
+    }
+
+    private static void flipLastByte(Path file) throws IOException {
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[bytes.length - 1] ^= 1;
+        Files.write(file, bytes);
+    }
+}
