@@ -12,6 +12,7 @@ import io.millrace.coordinator.transaction.restore.RestoredTransactions;
 import io.millrace.coordinator.transaction.service.ProducerIdService;
 import io.millrace.coordinator.transaction.service.TransactionOwners;
 import io.millrace.coordinator.transaction.service.TransactionService;
+import io.millrace.http.cluster.RoutedAppends;
 import io.millrace.kafka.api.data.DataApis;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.ScheduleTopics;
@@ -40,6 +41,7 @@ import java.util.function.Supplier;
 /**
  * The core services of a broker, shared by the Kafka protocol, HTTP and the features. Immutable.
  *
+ * @param internalAppends writes to the internal topics that have no coordinator
  * @param staleAclError supplies an error while this broker's credentials and ACLs may be stale; normally empty
  */
 public record BrokerServices(
@@ -70,6 +72,7 @@ public record BrokerServices(
         KeptLogReports keptLogs,
         RestoredTransactions restoredTransactions,
         AuditLog auditLog,
+        RoutedAppends internalAppends,
         Supplier<Optional<OperationError>> staleAclError) {
 
     /** Returns this broker's access control. */
@@ -139,6 +142,7 @@ public record BrokerServices(
                 keptLogs,
                 restoredTransactions,
                 auditLog,
+                internalAppends,
                 staleAclError);
     }
 }

@@ -10,6 +10,7 @@ import io.millrace.http.dependents.TopicDependents;
 import io.millrace.http.records.RecordProducer;
 import io.millrace.metadata.service.ReadOnlyMetadata;
 import io.millrace.monitoring.BrokerDiagnostics;
+import io.millrace.service.consume.ConsumeService;
 import io.vertx.core.WorkerExecutor;
 import java.util.Optional;
 
@@ -33,6 +34,7 @@ public record HttpContext(
         TopicDependents dependents,
         RoutedReads reads,
         RoutedOffsets offsets,
+        ConsumeService consume,
         RecordProducer producer,
         HttpMemory memory,
         WorkerExecutor scanWorkers) {

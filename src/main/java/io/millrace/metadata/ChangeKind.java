@@ -77,7 +77,9 @@ public enum ChangeKind {
     /** Has no metadata change. Brokers at this level leave it to an operator to raise the level. */
     FINALIZED_UPGRADES(130, "Protection from versions that would misread the data"),
     /** Has no metadata change. At this level, a snapshot of a share partition lists only its first delays. */
-    PAGED_SHARE_DELAYS(140, "More than 10,000 ranges of delayed records");
+    PAGED_SHARE_DELAYS(140, "More than 10,000 ranges of delayed records"),
+    /** Has no metadata change. Brokers at this level can resume from an event ID that refers to {@code __stream_checkpoints}. */
+    STREAM_CHECKPOINTS(150, "Short event IDs");
 
     /** The highest feature level that this version supports. */
     public static final int HIGHEST = values()[values().length - 1].number;

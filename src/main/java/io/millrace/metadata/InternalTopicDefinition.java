@@ -24,7 +24,8 @@ public enum InternalTopicDefinition {
     SHARE_GROUP_STATE(InternalTopics.SHARE_GROUP_STATE, "the acknowledgments of all share groups"),
     TABLES(InternalTopics.TABLES, "the snapshots and file lists of all tables"),
     SCHEMAS(InternalTopics.SCHEMAS, "all registered schemas and their IDs"),
-    AUDIT(InternalTopics.AUDIT, "the audit log");
+    AUDIT(InternalTopics.AUDIT, "the audit log"),
+    STREAM_CHECKPOINTS(InternalTopics.STREAM_CHECKPOINTS, "the positions of HTTP streams");
 
     /** The topic config that an operator sets to false in order to delete the topic or add partitions to it. */
     public static final String PROTECTION_KEY = "state.protection.enable";
@@ -33,7 +34,9 @@ public enum InternalTopicDefinition {
     private static final String UNCLEAN_KEY = "unclean.leader.election.enable";
     private static final int TABLE_PARTITIONS = 8;
     private static final int AUDIT_PARTITIONS = 3;
-    private static final Duration AUDIT_RETENTION = Duration.ofDays(7);
+    private static final Duration RETENTION = Duration.ofDays(7);
+    private static final long CHECKPOINT_RETENTION_BYTES = 1L << 30;
+    private static final int MAX_CHECKPOINT_BYTES = 8 << 20;
     private static final Map<String, InternalTopicDefinition> BY_NAME =
             Arrays.stream(values()).collect(Collectors.toUnmodifiableMap(each -> each.topic, each -> each));
 
@@ -61,7 +64,7 @@ public enum InternalTopicDefinition {
 
     /** Returns whether a coordinator rebuilds its state from the topic. */
     public boolean holdsState() {
-        return this != AUDIT;
+        return this != AUDIT && this != STREAM_CHECKPOINTS;
     }
 
     /** Returns the layout with which the topic is created, unless the request specifies another. */
@@ -71,7 +74,7 @@ public enum InternalTopicDefinition {
             case TRANSACTION_STATE -> config.transactions().stateTopic();
             case SHARE_GROUP_STATE -> config.shares().stateTopic();
             case TABLES -> likeOffsets(config, TABLE_PARTITIONS);
-            case SCHEMAS -> likeOffsets(config, 1);
+            case SCHEMAS, STREAM_CHECKPOINTS -> likeOffsets(config, 1);
             case AUDIT -> likeOffsets(config, AUDIT_PARTITIONS);
         };
     }
@@ -83,14 +86,14 @@ public enum InternalTopicDefinition {
     }
 
     /**
-     * Returns the configs that cannot be changed. Two topics cannot be compacted: share group records build on each other, so
-     * their coordinator trims the log itself, and audit events have no key.
+     * Returns the configs that cannot be changed. Some topics cannot be compacted: share group records build on each other, so
+     * their coordinator trims the log itself, and audit events and checkpoints have no key.
      */
     public Map<String, String> requiredConfigs() {
         return switch (this) {
             case CONSUMER_OFFSETS, TRANSACTION_STATE, TABLES, SCHEMAS -> Map.of("cleanup.policy", "compact");
             case SHARE_GROUP_STATE -> Map.of("cleanup.policy", "delete", "retention.ms", "-1", "retention.bytes", "-1");
-            case AUDIT -> Map.of("cleanup.policy", "delete");
+            case AUDIT, STREAM_CHECKPOINTS -> Map.of("cleanup.policy", "delete");
         };
     }
 
@@ -103,8 +106,12 @@ public enum InternalTopicDefinition {
         layout.minInSyncReplicas()
                 .ifPresent(replicas -> configs.put(
                         "min.insync.replicas", Integer.toString(Math.max(1, Math.min(replicas, replicationFactor)))));
-        if (this == AUDIT) {
-            configs.put("retention.ms", Long.toString(AUDIT_RETENTION.toMillis()));
+        if (!holdsState()) {
+            configs.put("retention.ms", Long.toString(RETENTION.toMillis()));
+        }
+        if (this == STREAM_CHECKPOINTS) {
+            configs.put("retention.bytes", Long.toString(CHECKPOINT_RETENTION_BYTES));
+            configs.put("max.message.bytes", Integer.toString(MAX_CHECKPOINT_BYTES));
         }
         return configs;
     }

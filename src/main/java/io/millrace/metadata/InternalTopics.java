@@ -16,6 +16,9 @@ public final class InternalTopics {
     /** The audit log, as JSON events. */
     public static final String AUDIT = "__millrace_audit";
 
+    /** The positions that the event IDs of HTTP streams refer to. */
+    public static final String STREAM_CHECKPOINTS = "__stream_checkpoints";
+
     /** The files that make up the topics' tables. */
     public static final String TABLES = "__tables";
 
@@ -23,7 +26,7 @@ public final class InternalTopics {
     public static final String SCHEMAS = "_schemas";
 
     private static final Set<String> NAMES =
-            Set.of(CONSUMER_OFFSETS, TRANSACTION_STATE, SHARE_GROUP_STATE, AUDIT, TABLES);
+            Set.of(CONSUMER_OFFSETS, TRANSACTION_STATE, SHARE_GROUP_STATE, AUDIT, TABLES, STREAM_CHECKPOINTS);
 
     private InternalTopics() {}
 

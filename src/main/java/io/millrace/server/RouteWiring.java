@@ -29,7 +29,7 @@ import io.millrace.http.console.ConsoleRoutes;
 import io.millrace.http.consumers.ConsumerHub;
 import io.millrace.http.consumers.ConsumerResource;
 import io.millrace.http.consumers.ConsumerType;
-import io.millrace.http.consumers.InternalConsumerClient;
+import io.millrace.http.consumers.StreamConsumers;
 import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.http.deleted.DeletedTopicResource;
 import io.millrace.http.dependents.TopicDependents;
@@ -39,10 +39,10 @@ import io.millrace.http.openapi.OpenApi;
 import io.millrace.http.proxy.ProduceResource;
 import io.millrace.http.proxy.RecordResource;
 import io.millrace.http.proxy.TopicResource;
-import io.millrace.http.proxy.TopicViews;
 import io.millrace.http.records.RecordProducer;
 import io.millrace.http.stream.AppStreamResource;
 import io.millrace.http.stream.BulkResource;
+import io.millrace.http.stream.StreamCheckpoints;
 import io.millrace.http.stream.StreamConnections;
 import io.millrace.http.stream.StreamOffsets;
 import io.millrace.http.stream.TopicStreamResource;
@@ -56,6 +56,8 @@ import io.millrace.partition.service.ThrottledProduceService;
 import io.millrace.partition.service.TopicValidators;
 import io.millrace.service.RemoteRecordsCheck;
 import io.millrace.service.TopicRestoreService;
+import io.millrace.service.consume.ConsumeService;
+import io.millrace.service.consume.Resets;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
@@ -135,6 +137,12 @@ final class RouteWiring {
                 clock);
         WorkerExecutor scanWorkers = vertx.createSharedWorkerExecutor("millrace-search", SEARCH_THREADS);
         ScatterGather allBrokers = new ScatterGather(forwarded, services.cluster(), NODE_TIMEOUT_MS);
+        ConsumeService consume = new ConsumeService(
+                services.cluster(),
+                mutatingServices.groups(),
+                (topic, partitions, query) ->
+                        StreamOffsets.findEach(topic, partitions, partition -> offsets.find(partition, query)),
+                extensions.find(Resets.class).orElse(Resets.NONE));
         HttpContext http = new HttpContext(
                 services,
                 mutatingServices,
@@ -145,6 +153,7 @@ final class RouteWiring {
                 new TopicDependents(),
                 reads,
                 offsets,
+                consume,
                 producer,
                 memory,
                 scanWorkers);
@@ -168,15 +177,9 @@ final class RouteWiring {
                 .addTo(routes);
 
         PayloadCodec codec = extensions.find(PayloadCodec.class).orElse(PayloadCodec.plain());
-        addClientRoutes(routes, producer, producerStates, reads, offsets, codec);
+        addClientRoutes(routes, producer, producerStates, offsets, codec);
 
-        InternalConsumerClient calls = consumers(vertx, routes, reads, offsets, forwarded, allBrokers, codec);
-
-        StreamConnections streams = new StreamConnections(vertx, services.cluster(), reads, offsets, memory);
-        new TopicStreamResource(streams, calls, codec).addTo(routes);
-        StreamOffsets streamOffsets = new StreamOffsets(
-                services.cluster(), http.mutatingServices().groups(), offsets, services.coordinators(), forwarded);
-        new AppStreamResource(streams, streamOffsets, calls, codec).addTo(routes);
+        addConsumerRoutes(vertx, routes, http, codec);
         Supplier<ClusterStream.ClusterState> state = new AdminRouteWiring(
                         http, clock, features, extensions.find(ReadSource.class), alerts)
                 .addTo(vertx, routes, offsets, forwarded, allBrokers, health, isServing);
@@ -197,7 +200,6 @@ final class RouteWiring {
             RouteTable.Builder routes,
             RecordProducer producer,
             RoutedProducers producerStates,
-            RoutedReads reads,
             RoutedOffsets offsets,
             PayloadCodec codec) {
         TopicAutoCreation autoCreation =
@@ -218,17 +220,13 @@ final class RouteWiring {
                         codec,
                         memory)
                 .addTo(routes);
-        new RecordResource(new TopicViews(services.cluster()), reads, offsets, codec, memory).addTo(routes);
     }
 
-    private InternalConsumerClient consumers(
-            Vertx vertx,
-            RouteTable.Builder routes,
-            RoutedReads reads,
-            RoutedOffsets offsets,
-            ForwardedRequests forwarded,
-            ScatterGather allBrokers,
-            PayloadCodec codec) {
+    private void addConsumerRoutes(Vertx vertx, RouteTable.Builder routes, HttpContext http, PayloadCodec codec) {
+        RoutedReads reads = http.reads();
+        RoutedOffsets offsets = http.offsets();
+        ForwardedRequests forwarded = http.forwarded();
+        new RecordResource(http.consume(), reads, offsets, codec, memory).addTo(routes);
         ConsumerHub hub = new ConsumerHub(
                 new ConsumerHub.Dependencies(
                         vertx,
@@ -238,16 +236,27 @@ final class RouteWiring {
                         services.cluster(),
                         reads,
                         offsets,
-                        allBrokers,
+                        http.brokers(),
                         codec,
                         memory),
                 extensions.all(ConsumerType.Factory.class),
                 config.http().maxConsumers(),
                 config.http().consumerTimeoutMs());
         hub.start();
-        ConsumerResource resource =
-                new ConsumerResource(hub, forwarded, services.coordinators(), services.groups(), services.cluster());
-        resource.addTo(routes);
-        return resource.internalClient();
+        new ConsumerResource(hub, forwarded, services.coordinators(), services.groups(), services.cluster())
+                .addTo(routes);
+        StreamConnections streams = new StreamConnections(
+                vertx,
+                clock,
+                http.consume(),
+                reads,
+                offsets,
+                new StreamConsumers(hub, http.consume(), services.coordinators(), forwarded),
+                new StreamCheckpoints(
+                        vertx, clock, services.cluster(), services.internalTopics(), services.internalAppends(), reads),
+                memory);
+        new TopicStreamResource(streams, codec).addTo(routes);
+        new AppStreamResource(streams, new StreamOffsets(streams, services.coordinators(), forwarded), codec)
+                .addTo(routes);
     }
 }

@@ -65,6 +65,7 @@ import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Creates the services of a broker from its components, and starts the background work that only they need. Used only
@@ -128,7 +129,8 @@ final class ServiceWiring {
         TopicSpace topicSpace = reclaimDiskSpace(disks, keptLogs, peers);
         ConfigService configs =
                 new ConfigService(commands, decisions, cluster, config, views, topicSpace::retentionWarning);
-        new AuditLogWiring(broker, auditLog).start(auditAppends(peers), internalTopics);
+        RoutedAppends internalAppends = internalAppends(peers);
+        new AuditLogWiring(broker, auditLog).start(internalAppends, internalTopics);
         GroupService groups = coordinators.groups().service(cluster);
         LogViews logViews = new LogViews(broker.nodeId(), hosted, cluster, coldReads, peers, viewReader);
         RaisedAlerts groupAlerts = new RaisedAlerts(broker.vertx(), broker.clock());
@@ -171,6 +173,7 @@ final class ServiceWiring {
                 keptLogs,
                 coordinators.transactions().restored(),
                 auditLog,
+                internalAppends,
                 partitions.staleAclError());
 
         features.forEach(feature -> feature.start(services));
@@ -264,10 +267,15 @@ final class ServiceWiring {
                 new OffsetLookups(broker.clock()));
     }
 
-    private RoutedAppends auditAppends(EventBusPeerCalls peers) {
+    private RoutedAppends internalAppends(EventBusPeerCalls peers) {
         InternalAppends own = new InternalAppends(
-                broker.vertx(), broker.clock(), hosted, partitions.owners(), cluster, InternalTopics.AUDIT);
-        return RoutedAppends.forAuditLog(own, cluster, peers, broker.nodeId());
+                broker.vertx(),
+                broker.clock(),
+                hosted,
+                partitions.owners(),
+                cluster,
+                Set.of(InternalTopics.AUDIT, InternalTopics.STREAM_CHECKPOINTS));
+        return RoutedAppends.forInternalTopics(own, cluster, peers, broker.nodeId());
     }
 
     private GroupMonitor groupMonitor(GroupService groups, LagReader lags, RaisedAlerts raised) {

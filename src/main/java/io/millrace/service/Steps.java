@@ -6,11 +6,11 @@ import io.vertx.core.Future;
 import java.util.function.Function;
 
 /** Chains asynchronous operations, up to the first one that is rejected. Stateless. */
-final class Steps {
+public final class Steps {
     private Steps() {}
 
     /** Adapts the next operation for {@link Future#compose}. An error skips it. */
-    static <T, R> Function<Outcome<T>, Future<Outcome<R>>> ifDone(Function<T, Future<Outcome<R>>> next) {
+    public static <T, R> Function<Outcome<T>, Future<Outcome<R>>> ifDone(Function<T, Future<Outcome<R>>> next) {
         return outcome -> outcome.fold(next, Steps::rejected);
     }
 

@@ -13,6 +13,7 @@ import io.millrace.testkit.SocketStream;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -123,6 +124,71 @@ class AppStreamsTest {
     }
 
     @Test
+    void doesNotMoveTheGroupOfAStoppedKafkaConsumer() {
+        nodes.createTopic("nightly", 1, 1);
+        http().produceNumbers("nightly", 0, 5);
+        try (KafkaConsumer<String, String> consumer = Clients.consumer(
+                nodes.bootstrap(),
+                Map.of(
+                        "group.id",
+                        "nightly",
+                        "group.protocol",
+                        "classic",
+                        "enable.auto.commit",
+                        false,
+                        "auto.offset.reset",
+                        "earliest"))) {
+            consumer.subscribe(List.of("nightly"));
+            ClientSession.poll(consumer, 5);
+            consumer.commitSync(Map.of(new TopicPartition("nightly", 0), new OffsetAndMetadata(1)));
+        }
+
+        assertThat(commit("nightly", "nightly", startId("nightly", "from=latest"))
+                        .body())
+                .contains("Kafka consumers");
+    }
+
+    @Test
+    void doesNotMoveTheGroupOfARestProxyConsumer() {
+        nodes.createTopic("polled", 1, 1);
+        http().produceNumbers("polled", 0, 5);
+        startId("polled", "group=polled");
+        String consumer = "/consumers/polled/instances/"
+                + http().postKafka("/consumers/polled", "", "{}").json().getString("instance_id");
+        assertThat(http().postKafka(consumer + "/subscription", "", "{\"topics\":[\"polled\"]}")
+                        .status())
+                .isEqualTo(204);
+        String id = startId("polled", "from=latest");
+
+        assertThat(commit("polled", "polled", id).body()).contains("REST proxy consumers");
+
+        http().delete(consumer);
+        assertThat(commit("polled", "polled", id).status()).isEqualTo(200);
+    }
+
+    @Test
+    void resumesAndCommitsManyPartitionsWithShortIds() {
+        nodes.createTopic("wide", 120, 1);
+        http().produceNumbers("wide", 0, 400);
+        for (String query : List.of("from=earliest", "group=wide")) {
+            List<Event> events = new ArrayList<>();
+            String id = "";
+            for (int count : List.of(1, 250, 149)) {
+                try (EventStream stream = open("wide", query, id)) {
+                    events.addAll(stream.take("message", count));
+                    id = events.get(events.size() - 1).id();
+                }
+                if (query.startsWith("group")) {
+                    assertThat(commit("wide", "wide", id).status()).isEqualTo(200);
+                }
+            }
+
+            assertThat(values(events)).hasSize(400).doesNotHaveDuplicates();
+            assertThat(events).allSatisfy(event -> assertThat(event.id()).hasSizeLessThan(400));
+        }
+    }
+
+    @Test
     void takesOverTheUncommittedRecordsOfAnotherMember() {
         nodes.createTopic("pair", 2, 1);
         try (EventStream staying = open("pair", "group=pair", "")) {
@@ -224,6 +290,11 @@ class AppStreamsTest {
         }
         assertThat(commit("strict", "strict", id + "9").body()).contains("40903", "beyond the end");
         assertThat(commit("strict", "misspelled", id).status()).isEqualTo(409);
+        String expired = id.replace(".", ".~999999-0,");
+        assertThat(commit("strict", "strict", expired).body()).contains("40903", "expired");
+        try (EventStream stream = open("strict", "", expired)) {
+            assertThat(stream.next().name()).isEqualTo("gap");
+        }
         try (EventStream stream = open("strict", "", id + "9")) {
             assertThat(stream.take("error", 1).get(0).fields().encode()).contains("out of range");
         }

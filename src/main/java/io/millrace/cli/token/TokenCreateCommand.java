@@ -85,7 +85,17 @@ final class TokenCreateCommand implements Callable<Integer> {
     private void print(ApiTokenDescription created) {
         console.printErr("Created token " + created.id() + " for " + created.owner() + ". It expires at "
                 + TokenCommand.expiry(created) + " and cannot be shown again.");
+        if (!created.groups().isEmpty()) {
+            console.printErr(groupsMessage(created.groups()));
+        }
         console.println(Objects.requireNonNull(created.token()));
         Objects.requireNonNull(created.warnings()).forEach(warning -> console.printErr("Warning: " + warning));
+    }
+
+    static String groupsMessage(List<String> groups) {
+        return groups.contains("*")
+                ? "Warning: The token covers all groups and queues of its owner. Its holder can commit their offsets and complete their"
+                        + " jobs, so that others skip records. For a web page, create a token with --group NAME instead."
+                : "The token covers these groups and queues: " + String.join(", ", groups) + ".";
     }
 }

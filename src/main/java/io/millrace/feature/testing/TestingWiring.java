@@ -31,6 +31,7 @@ import io.millrace.http.alert.AlertSource;
 import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.kafka.api.ApiTable;
 import io.millrace.metadata.ClusterImage;
+import io.millrace.service.consume.Resets;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -61,6 +62,7 @@ final class TestingWiring implements BrokerFeature {
     @Override
     public void start(BrokerServices services) {
         gate = new ResetGate(broker.clock(), services.data().lookups());
+        context.extensions().provide(Resets.class, gate);
     }
 
     @Override

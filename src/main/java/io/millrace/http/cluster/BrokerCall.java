@@ -30,8 +30,8 @@ public final class BrokerCall<Q, R> {
     public record OfTopic(String topic) {}
 
     /** The fields of the argument that are not sent as fields of the body. */
-    private record Layout(List<String> path, List<String> query, String wholeBody) {
-        static final Layout PLAIN = new Layout(List.of(), List.of(), "");
+    private record Layout(List<String> path, List<String> query, String wholeBody, List<String> flags) {
+        static final Layout PLAIN = new Layout(List.of(), List.of(), "", List.of());
     }
 
     private final String name;
@@ -75,17 +75,22 @@ public final class BrokerCall<Q, R> {
 
     /** Returns a call that sends these fields as path parameters. */
     public BrokerCall<Q, R> inPath(String... fields) {
-        return with(new Layout(List.of(fields), layout.query(), layout.wholeBody()));
+        return with(new Layout(List.of(fields), layout.query(), layout.wholeBody(), layout.flags()));
     }
 
     /** Returns a call that sends these fields as query parameters, unless they are null. */
     public BrokerCall<Q, R> inQuery(String... fields) {
-        return with(new Layout(layout.path(), List.of(fields), layout.wholeBody()));
+        return with(new Layout(layout.path(), List.of(fields), layout.wholeBody(), layout.flags()));
     }
 
     /** Returns a call that sends the value of this field, an object, as the whole body. */
     public BrokerCall<Q, R> asBody(String field) {
-        return with(new Layout(layout.path(), layout.query(), field));
+        return with(new Layout(layout.path(), layout.query(), field, layout.flags()));
+    }
+
+    /** Returns a call that also sends this header, with the value {@code true}. */
+    public BrokerCall<Q, R> withHeader(String header) {
+        return with(new Layout(layout.path(), layout.query(), layout.wholeBody(), List.of(header)));
     }
 
     private BrokerCall<Q, R> with(Layout other) {
@@ -99,6 +104,7 @@ public final class BrokerCall<Q, R> {
     ForwardRpc message(Q value, Caller caller) {
         Map<String, String> headers = new HashMap<>();
         CallerHeaders.write(caller, headers);
+        layout.flags().forEach(flag -> headers.put(flag, "true"));
         Buffer json = ApiJson.write(value);
         if (layout.equals(Layout.PLAIN)) {
             return new ForwardRpc(name, "POST", name, Map.of(), Map.of(), headers, json);

@@ -37,8 +37,9 @@ public final class RoutedAppends {
         return new RoutedAppends(local, cluster, peers, nodeId, AppendRpc.INTERNAL_KIND);
     }
 
-    /** Creates an instance for the audit log. */
-    public static RoutedAppends forAuditLog(ProduceService local, ClusterView cluster, PeerCalls peers, int nodeId) {
+    /** Creates an instance for the audit log and the checkpoints of streams. */
+    public static RoutedAppends forInternalTopics(
+            ProduceService local, ClusterView cluster, PeerCalls peers, int nodeId) {
         return new RoutedAppends(local, cluster, peers, nodeId, AppendRpc.AUDIT_KIND);
     }
 

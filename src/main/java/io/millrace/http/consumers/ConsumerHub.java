@@ -1,18 +1,19 @@
 package io.millrace.http.consumers;
 
 import io.millrace.common.Clock;
+import io.millrace.coordinator.group.event.ClientIdentity;
 import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.http.ApiHandler;
-import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
+import io.millrace.http.CallerPermissions;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.PollDeadline;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
+import io.millrace.http.cluster.Gathered;
 import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
 import io.millrace.http.cluster.ScatterGather;
-import io.millrace.http.cluster.ScatterGather.Responses;
 import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.metadata.ClusterView;
 import io.vertx.core.Context;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -129,13 +131,13 @@ public final class ConsumerHub {
 
     /** Loads the consumer snapshots of the other brokers before they restart too. */
     private void loadSnapshots(int attempts) {
-        List<Future<Responses>> asked = IntStream.range(0, ConsumerSnapshots.CHUNKS)
+        List<Future<Gathered<JsonObject>>> asked = IntStream.range(0, ConsumerSnapshots.CHUNKS)
                 .mapToObj(snapshots::requestChunk)
                 .toList();
         Future.all(asked)
                 .onComplete(done -> context.runOnContext(back -> {
                     boolean complete = done.succeeded();
-                    for (Future<Responses> part : asked) {
+                    for (Future<Gathered<JsonObject>> part : asked) {
                         if (part.succeeded()) {
                             part.result().results().forEach(snapshots::storeIfNewer);
                             complete &= part.result().unresponsive().isEmpty();
@@ -149,31 +151,32 @@ public final class ConsumerHub {
 
     /** Returns a handler that runs on the hub's context. */
     ApiHandler onHub(ApiHandler handler) {
-        return request -> {
-            Promise<ApiReply> answer = Promise.promise();
-            context.runOnContext(ignored -> {
-                if (isKnown(request)) {
-                    invoke(handler, request).onComplete(answer);
-                } else {
-                    snapshots
-                            .search(request.pathParameter("group"), request.pathParameter("name"))
-                            .onComplete(found -> context.runOnContext(back -> {
-                                if (found.succeeded()) {
-                                    found.result().ifPresent(snapshots::storeIfNewer);
-                                }
-                                invoke(handler, request).onComplete(answer);
-                            }));
-                }
-            });
-            return answer.future();
-        };
+        return request -> run(
+                request.path().getOrDefault("group", ""),
+                request.path().getOrDefault("name", ""),
+                () -> handler.handle(request));
     }
 
-    /** Returns whether a request names no consumer, or one that this broker hosts or has a snapshot of. */
-    private boolean isKnown(ApiRequest request) {
-        String groupId = request.path().getOrDefault("group", "");
-        String name = request.path().getOrDefault("name", "");
-        return name.isEmpty() || consumers.containsKey(new Key(groupId, name)) || hasSnapshot(groupId, name);
+    /** Runs an operation on the hub's context. A consumer that it names is first looked for on all brokers, if it is unknown here. */
+    <T> Future<T> run(String groupId, String name, Supplier<Future<T>> operation) {
+        Promise<T> result = Promise.promise();
+        Runnable invoke =
+                () -> Future.succeededFuture().compose(ready -> operation.get()).onComplete(result);
+        context.runOnContext(ignored -> {
+            if (name.isEmpty() || consumers.containsKey(new Key(groupId, name)) || hasSnapshot(groupId, name)) {
+                invoke.run();
+                return;
+            }
+            snapshots
+                    .search(groupId, name)
+                    .onComplete(found -> context.runOnContext(back -> {
+                        if (found.succeeded()) {
+                            found.result().ifPresent(snapshots::storeIfNewer);
+                        }
+                        invoke.run();
+                    }));
+        });
+        return result.future();
     }
 
     /** Returns whether this broker can restore a consumer. */
@@ -181,17 +184,13 @@ public final class ConsumerHub {
         return snapshots.find(groupId, name).isPresent();
     }
 
-    private static Future<ApiReply> invoke(ApiHandler handler, ApiRequest request) {
-        return Future.succeededFuture(request).compose(handler::handle);
-    }
-
     /** Creates a consumer of the type that the settings select, and returns its name. */
-    String createOfAnyType(String groupId, JsonObject settings) {
+    String createOfAnyType(String groupId, JsonObject settings, boolean forStream) {
         Optional<ConsumerType> selected = otherTypes.stream()
                 .filter(type -> type.name().equals(settings.getValue("type")))
                 .findFirst();
         if (selected.isEmpty()) {
-            return create(groupId, settings).name;
+            return create(groupId, settings, forStream).name;
         }
         requireCapacity();
         requireFree(groupId, settings.getValue("name") instanceof String name ? name : "");
@@ -210,7 +209,10 @@ public final class ConsumerHub {
 
     /** Rejects a request that creates a consumer or gives it topics, unless there is heap for that. */
     void requireHeap(ApiRequest request, String action) {
-        int jsonBytes = request.body().length() + request.pathParameter("group").length();
+        requireHeap(request.body().length() + request.pathParameter("group").length(), action);
+    }
+
+    void requireHeap(int jsonBytes, String action) {
         if (!snapshots.makeSpace(ConsumerSnapshots.heapBytes(jsonBytes))) {
             throw new RequestRejectedException(
                     ProblemCode.OUT_OF_MEMORY, memory.clientStateHeap().reject(action));
@@ -231,11 +233,13 @@ public final class ConsumerHub {
         }
     }
 
-    Consumer create(String groupId, JsonObject settings) {
+    Consumer create(String groupId, JsonObject settings, boolean forStream) {
         requireDefaultType(settings);
         UUID memberId = new UUID(random.nextLong(), random.nextLong());
         ConsumerSettings wanted = ConsumerSettings.read(settings);
-        String name = wanted.name().orElse("consumer-" + memberId);
+        String name = forStream
+                ? ClientIdentity.nameOfStream(memberId.toString())
+                : wanted.name().orElseGet(() -> "consumer-" + new UUID(random.nextLong(), random.nextLong()));
         requireFree(groupId, name);
         Consumer consumer = make(groupId, name, memberId.toString(), settings);
         snapshots.write(consumer.snapshot());
@@ -261,6 +265,12 @@ public final class ConsumerHub {
         return consumer;
     }
 
+    Future<Void> subscribe(Consumer consumer, List<String> topics, Optional<String> pattern) {
+        Future<Void> subscribed = consumer.subscribe(topics, pattern);
+        publishSnapshot(consumer);
+        return subscribed;
+    }
+
     /** Publishes a consumer's changed subscription or assignment to the other brokers. */
     void publishSnapshot(Consumer consumer) {
         snapshots.write(consumer.snapshot());
@@ -282,14 +292,18 @@ public final class ConsumerHub {
 
     /** Returns the consumer named in the request path. */
     Consumer find(ApiRequest request) {
-        Consumer consumer = find(request.pathParameter("group"), request.pathParameter("name"));
-        consumer.callerPermissions = request.permissions();
-        consumer.ownedByStream = !request.header(InternalConsumerClient.STREAM).isEmpty();
-        consumer.membership.setCaller(request.permissions());
-        return consumer;
+        return find(
+                request.pathParameter("group"),
+                request.pathParameter("name"),
+                request.permissions(),
+                isOfStream(request));
     }
 
-    Consumer find(String groupId, String name) {
+    static boolean isOfStream(ApiRequest request) {
+        return !request.header(StreamConsumers.STREAM).isEmpty();
+    }
+
+    Consumer find(String groupId, String name, CallerPermissions caller, boolean forStream) {
         Consumer consumer = consumers.get(new Key(groupId, name));
         if (consumer == null) {
             consumer = restored(groupId, name).orElse(null);
@@ -301,6 +315,9 @@ public final class ConsumerHub {
                             + "'. It was never created, or was closed after being idle. Create it again.");
         }
         consumer.lastUsedMs = nowMs();
+        consumer.callerPermissions = caller;
+        consumer.ownedByStream = forStream;
+        consumer.membership.setCaller(caller);
         return consumer;
     }
 
@@ -341,7 +358,13 @@ public final class ConsumerHub {
             if (!consumer.polling() && nowMs - consumer.lastUsedMs > idleTimeoutMsOf(consumer)) {
                 idle.add(consumer);
             } else if (consumer.subscribed() && nowMs >= consumer.nextHeartbeatMs) {
-                consumer.nextHeartbeatMs = nowMs + consumer.membership.heartbeatIntervalMs();
+                // A consumer that is polled sends its own heartbeats while it awaits its assignment.
+                boolean awaitsAssignment =
+                        consumer.ownedByStream && consumer.assigned().isEmpty();
+                consumer.nextHeartbeatMs = nowMs
+                        + Math.min(
+                                awaitsAssignment ? CHECK_MS : Long.MAX_VALUE,
+                                consumer.membership.heartbeatIntervalMs());
                 consumer.heartbeat().onFailure(failure -> onHeartbeatFailure(consumer, failure));
             }
             if (consumer.snapshotDirty()) {

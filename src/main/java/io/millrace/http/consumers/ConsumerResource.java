@@ -35,6 +35,7 @@ import io.millrace.http.records.RecordShapes;
 import io.millrace.http.spec.Param;
 import io.millrace.metadata.ClusterView;
 import io.millrace.security.access.Operation;
+import io.millrace.service.consume.ReadLimits;
 import io.vertx.core.Future;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -60,10 +61,7 @@ public final class ConsumerResource {
     public static final String INSTANCE = "/consumers/{group}/instances/{name}";
 
     private static final String SUBSCRIPTION = "consumer-subscription";
-    private static final int DEFAULT_MAX_BYTES = 1 << 20;
-    private static final int MAX_BYTES = 16 << 20;
-    private static final int MAX_TIMEOUT_MS = 60_000;
-    private static final int FORWARD_TIMEOUT_MS = MAX_TIMEOUT_MS + 10_000;
+    private static final int FORWARD_TIMEOUT_MS = ReadLimits.MAX_WAIT_MS + 10_000;
 
     private final ConsumerHub hub;
     private final ForwardedRequests forwarded;
@@ -195,11 +193,6 @@ public final class ConsumerResource {
                                 .handle(request));
     }
 
-    /** Returns an in-process client of this API. Must be called after the routes are added. */
-    public InternalConsumerClient internalClient() {
-        return new InternalConsumerClient(handlers);
-    }
-
     /**
      * Returns the handler of an operation that only one consumer type supports. Called during broker startup.
      *
@@ -247,7 +240,7 @@ public final class ConsumerResource {
         hub.requireHeap(request, "create a consumer");
         String base = BaseUri.of(request);
         String group = request.pathParameter("group");
-        String name = hub.createOfAnyType(group, RequestBodies.parse(request.body()));
+        String name = hub.createOfAnyType(group, RequestBodies.parse(request.body()), ConsumerHub.isOfStream(request));
         String encoded = URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
         return new CreatedConsumer(name, base + "/instances/" + encoded);
     }
@@ -279,9 +272,7 @@ public final class ConsumerResource {
         if (topics.isEmpty() && pattern.isEmpty()) {
             return unsubscribe(request);
         }
-        Future<Void> subscribed = consumer.subscribe(topics, pattern);
-        hub.publishSnapshot(consumer);
-        return subscribed;
+        return hub.subscribe(consumer, topics, pattern);
     }
 
     private Future<Void> unsubscribe(ApiRequest request) {
@@ -325,9 +316,8 @@ public final class ConsumerResource {
     private Future<ApiReply> records(ApiRequest request) {
         Consumer consumer = hub.find(request);
         requireAccepted(request, consumer);
-        int maxBytes = (int) request.queryNumber("max_bytes", DEFAULT_MAX_BYTES, 1, MAX_BYTES);
-        long timeoutMs = request.queryNumber(
-                "timeout", Math.min(MAX_TIMEOUT_MS, consumer.settings.requestTimeoutMs()), 0, MAX_TIMEOUT_MS);
+        int maxBytes = ReadOptionsParser.maxBytes(request);
+        long timeoutMs = ReadOptionsParser.waitMs(request, "timeout", consumer.settings.requestTimeoutMs());
         return Future.succeededFuture(hub.clock(timeoutMs))
                 .compose(clock -> consumer.poll(request.header(ApiRequest.REQUEST_ID_HEADER), maxBytes, clock))
                 .map(found -> ApiReply.of(200, consumer.settings.format().mediaType(), found.end()));

@@ -8,6 +8,7 @@ import io.millrace.http.RequestRejectedException;
 import io.millrace.http.consumers.ConsumerMessages.NewConsumer;
 import io.millrace.http.records.EmbeddedFormat;
 import io.millrace.partition.service.FetchIsolation;
+import io.millrace.service.consume.ReadLimits;
 import io.vertx.core.json.JsonObject;
 import java.util.Locale;
 import java.util.Optional;
@@ -84,13 +85,9 @@ record ConsumerSettings(
     }
 
     private static FetchIsolation isolation(String level) {
-        return switch (level) {
-            case "read_uncommitted" -> FetchIsolation.HIGH_WATERMARK;
-            case "read_committed" -> FetchIsolation.LAST_STABLE_OFFSET;
-            default ->
-                throw invalidConfig(
-                        "isolation.level", level, "String must be one of: read_committed, read_uncommitted");
-        };
+        return ReadLimits.isolation(level)
+                .orElseThrow(() -> invalidConfig(
+                        "isolation.level", level, "String must be one of: read_committed, read_uncommitted"));
     }
 
     /** Uses the wording of Kafka's clients, which the REST proxies pass on to theirs. */

@@ -1,19 +1,21 @@
 package io.millrace.http.consumers;
 
 import io.millrace.common.memory.HeapAccount;
-import io.millrace.http.ApiReply;
-import io.millrace.http.ApiRequest;
+import io.millrace.http.cluster.BrokerCall;
+import io.millrace.http.cluster.Gathered;
 import io.millrace.http.cluster.ScatterGather;
 import io.vertx.core.Future;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 
 /**
  * Snapshots of all HTTP consumers in the cluster, replicated to every broker: member identity, config and subscription.
@@ -24,9 +26,12 @@ import java.util.function.BiPredicate;
  * snapshots are evicted first.
  */
 final class ConsumerSnapshots implements SnapshotStore {
-    private static final String HANDLER = "consumer-note";
-    private static final String SEARCH = "consumer-note-search";
-    private static final String ALL = "consumer-notes";
+    private static final BrokerCall<JsonObject, List<JsonObject>> HANDLER =
+            BrokerCall.ofList("consumer-note", JsonObject.class, JsonObject.class);
+    private static final BrokerCall<JsonObject, List<JsonObject>> SEARCH =
+            BrokerCall.ofList("consumer-note-search", JsonObject.class, JsonObject.class);
+    private static final BrokerCall<JsonObject, List<JsonObject>> ALL =
+            BrokerCall.ofList("consumer-notes", JsonObject.class, JsonObject.class);
     /** The number of chunks in which a starting broker loads the snapshots, which keeps each response small. */
     static final int CHUNKS = 8;
 
@@ -92,33 +97,35 @@ final class ConsumerSnapshots implements SnapshotStore {
 
     /** Starts accepting snapshots from other brokers. */
     void serve(ConsumerHub hub) {
-        nodes.register(HANDLER, hub.onHub(request -> {
-            JsonObject note = request.body().toJsonObject();
-            if (!writer.equals(note.getString("writer"))) {
-                take(note);
-                hub.discardMoved(note.getString("group"), note.getString("name"));
+        serve(hub, HANDLER, snapshot -> {
+            if (!writer.equals(snapshot.getString("writer"))) {
+                take(snapshot);
+                hub.discardMoved(snapshot.getString("group"), snapshot.getString("name"));
             }
-            return Future.succeededFuture(ApiReply.json(new JsonArray()));
-        }));
-        nodes.register(
-                ALL,
-                hub.onHub(request -> Future.succeededFuture(
-                        ApiReply.json(part(request.body().toJsonObject().getInteger("part"))))));
-        nodes.register(SEARCH, hub.onHub(request -> {
-            JsonArray found = new JsonArray();
-            JsonObject wanted = request.body().toJsonObject();
-            find(wanted.getString("group"), wanted.getString("name")).ifPresent(found::add);
-            return Future.succeededFuture(ApiReply.json(found));
-        }));
+            return List.of();
+        });
+        serve(hub, ALL, wanted -> part(wanted.getInteger("part")));
+        serve(
+                hub,
+                SEARCH,
+                wanted -> find(wanted.getString("group"), wanted.getString("name")).stream()
+                        .toList());
+    }
+
+    private void serve(
+            ConsumerHub hub,
+            BrokerCall<JsonObject, List<JsonObject>> call,
+            Function<JsonObject, List<JsonObject>> handler) {
+        nodes.serve(call, argument -> hub.run("", "", () -> Future.succeededFuture(handler.apply(argument))));
     }
 
     /** Requests one chunk of snapshots from every broker. */
-    Future<ScatterGather.Responses> requestChunk(int part) {
-        return nodes.query(ALL, request(new JsonObject().put("part", part)));
+    Future<Gathered<JsonObject>> requestChunk(int part) {
+        return nodes.query(ALL, JsonObject.of("part", part));
     }
 
-    private JsonArray part(int part) {
-        JsonArray found = new JsonArray();
+    private List<JsonObject> part(int part) {
+        List<JsonObject> found = new ArrayList<>();
         snapshots.forEach((key, kept) -> {
             if (Math.floorMod(key.hashCode(), CHUNKS) == part) {
                 found.add(kept.snapshot());
@@ -130,7 +137,7 @@ final class ConsumerSnapshots implements SnapshotStore {
     /** Queries every broker for the snapshot of a consumer that is unknown here. */
     Future<Optional<JsonObject>> search(String groupId, String name) {
         JsonObject wanted = new JsonObject().put("group", groupId).put("name", name);
-        return nodes.query(SEARCH, request(wanted))
+        return nodes.query(SEARCH, wanted)
                 .map(answers -> answers.results().stream().max(Comparator.comparingInt(ConsumerSnapshots::versionOf)));
     }
 
@@ -147,10 +154,6 @@ final class ConsumerSnapshots implements SnapshotStore {
     /** Older brokers do not version their snapshots. */
     private static int versionOf(JsonObject note) {
         return note.getInteger(VERSION, 0);
-    }
-
-    private static ApiRequest request(JsonObject body) {
-        return new ApiRequest(HttpMethod.POST, "/consumers", Map.of(), Map.of(), Map.of(), body.toBuffer());
     }
 
     private static String key(String groupId, String name) {
@@ -189,7 +192,7 @@ final class ConsumerSnapshots implements SnapshotStore {
                 .orElse(0);
         note.put("writer", writer).put(VERSION, before + 1);
         take(note);
-        nodes.query(HANDLER, request(note));
+        nodes.query(HANDLER, note);
     }
 
     @Override

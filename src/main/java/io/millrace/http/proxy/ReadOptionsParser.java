@@ -7,11 +7,12 @@ import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.records.EmbeddedFormat;
 import io.millrace.partition.service.FetchIsolation;
+import io.millrace.service.consume.ReadLimits;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
 
-/** Parses the options of a read request: record format and isolation level. Stateless. */
+/** Parses the options of a read request: record format, isolation level, size and wait. Stateless. */
 public final class ReadOptionsParser {
     private static final Set<String> ANY = Set.of("*/*", "application/*", ApiReply.JSON, MediaTypes.KAFKA_V2);
 
@@ -50,14 +51,20 @@ public final class ReadOptionsParser {
 
     /** Parses a Kafka isolation level name. The default is read_uncommitted. */
     public static FetchIsolation isolation(Optional<String> name) {
-        return switch (name.orElse("read_uncommitted")) {
-            case "read_uncommitted" -> FetchIsolation.HIGH_WATERMARK;
-            case "read_committed" -> FetchIsolation.LAST_STABLE_OFFSET;
-            default ->
-                throw new RequestRejectedException(
+        return ReadLimits.isolation(name.orElse("read_uncommitted"))
+                .orElseThrow(() -> new RequestRejectedException(
                         ProblemCode.BAD_PARAMETER,
                         "Unknown isolation level '" + name.orElse("")
-                                + "'. Valid values: read_uncommitted, read_committed.");
-        };
+                                + "'. Valid values: read_uncommitted, read_committed."));
+    }
+
+    public static int maxBytes(ApiRequest request) {
+        return (int) request.queryNumber("max_bytes", ReadLimits.DEFAULT_BYTES, 1, ReadLimits.MAX_BYTES);
+    }
+
+    /** Returns how long the read may wait for records. */
+    public static int waitMs(ApiRequest request, String parameter, int defaultMs) {
+        return (int)
+                request.queryNumber(parameter, Math.min(defaultMs, ReadLimits.MAX_WAIT_MS), 0, ReadLimits.MAX_WAIT_MS);
     }
 }

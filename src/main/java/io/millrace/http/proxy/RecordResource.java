@@ -10,6 +10,7 @@ import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
+import io.millrace.http.cluster.OffsetSelector;
 import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
 import io.millrace.http.cluster.SequentialReads;
@@ -22,8 +23,8 @@ import io.millrace.http.spec.Param;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.partition.service.FetchIsolation;
-import io.millrace.partition.service.OffsetService.OffsetQuery;
 import io.millrace.partition.service.PartitionRef;
+import io.millrace.service.consume.ConsumeService;
 import io.vertx.core.Future;
 
 /**
@@ -31,10 +32,7 @@ import io.vertx.core.Future;
  * has no mutable state.
  */
 public final class RecordResource {
-    private static final int DEFAULT_MAX_BYTES = 1 << 20;
-    private static final int MAX_BYTES = 16 << 20;
-    private static final int MAX_TIMEOUT_MS = 60_000;
-
+    private final ConsumeService consume;
     private final TopicViews views;
     private final RoutedReads reads;
     private final RoutedOffsets offsets;
@@ -42,10 +40,11 @@ public final class RecordResource {
     private final HttpMemory memory;
 
     public RecordResource(
-            TopicViews views, RoutedReads reads, RoutedOffsets offsets, PayloadCodec codec, HttpMemory memory) {
+            ConsumeService consume, RoutedReads reads, RoutedOffsets offsets, PayloadCodec codec, HttpMemory memory) {
+        this.consume = consume;
         this.codec = codec;
         this.memory = memory;
-        this.views = views;
+        this.views = new TopicViews(consume.cluster());
         this.reads = reads;
         this.offsets = offsets;
     }
@@ -68,37 +67,34 @@ public final class RecordResource {
     }
 
     private Future<ApiReply> read(ApiRequest request) {
-        TopicRegistration topic = views.topic(request);
+        TopicRegistration topic =
+                Problems.valueOf(consume.admit(request.permissions(), request.pathParameter("topic")));
         PartitionRegistration partition = views.partition(request);
         EmbeddedFormat format = ReadOptionsParser.format(request);
-        int maxBytes = (int) request.queryNumber("max_bytes", DEFAULT_MAX_BYTES, 1, MAX_BYTES);
-        int timeoutMs = (int) request.queryNumber("timeout", 0, 0, MAX_TIMEOUT_MS);
+        int maxBytes = ReadOptionsParser.maxBytes(request);
+        int timeoutMs = ReadOptionsParser.waitMs(request, "timeout", 0);
         FetchIsolation isolation = ReadOptionsParser.isolation(request.queryParameter("isolation_level"));
         PartitionRef place = new PartitionRef(topic.id(), topic.name(), partition.partition(), -1);
         RecordFormatConverter converter = new RecordFormatConverter(codec.visibleTo(request.permissions()), format);
         RecordPages pages =
                 new RecordPages(new SequentialReads(reads, offsets), memory, converter, format, isolation, maxBytes);
-        return startOffset(request, place, isolation)
-                .compose(offset -> pages.poll(place, offset, timeoutMs))
+        return start(request)
+                .resolve(offsets, place, isolation)
+                .compose(offset -> pages.poll(place, Problems.valueOf(offset), timeoutMs))
                 .map(page -> ApiReply.of(200, format.mediaType(), page.end()));
     }
 
-    private Future<Long> startOffset(ApiRequest request, PartitionRef place, FetchIsolation isolation) {
-        if (request.query().containsKey("offset")) {
-            if (request.query().containsKey("timestamp")) {
-                throw new RequestRejectedException(
-                        ProblemCode.BAD_PARAMETER, "Specify either offset or timestamp, not both.");
-            }
-            return Future.succeededFuture(request.queryNumber("offset", 0, 0, Long.MAX_VALUE));
+    private static OffsetSelector start(ApiRequest request) {
+        boolean byTime = request.query().containsKey("timestamp");
+        if (!request.query().containsKey("offset")) {
+            return byTime
+                    ? new OffsetSelector.AtTime(request.queryNumber("timestamp", 0, 0, Long.MAX_VALUE))
+                    : new OffsetSelector.Earliest();
         }
-        if (!request.query().containsKey("timestamp")) {
-            return offsets.find(place, new OffsetQuery.Earliest()).map(Problems::valueOf);
+        if (byTime) {
+            throw new RequestRejectedException(
+                    ProblemCode.BAD_PARAMETER, "Specify either offset or timestamp, not both.");
         }
-        long timestampMs = request.queryNumber("timestamp", 0, 0, Long.MAX_VALUE);
-        return offsets.find(place, new OffsetQuery.AtTimestamp(timestampMs, isolation))
-                .compose(found -> Problems.valueOf(found) >= 0
-                        ? Future.succeededFuture(found)
-                        : offsets.find(place, new OffsetQuery.Latest(isolation)))
-                .map(Problems::valueOf);
+        return new OffsetSelector.AtOffset(request.queryNumber("offset", 0, 0, Long.MAX_VALUE));
     }
 }

@@ -49,7 +49,7 @@ final class Replies {
     }
 
     /**
-     * Reports a temporary error to an {@code EventSource} of the application API as a stream that ends at once. A browser then reconnects,
+     * Reports a temporary error to an {@code EventSource} of a topic as a stream that ends at once. A browser then reconnects,
      * whereas any status but 200 closes it permanently.
      *
      * @return false if the request or the error is of another kind, and nothing was written
@@ -59,7 +59,7 @@ final class Replies {
         if (!TEMPORARY_STATUSES.contains(problem.code().status())
                 || !request.method().equals(HttpMethod.GET)
                 || !MediaTypes.EVENT_STREAM.equals(request.getHeader("Accept"))
-                || !context.normalizedPath().startsWith("/api/v1/")
+                || !context.normalizedPath().matches("/api/v1/.*|/topics/[^/]+/stream")
                 || context.response().closed()
                 || context.response().headWritten()) {
             return false;

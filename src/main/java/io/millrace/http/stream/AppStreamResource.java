@@ -1,26 +1,18 @@
 package io.millrace.http.stream;
 
-import io.millrace.http.CallerPermissions;
 import io.millrace.http.MediaTypes;
-import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RequiredPermissions;
 import io.millrace.http.RouteTable;
 import io.millrace.http.StreamRoute;
 import io.millrace.http.app.AppRecord;
 import io.millrace.http.app.AppRecordWriter;
-import io.millrace.http.cluster.VisibleTopics;
-import io.millrace.http.consumers.InternalConsumerClient;
 import io.millrace.http.decoding.PayloadCodec;
-import io.millrace.http.records.EmbeddedFormat;
+import io.millrace.http.proxy.ReadOptionsParser;
 import io.millrace.http.spec.Param;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.partition.service.FetchIsolation;
 import io.millrace.security.access.Operation;
 import io.vertx.core.MultiMap;
 import io.vertx.ext.web.RoutingContext;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /** Serves the streams of the application API. Thread-safe because it has no mutable state. */
@@ -32,17 +24,14 @@ public final class AppStreamResource {
 
     private final StreamConnections connections;
     private final StreamOffsets offsets;
-    private final InternalConsumerClient consumers;
+
     private final PayloadCodec codec;
 
-    public AppStreamResource(
-            StreamConnections connections,
-            StreamOffsets offsets,
-            InternalConsumerClient consumers,
-            PayloadCodec codec) {
+    public AppStreamResource(StreamConnections connections, StreamOffsets offsets, PayloadCodec codec) {
+
         this.connections = connections;
         this.offsets = offsets;
-        this.consumers = consumers;
+
         this.codec = codec;
     }
 
@@ -83,71 +72,35 @@ public final class AppStreamResource {
     }
 
     private void open(RoutingContext context) {
-        CallerPermissions caller = StreamRoute.permissions(context);
         MultiMap query = context.queryParams();
-        TopicRegistration topic = VisibleTopics.require(connections.cluster(), context.pathParam("topic"), caller);
+        Optional<String> group = TopicStreamResource.group(query::get);
+        TopicRegistration topic = connections.admit(context, group);
         AppRecordWriter writer = new AppRecordWriter(
-                codec.visibleTo(caller), AppRecordWriter.Encoding.of(Optional.ofNullable(query.get("encoding"))));
-        StreamFormat format = new StreamFormat.Application(writer, topic.id(), isolation(query));
+                codec.visibleTo(StreamRoute.permissions(context)),
+                AppRecordWriter.Encoding.of(Optional.ofNullable(query.get("encoding"))));
+        StreamFormat format = new StreamFormat.Application(
+                writer, ReadOptionsParser.isolation(Optional.ofNullable(query.get("isolation"))));
         Optional<EventId> last =
                 eventId(LAST_EVENT_ID, context.request().headers()).or(() -> eventId(AFTER, query));
-        Optional<EventId> resumed = last.filter(id -> id.topicId().equals(topic.id()));
-        Optional<String> group = TopicStreamResource.group(query::get);
-        StreamStart start =
-                StreamStart.of(query, resumed.map(EventId::positions).orElse(Map.of()), topic);
-        if (group.filter(String::isBlank).isPresent()) {
-            throw new RequestRejectedException(ProblemCode.BAD_PARAMETER, "group must not be empty.");
+        if (group.isEmpty()) {
+            connections.open(
+                    context, topic, format, new StreamStart(query, topic, connections.offsets(), format), last);
+            return;
         }
-        if (group.isPresent()) {
-            offsets.requireSupport();
-        }
-        // For a client that resumes, whatever its ID does not cover is new.
-        boolean fromLatest = group.isPresent()
-                && TopicStreamResource.resetPolicy(query).equals(Optional.of("latest"))
-                && last.isEmpty();
-        connections.open(context, start.partitions().size(), sink -> {
-            if (last.isPresent() && resumed.isEmpty()) {
-                sink.notice(
-                        "",
-                        StreamNotice.GAP,
-                        "Topic '" + topic.name()
-                                + "' was recreated after the last event. The stream continues with the new topic.");
-            }
-            if (group.isEmpty()) {
-                return connections.follow(topic, last.isPresent() ? start.orEarliest() : start, sink, format);
-            }
-            StreamMember member = new StreamMember(
-                    connections.vertx(),
-                    consumers.withCaller(caller),
-                    group.get(),
-                    topic.name(),
-                    EmbeddedFormat.BINARY,
-                    "earliest");
-            AcknowledgedStream stream = new AcknowledgedStream(
-                    connections.vertx(),
-                    member,
-                    sink,
-                    () -> offsets.start(group.get(), topic, fromLatest),
-                    () -> connections.reader(topic, sink, format));
-            return new StreamConnections.Lifecycle(stream::run, stream::end);
-        });
+        offsets.requireSupport();
+        boolean fromLatest = TopicStreamResource.resetPolicy(query).equals(Optional.of("latest"));
+        connections.open(
+                context,
+                topic,
+                format,
+                new AcknowledgedStream(
+                        connections.clock(), connections.member(context, group.get()), offsets, fromLatest),
+                last.map(id -> new EventId(id.topicId(), EventPositions.NONE)));
     }
 
     private static Optional<EventId> eventId(Param parameter, MultiMap values) {
         return Optional.ofNullable(values.get(parameter.name()))
                 .filter(text -> !text.isEmpty())
                 .map(text -> EventId.parse(parameter.name(), text));
-    }
-
-    private static FetchIsolation isolation(MultiMap query) {
-        String level = Objects.requireNonNullElse(query.get("isolation"), "read_uncommitted");
-        return switch (level) {
-            case "read_uncommitted" -> FetchIsolation.HIGH_WATERMARK;
-            case "read_committed" -> FetchIsolation.LAST_STABLE_OFFSET;
-            default ->
-                throw new RequestRejectedException(
-                        ProblemCode.BAD_PARAMETER,
-                        "isolation=" + level + " must be read_uncommitted or read_committed.");
-        };
     }
 }

@@ -1,6 +1,8 @@
 package io.millrace.http.stream;
 
 import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -31,11 +33,14 @@ final class CatchUpQueue {
         return queue;
     }
 
-    void add(Runnable read) {
-        reads.add(read);
+    /** Completes when the caller may read. */
+    Future<Void> turn() {
+        Promise<Void> turn = Promise.promise();
+        reads.add(turn::complete);
         if (reads.size() == 1) {
             vertx.setTimer(PAUSE_MS, timer -> runNext());
         }
+        return turn.future();
     }
 
     private void runNext() {

@@ -45,11 +45,6 @@ final class EventSink implements StreamSink {
     }
 
     @Override
-    public void onDrain(Runnable drained) {
-        response.drainHandler(ignored -> drained.run());
-    }
-
-    @Override
     public void onEnd(Runnable ended) {
         response.endHandler(ignored -> ended.run());
         response.closeHandler(ignored -> ended.run());

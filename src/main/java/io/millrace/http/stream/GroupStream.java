@@ -1,256 +1,162 @@
 package io.millrace.http.stream;
 
-import io.millrace.common.TopicId;
-import io.millrace.http.ApiReply;
-import io.millrace.http.AsyncLoop;
-import io.millrace.http.HttpMemory;
-import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRejectedException;
-import io.millrace.http.consumers.ConsumerMessages;
-import io.millrace.http.consumers.InternalConsumerClient;
-import io.millrace.http.records.EmbeddedFormat;
-import io.millrace.http.records.RecordTexts;
-import io.millrace.http.stream.GroupStreamPositions.Replay;
+import io.millrace.common.Clock;
+import io.millrace.common.Outcome;
+import io.millrace.http.cluster.OffsetSelector;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.partition.service.PartitionRef;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
 import java.util.HashMap;
-import java.util.Iterator;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.BiFunction;
 
 /**
- * Streams a topic to one client as a group member, reading its assigned partitions from the committed offsets. Records
- * written to the connection are committed before more are read, so a disconnected client resumes there on any broker.
- * A client that has an earlier event ID first gets the records that it missed.
- *
- * <p>Owned by the connection's event loop. Nothing is read while the client is behind. If the group coordinator moves,
- * the stream rejoins at the new one.
+ * The partitions that a group assigns to a stream of the REST proxy API. It commits what was written to the connection, which can be far
+ * more than the client has handled. A client that has an earlier event ID therefore first gets the records between that event and the
+ * committed offsets, also in partitions that are not assigned to it. Owned by the connection's event loop.
  */
-final class GroupStream {
-    private static final Logger log = LoggerFactory.getLogger(GroupStream.class);
-    static final int READ_BYTES = 256 << 10;
-    private static final long WAIT_MS = 10_000;
-    private static final long PAUSE_MS = 500;
-    /**
-     * The keep-alive interval. It prevents the consumer from expiring as if its broker had failed, even while the
-     * client is behind.
-     */
-    private static final long KEEP_ALIVE_MS = 10_000;
+final class GroupStream implements PartitionSource {
     /** Longer than TCP takes to give up on the client's previous connection. */
-    private static final long RESUMPTION_MS = 20 * 60_000;
+    static final long RESUMPTION_MS = 20 * 60_000;
 
-    private final Vertx vertx;
-    private final InternalConsumerClient consumers;
-    private final StreamSink sink;
-    private final String groupId;
-    private final String topic;
-    private final Supplier<Optional<TopicId>> currentTopicId;
-    private final StreamMember member;
-    private final boolean fromEarliest;
-    private final GroupStreamPositions positions;
-    private final RangeReader ranges;
+    private final Clock clock;
+    private final StreamGroup member;
+    private final BiFunction<OffsetSelector, PartitionRef, Future<Outcome<Long>>> lookup;
+    private OffsetSelector resetPolicy;
 
-    private final Backlog backlog;
-    private long keepAliveTimer = -1;
-    private long resumptionTimer = -1;
-    private boolean reading;
-    private boolean ended;
+    /**
+     * Where the client is in the partitions of its last event ID that are not assigned yet. Its previous stream may still own
+     * them, and commit more records before it notices that the connection is gone.
+     */
+    private final Map<Integer, Long> resumed = new HashMap<>();
 
-    /** Reads the topic without the group. */
-    @FunctionalInterface
-    interface RangeReader {
-        /** Returns the first records in a range, as a JSON array. */
-        Future<Buffer> read(int partition, long fromOffset, long endOffset);
-    }
+    private long resumedMs;
+
+    /** The committed offset of each assigned partition, or -1. */
+    private final Map<Integer, Long> committed = new HashMap<>();
+
+    /** Whether the partitions and their offsets are current. Other members may commit while the coordinator is unreachable. */
+    private boolean current;
+
+    private boolean replaying;
 
     GroupStream(
-            Vertx vertx,
-            InternalConsumerClient consumers,
-            StreamSink sink,
-            String groupId,
-            String topic,
-            Supplier<Optional<TopicId>> currentTopicId,
-            EmbeddedFormat format,
-            String from,
-            Map<Integer, Long> lastEventId,
-            RangeReader ranges,
-            HttpMemory memory) {
-        this.fromEarliest = from.equals("earliest");
-        this.positions = new GroupStreamPositions(lastEventId);
-        this.ranges = ranges;
-        this.backlog = new Backlog(memory);
-        this.vertx = vertx;
-        this.consumers = consumers;
-        this.sink = sink;
-        this.groupId = groupId;
-        this.topic = topic;
-        this.currentTopicId = currentTopicId;
-        this.member = new StreamMember(vertx, consumers, groupId, topic, format, from);
+            Clock clock,
+            StreamGroup member,
+            BiFunction<OffsetSelector, PartitionRef, Future<Outcome<Long>>> lookup,
+            OffsetSelector resetPolicy) {
+        this.clock = clock;
+        this.member = member;
+        this.lookup = lookup;
+        this.resetPolicy = resetPolicy;
     }
 
-    void begin() {
-        sink.onDrain(this::read);
-        resumptionTimer = vertx.setTimer(RESUMPTION_MS, due -> positions.endResumption());
-        keepAliveTimer = vertx.setPeriodic(KEEP_ALIVE_MS, due -> {
-            if (!member.name().isEmpty()) {
-                consumers
-                        .subscription(groupId, member.name())
-                        .onFailure(unheard ->
-                                log.debug("Failed to keep the consumer of a stream alive: {}", unheard.getMessage()));
-            }
-        });
-        join();
-    }
-
-    /** Ends the stream and leaves the group. Returns false if it had already ended. */
-    boolean end() {
-        boolean first = !ended;
-        ended = true;
-        vertx.cancelTimer(keepAliveTimer);
-        vertx.cancelTimer(resumptionTimer);
-        backlog.clear();
-        if (first) {
-            member.close();
+    @Override
+    public void resume(Map<Integer, Long> last) {
+        if (last.isEmpty()) {
+            resetPolicy = new OffsetSelector.Earliest();
         }
-        return first;
-    }
-
-    private void join() {
-        if (!ended) {
-            // Commits the initial offsets, so that the next owner resumes there.
-            member.join()
-                    .compose(subscribed -> commit())
-                    .onSuccess(joined -> read())
-                    .onFailure(this::rejoin);
-        }
-    }
-
-    private void rejoin(Throwable failure) {
-        reading = false;
-        if (ended) {
-            return;
-        }
-        if (!StreamMember.isTransient(failure)) {
-            sink.fail(String.valueOf(failure.getMessage()));
-            return;
-        }
-        log.info("A stream is rejoining group {}: {}", groupId, failure.getMessage());
+        resumed.clear();
+        resumed.putAll(last);
+        resumedMs = clock.monotonicMs();
+        replaying = !resumed.isEmpty();
+        committed.clear();
+        current = false;
         member.abandon();
-        vertx.setTimer(PAUSE_MS, again -> join());
     }
 
-    private void read() {
-        if (ended || reading || member.name().isEmpty() || sink.isFull()) {
-            return;
-        }
-        backlog.clear();
-        reading = true;
-        member.awaitReply(consumers.records(groupId, member.name(), positions.hasReplayed() ? WAIT_MS : 0, READ_BYTES))
-                .compose(found -> deliver(RecordTexts.of(found.body())))
-                .onSuccess(sent -> {
-                    reading = false;
-                    read();
-                })
-                .onFailure(this::rejoin);
-    }
-
-    private Future<?> deliver(List<RecordTexts.Text> records) {
-        if (ended) {
-            return Future.succeededFuture();
-        }
-        if (records.isEmpty()) {
-            sink.keepAlive();
-            // The consumer may have passed offsets without records, which would count as lag.
-            return commit().onFailure(failure ->
-                            log.debug("Group {} commits after the next poll: {}", groupId, failure.getMessage()))
-                    .transform(committed -> catchUp(records));
-        }
-        return catchUp(records).compose(caughtUp -> send(records)).compose(sent -> commit());
-    }
-
-    /** Records that were not sent are read again. */
-    private Future<ApiReply> commit() {
-        return ended ? Future.succeededFuture() : member.awaitReply(consumers.commit(groupId, member.name()));
-    }
-
-    /** Follows the assignment, and sends what the client has missed before the polled records. */
-    private Future<?> catchUp(List<RecordTexts.Text> polled) {
-        currentTopicId.get().ifPresent(positions::onTopicId);
-        return member.assignment().compose(assigned -> {
-            return startOffsets(positions.unknown(assigned), polled).compose(starts -> {
-                Iterator<Replay> replays = positions.begin(starts).iterator();
-                return AsyncLoop.whileTrue(() ->
-                                replays.hasNext() ? replay(replays.next()).map(true) : Future.succeededFuture(false))
-                        .andThen(replayed -> {
-                            if (replayed.succeeded()) {
-                                positions.onReplayed(starts.keySet(), assigned);
-                            }
-                        });
-            });
-        });
-    }
-
-    /** Returns the offsets at which the group continues, as far as they are known. */
-    private Future<Map<Integer, Long>> startOffsets(Set<Integer> partitions, List<RecordTexts.Text> polled) {
-        if (partitions.isEmpty()) {
-            return Future.succeededFuture(Map.of());
-        }
-        return member.awaitReply(consumers.committed(groupId, member.name(), topic, partitions))
-                .map(reply -> {
-                    Map<Integer, Long> starts = new HashMap<>();
-                    reply.bodyAs(ConsumerMessages.ConsumerOffsets.class)
-                            .offsets()
-                            .forEach(committed -> starts.put(committed.partition(), committed.offset()));
-                    polled.forEach(record -> starts.putIfAbsent(record.partition(), record.offset()));
-                    if (fromEarliest) {
-                        partitions.forEach(partition -> starts.putIfAbsent(partition, 0L));
+    @Override
+    public Future<Boolean> update(TopicRegistration topic, StreamPositions positions) {
+        return member.assignment(topic)
+                .compose(assigned -> {
+                    boolean replayed = replaying && current && hasReplayed(positions);
+                    if (current && !replayed && assigned.equals(committed.keySet())) {
+                        return commit(topic, positions).map(false);
                     }
-                    starts.keySet().retainAll(partitions);
-                    return starts;
+                    replaying &= !replayed;
+                    return member.committed(topic)
+                            .compose(stored -> assign(topic, assigned, stored, positions))
+                            .compose(done -> commit(topic, positions))
+                            .map(true);
+                })
+                .andThen(updated -> current = updated.succeeded());
+    }
+
+    private boolean hasReplayed(StreamPositions positions) {
+        return positions.offsets().entrySet().stream()
+                .allMatch(at -> at.getValue() >= committed.getOrDefault(at.getKey(), positions.limit(at.getKey())));
+    }
+
+    private Future<?> assign(
+            TopicRegistration topic, Set<Integer> assigned, Map<Integer, Long> stored, StreamPositions positions) {
+        resumed.replaceAll(positions.offsets()::getOrDefault);
+        resumed.keySet().removeIf(partition -> !replaying && clock.monotonicMs() - resumedMs > RESUMPTION_MS);
+        return StreamOffsets.findEach(topic, assigned, partition -> {
+                    Long offset = stored.get(partition.partition());
+                    return offset != null
+                            ? Future.succeededFuture(Outcome.done(offset))
+                            : lookup.apply(resetPolicy, partition);
+                })
+                .map(start -> {
+                    start.replaceAll((partition, offset) -> isUndisturbed(partition, stored)
+                            ? positions.offsets().getOrDefault(partition, offset)
+                            : Math.min(offset, resumed.getOrDefault(partition, offset)));
+                    resumed.keySet().removeAll(assigned);
+                    Map<Integer, Long> limits = new HashMap<>();
+                    if (replaying) {
+                        resumed.forEach(
+                                (partition, offset) -> limits.put(partition, stored.getOrDefault(partition, offset)));
+                        start.putAll(resumed);
+                    }
+                    positions.assign(start, limits);
+                    committed.clear();
+                    assigned.forEach(partition -> committed.put(partition, stored.getOrDefault(partition, -1L)));
+                    return start;
                 });
     }
 
-    private Future<Void> replay(Replay range) {
-        long[] next = {range.fromOffset()};
-        return AsyncLoop.whileTrue(() -> ranges.read(range.partition(), next[0], range.endOffset())
-                .map(RecordTexts::of)
-                .compose(records -> {
-                    if (records.isEmpty()) {
-                        return Future.succeededFuture(false);
-                    }
-                    next[0] = records.get(records.size() - 1).offset() + 1;
-                    return send(records).map(sent -> !ended);
-                }));
+    /** Returns whether the stream has had the partition, and no other member has committed since. */
+    private boolean isUndisturbed(int partition, Map<Integer, Long> stored) {
+        return stored.getOrDefault(partition, -1L).equals(committed.get(partition));
     }
 
-    /** Completes when the socket has taken the records. */
-    private Future<Void> send(List<RecordTexts.Text> records) {
-        backlog.clear();
-        if (ended) {
-            return Future.succeededFuture();
+    /** Also commits initial offsets, so that the next owner resumes there. A replay never moves an offset back. */
+    private Future<?> commit(TopicRegistration topic, StreamPositions positions) {
+        Map<Integer, Long> advanced = new HashMap<>(positions.offsets());
+        advanced.entrySet().removeIf(at -> at.getValue() <= committed.getOrDefault(at.getKey(), Long.MAX_VALUE));
+        return advanced.isEmpty()
+                ? Future.succeededFuture()
+                : member.commit(topic, advanced).onSuccess(done -> committed.putAll(advanced));
+    }
+
+    @Override
+    public int updateIntervalMs() {
+        return StreamMember.CHECK_MS;
+    }
+
+    @Override
+    public boolean outlivesTopic() {
+        return true;
+    }
+
+    @Override
+    public Optional<OffsetSelector> onOutOfRange(int partition, boolean deleted) {
+        if (deleted) {
+            return Optional.of(new OffsetSelector.Earliest());
         }
-        if (!backlog.tryReserve(
-                records.stream().mapToLong(record -> record.json().length()).sum())) {
-            return Future.failedFuture(new RequestRejectedException(
-                    ProblemCode.RETRIABLE, "Slow streams are using a fifth of http.max.buffered.bytes."));
-        }
-        Iterator<RecordTexts.Text> unsent = records.iterator();
-        return AsyncLoop.whileTrue(() -> {
-            Future<Void> sent = Future.succeededFuture();
-            // With many partitions, the IDs are much larger than the records for which memory is reserved.
-            for (int idBytes = 0; idBytes < Backlog.FREE_BYTES && unsent.hasNext(); ) {
-                RecordTexts.Text record = unsent.next();
-                String id = positions.advance(record.partition(), record.offset());
-                idBytes += id.length();
-                sent = sink.send(id, record.json());
-            }
-            return sent.map(taken -> unsent.hasNext() && !ended);
-        });
+        committed.replace(partition, -1L);
+        return Optional.of(resetPolicy);
+    }
+
+    @Override
+    public void keepAlive() {
+        member.keepAlive();
+    }
+
+    @Override
+    public void close() {
+        member.close();
     }
 }

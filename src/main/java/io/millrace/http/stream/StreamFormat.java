@@ -1,6 +1,5 @@
 package io.millrace.http.stream;
 
-import io.millrace.common.TopicId;
 import io.millrace.http.app.AppRecordWriter;
 import io.millrace.http.decoding.RecordFormatConverter;
 import io.millrace.http.json.ApiJson;
@@ -10,14 +9,13 @@ import io.millrace.partition.service.FetchIsolation;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
-import java.util.Map;
 
 /** How a stream presents its records and positions. Confined to its stream. */
 sealed interface StreamFormat {
     /** Returns a record's JSON. The future is complete unless a schema must be fetched. */
     Future<Buffer> write(OutgoingRecord record);
 
-    String eventId(Map<Integer, Long> positions);
+    String eventId(EventId id);
 
     FetchIsolation isolation();
 
@@ -34,8 +32,8 @@ sealed interface StreamFormat {
         }
 
         @Override
-        public String eventId(Map<Integer, Long> positions) {
-            return StreamStart.write(positions);
+        public String eventId(EventId id) {
+            return id.positions().text();
         }
 
         @Override
@@ -50,15 +48,15 @@ sealed interface StreamFormat {
     }
 
     /** The format of the application API. */
-    record Application(AppRecordWriter writer, TopicId topicId, FetchIsolation isolation) implements StreamFormat {
+    record Application(AppRecordWriter writer, FetchIsolation isolation) implements StreamFormat {
         @Override
         public Future<Buffer> write(OutgoingRecord record) {
             return writer.fetchSchemas(List.of(record)).map(fetched -> ApiJson.write(writer.convert(record)));
         }
 
         @Override
-        public String eventId(Map<Integer, Long> positions) {
-            return new EventId(topicId, positions).text();
+        public String eventId(EventId id) {
+            return id.text();
         }
 
         @Override

@@ -1,42 +1,32 @@
 package io.millrace.http.stream;
 
-import io.millrace.http.ApiReply;
+import io.millrace.http.CallerPermissions;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
-import io.millrace.http.consumers.ConsumerMessages;
-import io.millrace.http.consumers.InternalConsumerClient;
-import io.millrace.http.records.EmbeddedFormat;
-import io.vertx.core.Context;
+import io.millrace.http.consumers.StreamConsumers;
+import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonObject;
-import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The group member of a stream: a consumer that the group coordinator hosts. Owned by the connection's event loop. */
-final class StreamMember {
+/**
+ * The group member of a stream: a consumer that the group coordinator hosts only for its assignment. If the coordinator moves,
+ * the stream rejoins at the new one. Owned by the connection's event loop.
+ */
+final class StreamMember implements StreamGroup {
     private static final Logger log = LoggerFactory.getLogger(StreamMember.class);
 
-    /** Transient errors, after which the stream rejoins. */
-    private static final Set<Integer> TRANSIENT_ERRORS = Set.of(
-            ProblemCode.CONSUMER_NOT_FOUND.code(),
-            ProblemCode.NO_COORDINATOR.code(),
-            ProblemCode.NO_LEADER.code(),
-            ProblemCode.ILLEGAL_STATE.code(),
-            ProblemCode.RETRIABLE.code(),
-            ProblemCode.NODE_NOT_AVAILABLE.code(),
-            ProblemCode.NOT_READY.code(),
-            ProblemCode.OUT_OF_MEMORY.code(),
-            ProblemCode.TIMED_OUT.code());
+    /** How often a stream checks its assignment. */
+    static final int CHECK_MS = 1_000;
 
-    private final Context context;
-    private final InternalConsumerClient consumers;
+    private final Vertx vertx;
+    private final StreamConsumers consumers;
     private final String groupId;
-    private final String topic;
-    private final JsonObject settings;
+    private final CallerPermissions caller;
 
     /** The name of the current consumer, or empty until it has joined. */
     private String name = "";
@@ -46,92 +36,92 @@ final class StreamMember {
 
     private boolean closed;
 
-    StreamMember(
-            Vertx vertx,
-            InternalConsumerClient consumers,
-            String groupId,
-            String topic,
-            EmbeddedFormat format,
-            String from) {
-        this.context = vertx.getOrCreateContext();
+    StreamMember(Vertx vertx, StreamConsumers consumers, String groupId, CallerPermissions caller) {
+        this.vertx = vertx;
         this.consumers = consumers;
         this.groupId = groupId;
-        this.topic = topic;
-        this.settings =
-                JsonObject.of("format", format.lowerName(), "auto.offset.reset", from, "enable.auto.commit", false);
+        this.caller = caller;
     }
 
-    static boolean isTransient(Throwable failure) {
-        return TRANSIENT_ERRORS.contains(codeOf(failure));
+    String groupId() {
+        return groupId;
     }
 
-    /** Returns the error code of a rejection, or 0 for any other failure. */
-    private static int codeOf(Throwable failure) {
-        return failure instanceof RequestRejectedException refused
-                ? refused.problem().code().code()
-                : 0;
-    }
-
-    String name() {
-        return name;
-    }
-
-    Future<?> join() {
-        return leave().compose(free -> awaitReply(consumers.create(groupId, settings)))
-                .compose(created -> {
-                    name = created.bodyAs(ConsumerMessages.CreatedConsumer.class)
-                            .instanceId();
-                    return awaitReply(consumers.subscribe(groupId, name, topic));
-                })
-                .andThen(joined -> {
+    @Override
+    public Future<Set<Integer>> assignment(TopicRegistration topic) {
+        Future<?> joined = name.isEmpty() ? join(topic.name()) : Future.succeededFuture();
+        return joined.compose(done -> here(consumers.assignment(member(name))))
+                .andThen(assigned -> {
                     if (closed) {
                         close();
+                    } else if (assigned.failed()) {
+                        abandon();
                     }
-                });
+                })
+                // This broker can learn of an added partition later than the coordinator.
+                .map(assigned -> assigned.stream()
+                        .filter(partition -> topic.partition(partition).isPresent())
+                        .collect(Collectors.toSet()));
     }
 
-    /** Returns the assigned partitions, and keeps the consumer alive. */
-    Future<Set<Integer>> assignment() {
-        return awaitReply(consumers.subscription(groupId, name)).map(reply -> {
-            Set<Integer> assigned = new HashSet<>();
-            reply.bodyAs(ConsumerMessages.Subscription.class)
-                    .partitions()
-                    .forEach(byTopic -> byTopic.values().forEach(assigned::addAll));
-            return assigned;
+    private Future<?> join(String topic) {
+        return leave().compose(left -> here(consumers.create(groupId, caller))).compose(created -> {
+            name = created;
+            return here(consumers.subscribe(member(name), topic));
         });
     }
 
-    /** Abandons the consumer, which leaves with the next join. Uncommitted records are read again by the partitions' next owner. */
-    void abandon() {
+    @Override
+    public Future<Map<Integer, Long>> committed(TopicRegistration topic) {
+        return here(consumers.committed(member(name), topic));
+    }
+
+    @Override
+    public Future<?> commit(TopicRegistration topic, Map<Integer, Long> offsets) {
+        return here(consumers.commit(member(name), topic, offsets));
+    }
+
+    @Override
+    public void keepAlive() {
+        if (!name.isEmpty()) {
+            consumers
+                    .assignment(member(name))
+                    .onFailure(failure ->
+                            log.debug("Failed to keep the consumer of a stream alive: {}", failure.getMessage()));
+        }
+    }
+
+    @Override
+    public void abandon() {
         previousName = name.isEmpty() ? previousName : name;
         name = "";
     }
 
-    void close() {
+    @Override
+    public void close() {
         closed = true;
         abandon();
         leave().onFailure(failure -> log.info("Failed to leave group {} cleanly: {}", groupId, failure.getMessage()));
     }
 
-    /** Tells the current coordinator that the previous consumer has left, so that it does not wait for the session timeout. */
-    private Future<Void> leave() {
+    /** Notifies the current coordinator that the previous consumer has left, so that it does not wait for the session timeout. */
+    private Future<?> leave() {
         if (previousName.isEmpty()) {
             return Future.succeededFuture();
         }
-        return awaitReply(consumers.delete(groupId, previousName))
-                .recover(failure -> codeOf(failure) == ProblemCode.CONSUMER_NOT_FOUND.code()
-                        ? Future.succeededFuture(ApiReply.noContent())
+        return here(consumers.delete(member(previousName)))
+                .recover(failure -> failure instanceof RequestRejectedException rejected
+                                && rejected.problem().code() == ProblemCode.CONSUMER_NOT_FOUND
+                        ? Future.succeededFuture()
                         : Future.failedFuture(failure))
-                .map(gone -> {
-                    previousName = "";
-                    return null;
-                });
+                .andThen(left -> previousName = left.succeeded() ? "" : previousName);
     }
 
-    /** Returns a successful response on this stream's event loop, because the coordinator responds on its own. */
-    Future<ApiReply> awaitReply(Future<ApiReply> reply) {
-        Promise<ApiReply> here = Promise.promise();
-        reply.onComplete(result -> context.runOnContext(ignored -> here.handle(result)));
-        return here.future().map(ApiReply::requireSuccess);
+    private StreamConsumers.Member member(String consumerName) {
+        return new StreamConsumers.Member(groupId, consumerName, caller);
+    }
+
+    private <T> Future<T> here(Future<T> response) {
+        return StreamConnections.onCallersContext(vertx, response);
     }
 }

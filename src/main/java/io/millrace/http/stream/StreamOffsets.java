@@ -1,45 +1,31 @@
 package io.millrace.http.stream;
 
+import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
-import io.millrace.common.TopicPartition;
-import io.millrace.coordinator.group.command.OffsetFetch;
-import io.millrace.coordinator.group.command.SkipRecords;
-import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.coordinator.runtime.CoordinatorLookup;
-import io.millrace.http.ApiHandler;
-import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.AsyncLoop;
-import io.millrace.http.CallerPermissions;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RequiredPermissions;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ApplicationApiLevel;
+import io.millrace.http.cluster.BrokerCall;
 import io.millrace.http.cluster.ForwardedRequests;
-import io.millrace.http.cluster.RoutedOffsets;
-import io.millrace.http.cluster.VisibleTopics;
-import io.millrace.http.json.ApiJson;
 import io.millrace.http.json.Doc;
-import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.partition.service.FetchIsolation;
-import io.millrace.partition.service.OffsetService.OffsetQuery;
 import io.millrace.partition.service.PartitionRef;
 import io.millrace.security.access.Operation;
+import io.millrace.service.consume.ConsumeService;
 import io.vertx.core.Future;
-import io.vertx.core.http.HttpMethod;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * The committed offsets of the groups that stream through the application API. Requests run on the group coordinator.
@@ -47,16 +33,16 @@ import java.util.stream.IntStream;
  */
 public final class StreamOffsets {
     static final String EXAMPLE_ID = "Uq3ZfVn0Qx2mC9aT1bLw7g.0:42,1:7";
-    private static final String START = "stream-start";
+    private static final BrokerCall<StartRequest, GroupOffsets> START = BrokerCall.of(
+                    "stream-start", StartRequest.class, GroupOffsets.class)
+            .inPath("group", "topic");
     private static final int TIMEOUT_MS = 30_000;
     private static final int MAX_CONCURRENT_PARTITIONS = 64;
 
-    private final ClusterView cluster;
-    private final GroupService groups;
-    private final RoutedOffsets offsets;
+    private final StreamConnections streams;
+    private final ConsumeService consume;
     private final CoordinatorLookup coordinators;
     private final ForwardedRequests forwarded;
-    private final ApiHandler start;
 
     record CommitEvent(
             @Doc("The ID of the last event that the client has processed")
@@ -77,20 +63,14 @@ public final class StreamOffsets {
         }
     }
 
-    record StartRequest(String topicId, boolean fromLatest) {}
+    record StartRequest(String group, String topic, String topicId, boolean fromLatest) {}
 
-    public StreamOffsets(
-            ClusterView cluster,
-            GroupService groups,
-            RoutedOffsets offsets,
-            CoordinatorLookup coordinators,
-            ForwardedRequests forwarded) {
-        this.cluster = cluster;
-        this.groups = groups;
-        this.offsets = offsets;
+    public StreamOffsets(StreamConnections streams, CoordinatorLookup coordinators, ForwardedRequests forwarded) {
+        this.streams = streams;
+        this.consume = streams.consume();
         this.coordinators = coordinators;
         this.forwarded = forwarded;
-        this.start = forwarded.byOwner(START, this::coordinator, TIMEOUT_MS, this::initialize);
+        forwarded.register(START, (request, caller) -> startHere(request));
     }
 
     void addTo(RouteTable.Builder routes) {
@@ -104,141 +84,75 @@ public final class StreamOffsets {
                                 + " offsets never move back, so requests can be repeated or overtake each other.")
                 .requestExample("{\"id\":\"" + EXAMPLE_ID + "\"}")
                 .responseExample("{\"offsets\":{\"0\":42,\"1\":7}}")
-                .via(local -> forwarded.byOwner("stream-commit", this::coordinator, TIMEOUT_MS, local))
+                .via(local -> forwarded.byOwner(
+                        "stream-commit", request -> coordinator(request.pathParameter("group")), TIMEOUT_MS, local))
                 .handle(CommitEvent.class, GroupOffsets.class, this::commit);
     }
 
     /** Rejects the request if a coordinator may be too old to serve it. */
     void requireSupport() {
-        ApplicationApiLevel.require(cluster, "Streams with a group");
+        ApplicationApiLevel.require(consume.cluster(), "Streams with a group");
     }
 
-    private Future<Integer> coordinator(ApiRequest request) {
+    private Future<Integer> coordinator(String groupId) {
         requireSupport();
         return coordinators
-                .ofGroup(request.pathParameter("group"))
+                .ofGroup(groupId)
                 .map(outcome -> Problems.valueOf(outcome).nodeId());
     }
 
-    /**
-     * Returns the {@link GroupOffsets} of all partitions. Missing ones are committed first, so that no later member starts
-     * after unacknowledged records.
-     *
-     * @param fromLatest applies only if the group has no offset in the topic, and therefore not to added partitions
-     */
-    Future<ApiReply> start(String groupId, TopicRegistration topic, boolean fromLatest) {
-        return start.handle(new ApiRequest(
-                HttpMethod.POST,
-                START,
-                Map.of("group", groupId, "topic", topic.name()),
-                Map.of(),
-                Map.of(),
-                ApiJson.write(new StartRequest(topic.id().toString(), fromLatest))));
+    /** Calls {@link ConsumeService#start} on the coordinator. */
+    Future<Map<Integer, Long>> start(String groupId, TopicRegistration topic, boolean fromLatest) {
+        StartRequest request =
+                new StartRequest(groupId, topic.name(), topic.id().toString(), fromLatest);
+        return StreamConnections.onCallersContext(
+                streams.vertx(),
+                coordinator(groupId)
+                        .compose(node -> forwarded.call(node, START, request, TIMEOUT_MS))
+                        .map(GroupOffsets::byPartition));
     }
 
-    private Future<ApiReply> initialize(ApiRequest request) {
-        String groupId = request.pathParameter("group");
-        StartRequest body = request.bodyAs(StartRequest.class);
-        TopicRegistration topic = TopicId.parse(body.topicId())
-                .flatMap(cluster.image()::topic)
+    private Future<GroupOffsets> startHere(StartRequest request) {
+        TopicRegistration topic = TopicId.parse(request.topicId())
+                .flatMap(consume.cluster().image()::topic)
                 .orElseThrow(() -> new RequestRejectedException(
-                        ProblemCode.TOPIC_NOT_FOUND, "Topic '" + request.pathParameter("topic") + "' was deleted."));
-        return fetch(groupId, topic)
-                .compose(committed -> {
-                    OffsetQuery query = body.fromLatest() && committed.isEmpty()
-                            ? new OffsetQuery.Latest(FetchIsolation.LAST_STABLE_OFFSET)
-                            : new OffsetQuery.Earliest();
-                    List<Integer> missing = IntStream.range(
-                                    0, topic.partitions().size())
-                            .filter(partition -> !committed.containsKey(partition))
-                            .boxed()
-                            .toList();
-                    return find(topic, missing, query)
-                            .compose(found -> store(groupId, topic, found, SkipRecords.Cause.STREAM_START));
-                })
-                .map(ApiReply::ok);
+                        ProblemCode.TOPIC_NOT_FOUND, "Topic '" + request.topic() + "' was deleted."));
+        return consume.start(request.group(), topic, request.fromLatest())
+                .map(Problems::valueOf)
+                .map(GroupOffsets::of);
     }
 
     private Future<GroupOffsets> commit(ApiRequest request, CommitEvent body) {
         String groupId = request.pathParameter("group");
         EventId id = EventId.parse("The field 'id'", body.id());
-        // The broker that received the request has authorized it.
         TopicRegistration topic =
-                VisibleTopics.require(cluster, request.pathParameter("topic"), CallerPermissions.INTERNAL);
+                Problems.valueOf(consume.admit(request.permissions(), request.pathParameter("topic"), groupId));
         if (!id.topicId().equals(topic.id())) {
             throw conflict("The event is from another topic, or topic '" + topic.name() + "' was recreated since.");
         }
-        return fetch(groupId, topic).compose(committed -> {
-            if (!committed.keySet().containsAll(id.positions().keySet())) {
-                throw conflict("Group '" + groupId + "' has not streamed these partitions of topic '" + topic.name()
-                        + "'. Open the stream with the group parameter.");
-            }
-            Map<Integer, Long> advanced = new TreeMap<>(id.positions());
-            advanced.entrySet()
-                    .removeIf(position -> position.getValue() <= committed.getOrDefault(position.getKey(), 0L));
-            return find(topic, advanced.keySet(), new OffsetQuery.Latest(FetchIsolation.HIGH_WATERMARK))
-                    .compose(ends -> {
-                        advanced.forEach((partition, offset) -> {
-                            if (offset > ends.getOrDefault(partition, 0L)) {
-                                throw conflict("Offset " + offset + " is beyond the end of " + topic.name() + "-"
-                                        + partition + ".");
-                            }
-                        });
-                        return store(groupId, topic, advanced, SkipRecords.Cause.STREAM_COMMIT);
-                    });
-        });
+        return streams.checkpoints()
+                .resolve(topic.id(), id.positions())
+                .compose(positions -> consume.commit(
+                        groupId, topic, positions.orElseThrow(() -> conflict("The event ID has expired."))))
+                .map(Problems::valueOf)
+                .map(GroupOffsets::of);
     }
 
     private static RequestRejectedException conflict(String cause) {
         return new RequestRejectedException(ProblemCode.ILLEGAL_STATE, cause + " Nothing was committed.");
     }
 
-    private Future<Map<Integer, Long>> fetch(String groupId, TopicRegistration topic) {
-        List<TopicPartition> partitions = topic.partitions().stream()
-                .map(each -> new TopicPartition(topic.name(), each.partition()))
-                .toList();
-        return groups.submit(groupId, new OffsetFetch(groupId, Optional.empty(), -1, false, Optional.of(partitions)))
-                .map(outcome -> {
-                    Map<Integer, Long> committed = new TreeMap<>();
-                    for (OffsetFetch.FetchedOffset each :
-                            Problems.valueOf(outcome).offsets()) {
-                        Problems.throwIfPresent(each.error());
-                        if (each.offset() >= 0) {
-                            committed.put(each.partition().partition(), each.offset());
-                        }
-                    }
-                    return committed;
-                });
-    }
-
-    private Future<Map<Integer, Long>> find(
-            TopicRegistration topic, Collection<Integer> partitions, OffsetQuery query) {
+    /** Looks up an offset in each of the partitions, a limited number at a time. */
+    public static Future<Map<Integer, Long>> findEach(
+            TopicRegistration topic,
+            Collection<Integer> partitions,
+            Function<PartitionRef, Future<Outcome<Long>>> lookup) {
         Map<Integer, Long> found = new ConcurrentHashMap<>();
-        return forEach(
-                        partitions,
-                        partition -> offsets.find(new PartitionRef(topic.id(), topic.name(), partition, -1), query)
+        return AsyncLoop.inBatches(
+                        List.copyOf(partitions),
+                        MAX_CONCURRENT_PARTITIONS,
+                        partition -> lookup.apply(new PartitionRef(topic.id(), topic.name(), partition, -1))
                                 .map(outcome -> found.put(partition, Problems.valueOf(outcome))))
                 .map(found);
-    }
-
-    private Future<GroupOffsets> store(
-            String groupId, TopicRegistration topic, Map<Integer, Long> positions, SkipRecords.Cause cause) {
-        return forEach(
-                        positions.entrySet(),
-                        position -> groups.submit(
-                                        groupId,
-                                        new SkipRecords(
-                                                groupId,
-                                                topic.id(),
-                                                new TopicPartition(topic.name(), position.getKey()),
-                                                position.getValue(),
-                                                cause))
-                                .map(Problems::valueOf))
-                .compose(stored -> fetch(groupId, topic))
-                .map(GroupOffsets::of);
-    }
-
-    private static <T> Future<Void> forEach(Collection<T> partitions, Function<T, Future<?>> action) {
-        return AsyncLoop.inBatches(List.copyOf(partitions), MAX_CONCURRENT_PARTITIONS, action);
     }
 }

@@ -20,16 +20,14 @@ interface StreamSink {
      */
     void notice(String id, String name, String message);
 
-    /** Sends a keep-alive on an idle stream. */
+    /** Sends something that clients ignore, so that proxies keep the connection open. */
     void keepAlive();
 
     /** Ends the stream with a reason. */
     void fail(String reason);
 
-    /** Returns whether sending should pause until {@link #onDrain} fires. */
+    /** Returns whether the client is not reading. */
     boolean isFull();
-
-    void onDrain(Runnable drained);
 
     /** Runs {@code ended} at least once when the connection or the stream ends. */
     void onEnd(Runnable ended);

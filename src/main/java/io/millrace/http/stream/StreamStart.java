@@ -1,52 +1,36 @@
 package io.millrace.http.stream;
 
-import io.millrace.http.ProblemCode;
-import io.millrace.http.Problems;
+import io.millrace.common.Outcome;
 import io.millrace.http.QueryParameters;
-import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.OffsetSelector;
 import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.partition.service.FetchIsolation;
-import io.millrace.partition.service.OffsetService.OffsetQuery;
-import io.millrace.partition.service.PartitionRef;
+import io.millrace.service.consume.ReadLimits;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.IntStream;
 
-/**
- * The start of a stream: after the last event of an earlier stream, or at an offset or a timestamp. Immutable.
- *
- * @param resumed the positions of an earlier stream by partition; empty for a new stream
- */
-record StreamStart(Map<Integer, Long> resumed, List<Integer> partitions, boolean allPartitions, OffsetSelector from) {
+/** The partitions of a stream without a group. It starts after an earlier stream's last event, or at an offset or a timestamp. */
+final class StreamStart implements PartitionSource {
     private static final int ALL = -1;
     private static final Pattern OFFSET = Pattern.compile("\\d+");
-    private static final Pattern POSITION = Pattern.compile("\\d{1,9}:\\d{1,18}");
 
-    static StreamStart of(MultiMap query, Map<Integer, Long> resumed, TopicRegistration topic) {
-        QueryParameters parameters = new QueryParameters(query::get);
-        List<Integer> partitions = new ArrayList<>();
-        int partition =
-                (int) parameters.number("partition", ALL, 0, topic.partitions().size() - 1L);
-        if (partition == ALL) {
-            topic.partitions().forEach(each -> partitions.add(each.partition()));
-        } else {
-            partitions.add(partition);
-        }
-        return new StreamStart(resumed, partitions, partition == ALL, from(query));
-    }
+    private final RoutedOffsets offsets;
+    private final StreamFormat format;
+    private final int onlyPartition;
+    private final OffsetSelector from;
+    private Optional<Map<Integer, Long>> resumed = Optional.empty();
 
-    /** Returns this start with the earliest offset for the partitions that it does not resume. */
-    StreamStart orEarliest() {
-        return new StreamStart(resumed, partitions, allPartitions, new OffsetSelector.Earliest());
+    StreamStart(MultiMap query, TopicRegistration topic, RoutedOffsets offsets, StreamFormat format) {
+        this.offsets = offsets;
+        this.format = format;
+        this.onlyPartition = (int) new QueryParameters(query::get)
+                .number("partition", ALL, 0, topic.partitions().size() - 1L);
+        this.from = from(query);
     }
 
     /** A bare number is an offset. The {@code timestamp} parameter is a separate way to give a time. */
@@ -58,61 +42,50 @@ record StreamStart(Map<Integer, Long> resumed, List<Integer> partitions, boolean
         return OffsetSelector.parse("from", OFFSET.matcher(from).matches() ? "offset:" + from : from);
     }
 
-    /** Formats an event ID: the comma-separated {@code partition:offset} of each partition's next record. */
-    static String write(Map<Integer, Long> positions) {
-        StringBuilder id = new StringBuilder();
-        positions.forEach((partition, offset) ->
-                id.append(id.isEmpty() ? "" : ",").append(partition).append(':').append(offset));
-        return id.toString();
+    private List<Integer> partitions(TopicRegistration topic) {
+        return onlyPartition == ALL
+                ? IntStream.range(0, topic.partitions().size()).boxed().toList()
+                : List.of(onlyPartition);
     }
 
-    /** Ignores what is not an event ID, such as a client's initial 0, because a group has its committed offsets. */
-    static Map<Integer, Long> readForGroup(@Nullable String id, TopicRegistration topic) {
-        boolean isEventId = id != null && Arrays.stream(id.split(",", -1)).allMatch(POSITION.asMatchPredicate());
-        return isEventId ? read(id, topic) : Map.of();
+    @Override
+    public void resume(Map<Integer, Long> known) {
+        resumed = Optional.of(known);
     }
 
-    /** Parses an event ID, without the partitions that the topic does not have. */
-    static Map<Integer, Long> read(@Nullable String id, TopicRegistration topic) {
-        if (id == null || id.isEmpty()) {
-            return Map.of();
-        }
-        Map<Integer, Long> positions = new LinkedHashMap<>();
-        for (String part : id.split(",", -1)) {
-            String[] pair = part.split(":", -1);
-            if (pair.length != 2) {
-                throw new RequestRejectedException(
-                        ProblemCode.BAD_PARAMETER, "Last-Event-ID '" + id + "' is not a valid stream event ID.");
+    @Override
+    public Future<Boolean> update(TopicRegistration topic, StreamPositions positions) {
+        if (!positions.offsets().isEmpty()) {
+            if (onlyPartition == ALL) {
+                IntStream.range(positions.offsets().size(), topic.partitions().size())
+                        .forEach(added -> positions.move(added, 0));
             }
-            positions.put(
-                    (int) QueryParameters.number("Last-Event-ID", pair[0], 0, Integer.MAX_VALUE),
-                    QueryParameters.number("Last-Event-ID", pair[1], 0, Long.MAX_VALUE));
+            return Future.succeededFuture(false);
         }
-        positions.keySet().removeIf(partition -> topic.partition(partition).isEmpty());
-        return positions;
+        Map<Integer, Long> known = resumed.orElse(Map.of());
+        int highest = known.keySet().stream().reduce(-1, Math::max);
+        return StreamOffsets.findEach(topic, partitions(topic), partition -> {
+                    Long offset = known.get(partition.partition());
+                    return offset != null
+                            ? Future.succeededFuture(Outcome.done(offset))
+                            : startOf(partition.partition() > highest).resolve(offsets, partition, format.isolation());
+                })
+                .map(start -> {
+                    positions.assign(start, Map.of());
+                    return true;
+                });
     }
 
-    /** Returns the first offset to send for each partition. */
-    Future<Map<Integer, Long>> positions(TopicRegistration topic, RoutedOffsets offsets, FetchIsolation isolation) {
-        Map<Integer, Long> positions = new LinkedHashMap<>();
-        List<Future<?>> found = new ArrayList<>();
-        for (int partition : partitions) {
-            positions.put(partition, 0L); // Keeps the order of the partitions.
-            found.add(position(new PartitionRef(topic.id(), topic.name(), partition, -1), offsets, isolation)
-                    .onSuccess(offset -> positions.put(partition, offset)));
-        }
-        return Future.all(found).map(positions);
+    /** A client that resumes gets the partitions that were added since from their beginning. In the application API, any other one too. */
+    private OffsetSelector startOf(boolean afterKnownPartitions) {
+        boolean isNew = resumed.filter(known ->
+                        format.hasNotices() || known.isEmpty() || (onlyPartition == ALL && afterKnownPartitions))
+                .isPresent();
+        return isNew ? new OffsetSelector.Earliest() : from;
     }
 
-    private Future<Long> position(PartitionRef place, RoutedOffsets offsets, FetchIsolation isolation) {
-        Long behind = resumed.get(place.partition());
-        if (behind != null) {
-            return Future.succeededFuture(behind);
-        }
-        if (allPartitions && !resumed.isEmpty() && place.partition() > Collections.max(resumed.keySet())) {
-            // The partition was added after the last event.
-            return offsets.find(place, new OffsetQuery.Earliest()).map(Problems::valueOf);
-        }
-        return from.resolve(offsets, place, isolation).map(Problems::valueOf);
+    @Override
+    public int updateIntervalMs() {
+        return ReadLimits.KEEP_ALIVE_MS;
     }
 }

@@ -5,30 +5,19 @@ import static io.millrace.security.access.Operation.READ;
 
 import io.millrace.http.MediaTypes;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
 import io.millrace.http.ServerSentEvent;
 import io.millrace.http.StreamRoute;
-import io.millrace.http.cluster.RoutedOffsets;
-import io.millrace.http.cluster.SequentialReads;
-import io.millrace.http.cluster.VisibleTopics;
-import io.millrace.http.consumers.InternalConsumerClient;
+import io.millrace.http.cluster.OffsetSelector;
 import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.http.decoding.RecordFormatConverter;
-import io.millrace.http.decoding.RecordPages;
 import io.millrace.http.records.EmbeddedFormat;
-import io.millrace.http.records.RecordArray;
 import io.millrace.http.records.RecordShapes;
 import io.millrace.http.records.RecordWriter;
 import io.millrace.http.spec.Param;
-import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.partition.service.FetchIsolation;
-import io.millrace.partition.service.OffsetService.OffsetQuery;
-import io.millrace.partition.service.PartitionRef;
-import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
@@ -43,12 +32,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TopicStreamResource {
     private final StreamConnections connections;
-    private final InternalConsumerClient consumers;
+
     private final PayloadCodec codec;
 
-    public TopicStreamResource(StreamConnections connections, InternalConsumerClient consumers, PayloadCodec codec) {
+    public TopicStreamResource(StreamConnections connections, PayloadCodec codec) {
         this.connections = connections;
-        this.consumers = consumers;
+
         this.codec = codec;
     }
 
@@ -86,39 +75,31 @@ public final class TopicStreamResource {
     }
 
     private void open(RoutingContext context) {
-        ClusterView cluster = connections.cluster();
-        TopicRegistration topic =
-                VisibleTopics.require(cluster, context.pathParam("topic"), StreamRoute.permissions(context));
-        PayloadCodec seen = codec.visibleTo(StreamRoute.permissions(context));
-        String format = context.queryParams().get("format");
-        EmbeddedFormat embedded = format == null ? EmbeddedFormat.TEXT : EmbeddedFormat.named(format);
-        Optional<String> group = group(context.queryParams()::get);
-        String lastEventId = context.request().getHeader("Last-Event-ID");
-        Map<Integer, Long> resumed =
-                group.isEmpty() ? StreamStart.read(lastEventId, topic) : StreamStart.readForGroup(lastEventId, topic);
-        RecordFormatConverter converter = new RecordFormatConverter(seen, embedded);
-        if (group.isEmpty()) {
-            StreamStart start = StreamStart.of(context.queryParams(), resumed, topic);
-            StreamFormat proxy = new StreamFormat.Proxy(converter, new RecordWriter(embedded));
-            connections.open(context, start.partitions().size(), sink -> connections.follow(topic, start, sink, proxy));
-            return;
+        MultiMap query = context.queryParams();
+        Optional<String> group = group(query::get);
+        TopicRegistration topic = connections.admit(context, group);
+        EmbeddedFormat embedded =
+                query.contains("format") ? EmbeddedFormat.named(query.get("format")) : EmbeddedFormat.TEXT;
+        StreamFormat format = new StreamFormat.Proxy(
+                new RecordFormatConverter(codec.visibleTo(StreamRoute.permissions(context)), embedded),
+                new RecordWriter(embedded));
+        Optional<String> header = Optional.ofNullable(context.request().getHeader("Last-Event-ID"))
+                .filter(id -> !id.isEmpty());
+        Optional<EventId> last =
+                header.flatMap(EventPositions::parse).map(positions -> new EventId(topic.id(), positions));
+        // A group has its committed offsets, so it can ignore what is not an event ID, such as a client's initial 0.
+        if (header.isPresent() && last.isEmpty() && group.isEmpty()) {
+            throw new RequestRejectedException(
+                    ProblemCode.BAD_PARAMETER, "Last-Event-ID '" + header.get() + "' is not a valid stream event ID.");
         }
-        String from = resetPolicy(context.queryParams()).orElse("latest");
-        connections.open(context, 1, sink -> {
-            GroupStream stream = new GroupStream(
-                    connections.vertx(),
-                    consumers.withCaller(StreamRoute.permissions(context)),
-                    sink,
-                    group.get(),
-                    topic.name(),
-                    () -> cluster.image().topic(topic.name()).map(TopicRegistration::id),
-                    embedded,
-                    from,
-                    resumed,
-                    rangeReader(topic, converter, embedded),
-                    connections.memory());
-            return new StreamConnections.Lifecycle(stream::begin, stream::end);
-        });
+        PartitionSource source = group.isEmpty()
+                ? new StreamStart(query, topic, connections.offsets(), format)
+                : new GroupStream(
+                        connections.clock(),
+                        connections.member(context, group.get()),
+                        (selector, partition) -> selector.resolve(connections.offsets(), partition, format.isolation()),
+                        OffsetSelector.parse("from", resetPolicy(query).orElse("latest")));
+        connections.open(context, topic, format, source, last);
     }
 
     /**
@@ -141,28 +122,5 @@ public final class TopicStreamResource {
                     "from=" + from + " must be earliest or latest when a group is specified.");
         }
         return Optional.ofNullable(from);
-    }
-
-    /** Reads the part of a range that is still in the log. */
-    private GroupStream.RangeReader rangeReader(
-            TopicRegistration topic, RecordFormatConverter converter, EmbeddedFormat format) {
-        FetchIsolation isolation = FetchIsolation.HIGH_WATERMARK;
-        RoutedOffsets offsets = connections.offsets();
-        RecordPages pages = new RecordPages(
-                new SequentialReads(connections.reads(), offsets),
-                connections.memory(),
-                converter,
-                format,
-                isolation,
-                GroupStream.READ_BYTES);
-        return (partition, from, end) -> {
-            PartitionRef ref = new PartitionRef(topic.id(), topic.name(), partition, -1);
-            Future<Long> first = offsets.find(ref, new OffsetQuery.Earliest()).map(Problems::valueOf);
-            Future<Long> last =
-                    offsets.find(ref, new OffsetQuery.Latest(isolation)).map(Problems::valueOf);
-            return Future.all(first, last)
-                    .compose(found -> pages.read(ref, Math.max(from, first.result()), Math.min(end, last.result())))
-                    .map(RecordArray::end);
-        };
     }
 }

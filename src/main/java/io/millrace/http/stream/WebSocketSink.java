@@ -38,11 +38,6 @@ final class WebSocketSink implements StreamSink {
     }
 
     @Override
-    public void onDrain(Runnable drained) {
-        socket.drainHandler(ignored -> drained.run());
-    }
-
-    @Override
     public void onEnd(Runnable ended) {
         end.onEnd(ended);
     }

@@ -106,6 +106,7 @@ final class FeatureChangeCodec {
                     APPLICATION_API,
                     FINALIZED_UPGRADES,
                     PAGED_SHARE_DELAYS,
+                    STREAM_CHECKPOINTS,
                     RETENTION_HOLDS,
                     SCHEDULE_PARTITIONING,
                     SHARE_ORDERING,

@@ -12,9 +12,10 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
- * Appends the cluster's own records to one internal topic, which {@link HostedProduceService} rejects writes to. These
+ * Appends the cluster's own records to internal topics, which {@link HostedProduceService} rejects writes to. These
  * appends are accepted even when disk space is low. Stateless and thread-safe.
  */
 public final class InternalAppends implements ProduceService {
@@ -22,21 +23,21 @@ public final class InternalAppends implements ProduceService {
     private final Clock clock;
     private final PartitionVerticles verticles;
     private final PartitionLookup lookup;
-    private final String topic;
+    private final Set<String> topics;
 
-    /** Appends to the partitions of {@code topic} among those of {@code directory}. */
+    /** Appends to the partitions of {@code topics} among those of {@code directory}. */
     public InternalAppends(
             Vertx vertx,
             Clock clock,
             HostedPartitions directory,
             PartitionVerticles verticles,
             ClusterView cluster,
-            String topic) {
+            Set<String> topics) {
         this.vertx = vertx;
         this.clock = clock;
         this.verticles = verticles;
         this.lookup = new PartitionLookup(directory, cluster);
-        this.topic = topic;
+        this.topics = Set.copyOf(topics);
     }
 
     @Override
@@ -46,7 +47,8 @@ public final class InternalAppends implements ProduceService {
         AppendBatch batch = new AppendBatch(vertx.getOrCreateContext(), commands.size(), acks, deadlineNanos);
         for (int slot = 0; slot < commands.size(); slot++) {
             AppendCommand command = commands.get(slot);
-            Invariants.check(command.topic().equals(topic), "%s is not %s", command.topic(), topic);
+            String topic = command.topic();
+            Invariants.check(topics.contains(topic), "%s is not one of %s", topic, topics);
             Optional<HostedPartition> hosted = lookup.hosted(command.topicId(), topic, command.partition());
             if (hosted.isEmpty()) {
                 batch.reject(slot, lookup.notHostedError(command.topicId(), topic, command.partition()));

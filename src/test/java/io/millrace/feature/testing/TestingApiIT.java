@@ -7,6 +7,7 @@ import io.millrace.metadata.controller.protection.DeletionProtection;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.ChildProcess;
 import io.millrace.testkit.Clients;
+import io.millrace.testkit.EventStream;
 import io.millrace.testkit.FatJarCluster;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.HttpProbe;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -397,6 +399,54 @@ class TestingApiIT {
                                 "{'key':'key','value_contains':'tot','filter':'value.total == 7'}")
                         .getJsonArray("records"))
                 .hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'count':0,'filter':'value.totl > 7'",
+                "'filter':'!has(value.totl)'",
+                "'filter':'value.totl > 7 || value.total > 7','count':0",
+                "'totl':1"
+            })
+    void aWaitWithAMisspelledFieldFails(String fields) {
+        api.http.post("/api/v1/topics/orders/records", "{\"total\":7}");
+
+        HttpProbe.Answer answer = api.attempt("/topics/orders/await-records", "{" + fields + "}");
+
+        assertThat(answer.status()).isBetween(400, 422);
+        assertThat(answer.body()).contains("totl");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"from=earliest", "group=page"})
+    void aStreamContinuesAfterAReset(String query) {
+        api.http.post("/api/v1/topics/orders/records", "1");
+        try (EventStream stream = new EventStream(api.http.uri() + "/api/v1/topics/orders/stream?" + query, "")) {
+            stream.take("message", 1);
+
+            api.post("/reset", "{}");
+            reset();
+            api.http.post("/api/v1/topics/orders/records", "2");
+
+            stream.take("gap", 1);
+            assertThat(stream.take("message", 1).get(0).fields().getString("value"))
+                    .isEqualTo("2");
+        }
+    }
+
+    @Test
+    @RequiresFeature("queues")
+    void aWaitingWorkerContinuesAfterAReset() {
+        CompletableFuture<HttpProbe.Answer> received = CompletableFuture.supplyAsync(
+                () -> api.http.post("/api/v1/topics/orders/queues/workers/receive?wait_ms=25000", ""));
+        api.await("workers", "assignment");
+
+        api.post("/reset", "{}");
+        reset();
+        api.http.post("/api/v1/topics/orders/records", "{\"job\":1}");
+
+        assertThat(received.join().body()).contains("\"job\":1");
     }
 
     private static String timeout(String path, String fields) {

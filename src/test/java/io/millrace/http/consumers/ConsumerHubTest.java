@@ -175,7 +175,7 @@ class ConsumerHubTest {
 
     private static Future<ApiReply> createAll(ConsumerHub hub) {
         for (int number = 0; number < CONSUMERS; number++) {
-            Consumer consumer = hub.create("g", new JsonObject().put("name", "c" + number));
+            Consumer consumer = hub.create("g", new JsonObject().put("name", "c" + number), false);
             consumer.membership.subscribe(List.of("orders"), Optional.empty());
         }
         return Future.succeededFuture(ApiReply.noContent());
@@ -187,7 +187,7 @@ class ConsumerHubTest {
         String group = "g".repeat(50_000);
         ApiRequest request =
                 new ApiRequest(HttpMethod.POST, "/", Map.of("group", group), Map.of(), Map.of(), Buffer.buffer());
-        Consumer first = hub.create(group, new JsonObject());
+        Consumer first = hub.create(group, new JsonObject(), false);
 
         assertThatThrownBy(() -> hub.requireHeap(request, "create a consumer"))
                 .hasMessageContaining("heap.http.max.bytes");
@@ -217,7 +217,7 @@ class ConsumerHubTest {
         old.onHub(request -> createAll(old)).handle(any).await();
         old.onHub(request -> {
                     old.createOfAnyType(
-                            "g", new JsonObject().put("type", "other").put("name", "s"));
+                            "g", new JsonObject().put("type", "other").put("name", "s"), false);
                     return Future.succeededFuture(ApiReply.noContent());
                 })
                 .handle(any)
@@ -235,7 +235,7 @@ class ConsumerHubTest {
 
     @Test
     void listsTheValidTypesForAnUnknownOne() {
-        assertThatThrownBy(() -> hub(1).createOfAnyType("g", new JsonObject().put("type", "x")))
+        assertThatThrownBy(() -> hub(1).createOfAnyType("g", new JsonObject().put("type", "x"), false))
                 .hasMessageContaining("Unknown consumer type 'x'. Valid values: consumer, other.");
     }
 

@@ -2,131 +2,129 @@ package io.millrace.http.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.http.ApiHandler;
-import io.millrace.http.ApiReply;
-import io.millrace.http.HttpMemory;
-import io.millrace.http.consumers.InternalConsumerClient;
-import io.millrace.http.records.EmbeddedFormat;
-import io.millrace.testkit.Await;
+import io.millrace.common.Outcome;
+import io.millrace.common.TopicId;
+import io.millrace.http.cluster.OffsetSelector;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.testkit.ManualClock;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
-import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
-import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A stream of a group with one record for a client that may be gone. */
+/** A client resumes at offset 5 of partition 0, which another member or its own previous stream still has. It is assigned partition 1. */
 class GroupStreamTest {
-    private final Vertx vertx = Vertx.vertx();
-    private final List<String> calls = new CopyOnWriteArrayList<>();
-    private final List<String> told = new CopyOnWriteArrayList<>();
-    private final Promise<Void> written = Promise.promise();
+    private static final TopicRegistration TOPIC = new TopicRegistration(new TopicId(1, 1), "t", Map.of(), List.of());
 
-    @AfterEach
-    void close() {
-        vertx.close().await();
+    private final ManualClock clock = new ManualClock(0);
+    private final Map<Integer, Long> committed = new HashMap<>(Map.of(0, 6L, 1, 30L));
+    private Set<Integer> assigned = Set.of(1);
+    private final StreamPositions positions = new StreamPositions(TOPIC.id(), new StreamPositionsTest.Store(), clock);
+    private final GroupStream stream = new GroupStream(
+            clock,
+            new Member(),
+            (selector, partition) -> Future.succeededFuture(Outcome.done(77L)),
+            new OffsetSelector.Latest());
+
+    @BeforeEach
+    void resume() {
+        stream.resume(Map.of(0, 5L));
+        assertThat(update()).isEqualTo(Map.of(0, 5L, 1, 30L));
+        assertThat(positions.limit(0)).isEqualTo(6);
+        positions.move(0, 6);
     }
 
-    private ApiHandler answering(String call, ApiReply reply) {
-        return request -> {
-            calls.add(call);
-            return Future.succeededFuture(reply);
-        };
-    }
-
-    /** The first one is of where the stream begins. */
-    private int commits() {
-        return Collections.frequency(calls, "commit");
-    }
-
-    private void begin() {
-        JsonArray records =
-                new JsonArray().add(new JsonObject().put("partition", 0).put("offset", 4));
-        Promise<ApiReply> nothingMore = Promise.promise();
-        InternalConsumerClient consumers = new InternalConsumerClient(Map.of(
-                "consumer-create",
-                answering("create", ApiReply.json(new JsonObject().put("instance_id", "c"))),
-                "consumer-subscribe",
-                answering("subscribe", ApiReply.noContent()),
-                "consumer-commit",
-                answering("commit", ApiReply.noContent()),
-                "consumer-subscription",
-                request -> Future.succeededFuture(
-                        ApiReply.json(JsonObject.of("topics", JsonArray.of("t"), "partitions", JsonArray.of()))),
-                "consumer-records",
-                request -> commits() > 1 ? nothingMore.future() : Future.succeededFuture(ApiReply.json(records))));
-        GroupStream stream = new GroupStream(
-                vertx,
-                consumers,
-                new Client(),
-                "g",
-                "t",
-                Optional::empty,
-                EmbeddedFormat.JSON,
-                "earliest",
-                Map.of(),
-                (partition, from, end) -> Future.failedFuture("nothing is replayed"),
-                new HttpMemory(1 << 20));
-        vertx.runOnContext(ignored -> stream.begin());
-        Await.until("the record is sent", () -> told.contains("0:5"));
+    private Map<Integer, Long> update() {
+        assertThat(stream.update(TOPIC, positions).succeeded()).isTrue();
+        return positions.offsets();
     }
 
     @Test
-    void commitsWhatIsOnItsWay() {
-        begin();
-        assertThat(calls).containsExactly("create", "subscribe", "commit");
+    void leavesAReplayedPartitionToItsOwner() {
+        positions.move(1, 31);
 
-        written.complete();
-
-        Await.until("it is committed", () -> commits() == 2);
+        assertThat(update()).isEqualTo(Map.of(1, 31L));
+        assertThat(committed).isEqualTo(Map.of(0, 6L, 1, 31L));
     }
 
     @Test
-    void leavesToOthersWhatNobodyGot() {
-        begin();
+    void replaysWhatThePreviousConnectionCommittedBeforeItEnded() {
+        update();
+        committed.put(0, 9L);
+        assigned = Set.of(0, 1);
 
-        written.fail("the client is gone");
-
-        Await.until("the stream has ended", () -> told.contains("the client is gone"));
-        assertThat(commits()).isOne();
+        assertThat(update()).containsEntry(0, 6L);
+        assertThat(committed).as("a replay moves nothing back").containsEntry(0, 9L);
     }
 
-    private final class Client implements StreamSink {
+    @Test
+    void replaysNothingForAPartitionThatIsAssignedMuchLater() {
+        update();
+        clock.advanceMs(GroupStream.RESUMPTION_MS + 1);
+        committed.put(0, 9L);
+        assigned = Set.of(0, 1);
+
+        assertThat(update()).containsEntry(0, 9L);
+    }
+
+    @Test
+    void doesNotCommitARevokedPartition() {
+        update();
+        positions.move(1, 35);
+        committed.put(1, 40L);
+        assigned = Set.of();
+
+        assertThat(update()).isEmpty();
+        assertThat(committed).containsEntry(1, 40L);
+    }
+
+    @Test
+    void commitsWhereANewPartitionStarts() {
+        assigned = Set.of(1, 2);
+
+        update();
+
+        assertThat(committed).containsEntry(2, 77L);
+    }
+
+    @Test
+    void forgetsTheOffsetsOfADeletedTopic() {
+        committed.putAll(Map.of(0, 9L, 1, 0L));
+        assigned = Set.of(0, 1);
+        positions.assign(Map.of(), Map.of());
+
+        stream.resume(Map.of());
+
+        assertThat(update()).isEqualTo(Map.of(0, 9L, 1, 0L));
+    }
+
+    private final class Member implements StreamGroup {
         @Override
-        public Future<Void> send(String id, Buffer record) {
-            told.add(id);
-            return written.future();
+        public Future<Set<Integer>> assignment(TopicRegistration topic) {
+            return Future.succeededFuture(assigned);
         }
 
         @Override
-        public void notice(String id, String name, String message) {
-            told.add(message);
+        public Future<Map<Integer, Long>> committed(TopicRegistration topic) {
+            return Future.succeededFuture(Map.copyOf(committed));
+        }
+
+        @Override
+        public Future<?> commit(TopicRegistration topic, Map<Integer, Long> offsets) {
+            committed.putAll(offsets);
+            return Future.succeededFuture();
         }
 
         @Override
         public void keepAlive() {}
 
         @Override
-        public void fail(String reason) {
-            told.add(reason);
-        }
+        public void abandon() {}
 
         @Override
-        public boolean isFull() {
-            return false;
-        }
-
-        @Override
-        public void onDrain(Runnable drained) {}
-
-        @Override
-        public void onEnd(Runnable ended) {}
+        public void close() {}
     }
 }

@@ -99,7 +99,9 @@ class InternalTopicDecisionsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = "AUDIT", mode = EnumSource.Mode.EXCLUDE)
+    @EnumSource(
+            names = {"AUDIT", "STREAM_CHECKPOINTS"},
+            mode = EnumSource.Mode.EXCLUDE)
     void expandsAndDeletesOnlyWithoutProtection(InternalTopicDefinition definition) {
         String name = definition.topic();
         create(name, 1);
@@ -142,7 +144,7 @@ class InternalTopicDecisionsTest {
 
         ReplicaPolicy policy = new ReplicaPolicy(1, true, true).of(topic(definition.topic()));
 
-        assertThat(policy.uncleanElections()).isEqualTo(definition == InternalTopicDefinition.AUDIT);
+        assertThat(policy.uncleanElections()).isEqualTo(!definition.holdsState());
     }
 
     private Outcome<?> create(String name, int partitions, ConfigOperation... configs) {

@@ -208,6 +208,12 @@ public final class ClassicGroup implements Group {
         return protocolType;
     }
 
+    /** A stream that joins converts the group, so one with a protocol type was last used by Kafka consumers, which may return. */
+    @Override
+    public boolean acceptsStreamCommits() {
+        return protocolType.isEmpty() && !hasMembers();
+    }
+
     @Override
     public String stateLabel() {
         return state.label();

@@ -14,7 +14,7 @@ import io.millrace.coordinator.group.event.GroupEvent;
  */
 public record SkipRecords(String groupId, TopicId topicId, TopicPartition partition, long offset, Cause cause)
         implements GroupCommand<SkipRecords.Reply> {
-    /** Why the offset advances. A stream must not move a group that has Kafka consumers, which would then skip records. */
+    /** Why the offset advances. A stream must not move a group of other consumers, which would then skip records. */
     public enum Cause {
         OPERATOR,
         /** A stream sets its first position. An existing committed offset stays as it is. */

@@ -56,9 +56,9 @@ public interface Group {
         return !isAbandoned();
     }
 
-    /** Returns whether a member uses the Kafka protocol rather than HTTP. */
-    default boolean hasKafkaMembers() {
-        return hasMembers();
+    /** Returns whether streams may commit without being members, because no other consumer would skip records. */
+    default boolean acceptsStreamCommits() {
+        return false;
     }
 
     /** Returns the estimated heap size, without offsets, in constant time. */

@@ -324,9 +324,9 @@ public final class ConsumerGroup implements Group {
     }
 
     @Override
-    public boolean hasKafkaMembers() {
+    public boolean acceptsStreamCommits() {
         return members.values().stream()
-                .anyMatch(member -> !member.spec().client().isHttp());
+                .allMatch(member -> member.spec().client().isStream(member.memberId()));
     }
 
     @Override

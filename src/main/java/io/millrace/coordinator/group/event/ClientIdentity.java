@@ -9,7 +9,12 @@ public record ClientIdentity(String clientId, String clientHost) {
         return new ClientIdentity(name, HTTP_HOST);
     }
 
-    public boolean isHttp() {
-        return clientHost.equals(HTTP_HOST);
+    /** Returns the name of the consumer that a broker hosts for a stream. No other consumer is named after its member ID. */
+    public static String nameOfStream(String memberId) {
+        return "consumer-" + memberId;
+    }
+
+    public boolean isStream(String memberId) {
+        return clientHost.equals(HTTP_HOST) && clientId.equals(nameOfStream(memberId));
     }
 }

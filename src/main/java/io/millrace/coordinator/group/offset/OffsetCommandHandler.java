@@ -134,13 +134,15 @@ public final class OffsetCommandHandler {
         boolean advances = skip.offset() > now && (now < 0 || skip.cause() != SkipRecords.Cause.STREAM_START);
         if (advances
                 && skip.cause() != SkipRecords.Cause.OPERATOR
-                && groups.byId(skip.groupId()).filter(Group::hasKafkaMembers).isPresent()) {
+                && groups.byId(skip.groupId())
+                        .filter(group -> !group.acceptsStreamCommits())
+                        .isPresent()) {
             decisionBuilder.reject(
                     replyTo,
                     new OperationError(
                             Reason.INVALID_REQUEST,
                             "Group '" + skip.groupId()
-                                    + "' has Kafka consumers, so a stream cannot move its offsets. Give the stream a group of its own."));
+                                    + "' is used by Kafka consumers or REST proxy consumers, so a stream cannot move its offsets. Give the stream a group of its own."));
             return;
         }
         if (advances) {

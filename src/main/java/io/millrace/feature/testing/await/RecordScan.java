@@ -31,6 +31,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,7 +82,29 @@ public final class RecordScan implements AutoCloseable {
         return AsyncLoop.forEach(
                         topic.partitions(),
                         partition -> scan(new PartitionRef(topic.id(), name, partition.partition(), -1)))
-                .map(done -> new Observation(matches.size() >= wait.wanted(), summary()));
+                .map(done -> {
+                    boolean met = matches.size() >= wait.wanted();
+                    if (met) {
+                        rejectUnknownFields();
+                    }
+                    return new Observation(met, summary());
+                });
+    }
+
+    /** A misspelled field matches no record, or excludes none, so a test could pass whatever the records contain. */
+    private void rejectUnknownFields() {
+        Optional<String> error = filter.missingField()
+                .map(missing ->
+                        EmbeddedMessage.asSentence(missing) + " If the field is optional, test it first with has().")
+                .or(() -> filter.exclusions().stream()
+                        .flatMap(exclusion -> exclusion.intendedName().stream()
+                                .map(intended -> "No record had the field " + String.join(".", exclusion.field())
+                                        + ". Did you mean " + intended
+                                        + "? If the name is correct, use the operator 'in' instead of has()."))
+                        .findFirst());
+        if (error.isPresent()) {
+            throw new RequestRejectedException(ProblemCode.BAD_FILTER, error.get());
+        }
     }
 
     /** Returns the matches by partition and offset. */

@@ -77,12 +77,12 @@ public record HttpFaults(FaultTable faults, ResetGate gate) implements RouteTabl
 
     /** A request from before a reset must not take effect after it. */
     private Future<ApiReply> delay(InstalledFault fault, RoutingContext context, Supplier<Future<ApiReply>> next) {
-        long resets = gate.resets();
+        long resets = gate.count();
         BooleanSupplier waiting = fault.startDelay();
         return AsyncLoop.whileTrue(() -> waiting.getAsBoolean()
                         ? context.vertx().timer(CHECK_INTERVAL_MS).map(true)
                         : Future.succeededFuture(false))
-                .compose(over -> gate.resets() == resets && !isAbandonedStream(context)
+                .compose(over -> gate.count() == resets && !isAbandonedStream(context)
                         ? next.get()
                         : disconnect(fault, context));
     }

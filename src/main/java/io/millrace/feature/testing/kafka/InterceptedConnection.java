@@ -51,12 +51,12 @@ final class InterceptedConnection {
         this.cluster = cluster;
         this.faults = faults;
         this.gate = gate;
-        this.resetsBeforeOpening = gate.resets();
+        this.resetsBeforeOpening = gate.count();
     }
 
     Future<ApiMessage> submit(InterceptedRequest request) {
         Future<Future<ApiMessage>> started =
-                latest.transform(previous -> waitWhile(gate::isClosed)).compose(open -> start(request));
+                latest.transform(previous -> waitWhile(gate::isInProgress)).compose(open -> start(request));
         latest = started.mapEmpty();
         return started.compose(response -> response);
     }
@@ -69,7 +69,7 @@ final class InterceptedConnection {
         String clientId = request.context().clientId();
         List<InstalledFault> active = faults.active();
         if (request.body() instanceof FetchRequestData fetch) {
-            boolean stale = gate.resets() > resetsBeforeOpening && gate.hasStalePositions(clientId);
+            boolean stale = gate.count() > resetsBeforeOpening && gate.hasStalePositions(clientId);
             boolean selected =
                     active.stream().anyMatch(fault -> FaultRules.matchesIgnoringTopic(fault.rule(), clientId, fetch));
             Optional<ApiMessage> sessionError = stale || selected ? FetchErrors.endSession(fetch) : Optional.empty();
@@ -114,13 +114,13 @@ final class InterceptedConnection {
 
     private Future<Future<ApiMessage>> apply(InstalledFault fault, InterceptedRequest request) {
         String reason = reason(fault);
-        long resets = gate.resets();
+        long resets = gate.count();
         return switch (fault.rule().action()) {
             case ERROR -> Future.succeededFuture(fail(request, InjectedError.of(fault)));
             // A request from before a reset must not take effect after it.
             case DELAY ->
                 waitWhile(fault.startDelay())
-                        .map(over -> gate.resets() == resets ? handle(request) : drop(request, reason));
+                        .map(over -> gate.count() == resets ? handle(request) : drop(request, reason));
             case DISCONNECT -> Future.succeededFuture(drop(request, reason));
             default -> throw new IllegalArgumentException(fault.rule().action() + " does not act before a request");
         };
@@ -157,8 +157,7 @@ final class InterceptedConnection {
             return new ProduceErrors(cluster, faults.rejectedBatches()).handle(request, produce, Optional.empty());
         }
         return request.handle(request.body())
-                .map(response ->
-                        gate.resets() == 0 ? response : DeletedGroupErrors.translate(request.body(), response));
+                .map(response -> gate.count() == 0 ? response : DeletedGroupErrors.translate(request.body(), response));
     }
 
     private Future<ApiMessage> fail(InterceptedRequest request, InjectedError error) {

@@ -2,6 +2,7 @@ package io.millrace.feature.testing.reset;
 
 import io.millrace.common.Clock;
 import io.millrace.coordinator.group.service.OffsetLookups;
+import io.millrace.service.consume.Resets;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
@@ -10,13 +11,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Hides a reset from the Kafka clients of this broker. Thread-safe.
+ * Hides a reset from the clients of this broker. Thread-safe.
  *
  * <p>Requests wait while the gate is closed, so that no client creates a declared topic with default settings. A removed
  * member keeps its old positions until its next heartbeat. It gets no records until then, because it would skip some of
  * the new topic, or receive them again after it has rejoined.
  */
-public final class ResetGate {
+public final class ResetGate implements Resets {
     /** Opens the gate if the broker that runs the reset has died. */
     private static final long MAX_CLOSED_MS = 120_000;
 
@@ -58,12 +59,13 @@ public final class ResetGate {
         closure.updateAndGet(current -> current.resetId().equals(resetId) ? OPEN : current);
     }
 
-    public boolean isClosed() {
+    @Override
+    public boolean isInProgress() {
         return clock.monotonicMs() < Objects.requireNonNull(closure.get()).untilMs();
     }
 
-    /** Returns how many resets have begun. */
-    public long resets() {
+    @Override
+    public long count() {
         return resets.get();
     }
 

@@ -16,12 +16,13 @@ record QueueId(String groupId, String topic, TopicId topicId, int partitionCount
     /** Rejects an internal group. A leader that loaded it, even for its counts, would overwrite its state with an old copy. */
     static QueueId of(ApiRequest request, ClusterView cluster) {
         Problems.throwIfPresent(InternalGroups.changeError(request.pathParameter("group")));
-        TopicRegistration topic = VisibleTopics.require(cluster, request.pathParameter("topic"), request.permissions());
-        return new QueueId(
+        return of(
                 request.pathParameter("group"),
-                topic.name(),
-                topic.id(),
-                topic.partitions().size());
+                VisibleTopics.require(cluster, request.pathParameter("topic"), request.permissions()));
+    }
+
+    static QueueId of(String groupId, TopicRegistration topic) {
+        return new QueueId(groupId, topic.name(), topic.id(), topic.partitions().size());
     }
 
     List<PartitionId> partitions() {

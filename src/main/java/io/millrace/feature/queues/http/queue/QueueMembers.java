@@ -9,21 +9,17 @@ import io.millrace.coordinator.group.event.ClientIdentity;
 import io.millrace.feature.BrokerServices;
 import io.millrace.feature.HttpContext;
 import io.millrace.feature.queues.http.share.RoutedShares;
-import io.millrace.http.ApiHandler;
-import io.millrace.http.ApiReply;
-import io.millrace.http.ApiRequest;
 import io.millrace.http.AsyncLoop;
 import io.millrace.http.PollDeadline;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.ApplicationApiLevel;
+import io.millrace.http.cluster.BrokerCall;
 import io.millrace.metadata.ClusterView;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.core.internal.ContextInternal;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +35,8 @@ import java.util.stream.Collectors;
  * Thread-safe because the map is concurrent.
  */
 final class QueueMembers {
-    private static final String HEARTBEAT = "queue-heartbeat";
+    private static final BrokerCall<QueueName, Assignment> HEARTBEAT =
+            BrokerCall.of("queue-heartbeat", QueueName.class, Assignment.class).inPath("group", "topic");
     private static final ClientIdentity CLIENT = new ClientIdentity("http-queue", "/http");
     private static final int HEARTBEAT_TIMEOUT_MS = 5_000;
 
@@ -53,13 +50,14 @@ final class QueueMembers {
     private final HttpContext http;
     private final RoutedShares shares;
     private final Function<String, ShareConfig> configs;
-    private final ApiHandler coordinator;
 
     /** The latest heartbeat of each queue. An entry is removed when it fails, or after half a session. */
     private final Map<QueueId, Heartbeat> heartbeats = new ConcurrentHashMap<>();
 
     /** @param loaded completes with whether the leaders have loaded all partitions */
     private record Heartbeat(long sentMs, Future<Boolean> loaded) {}
+
+    record QueueName(String group, String topic) {}
 
     record Assignment(Map<String, Integer> partitionCounts) {}
 
@@ -70,15 +68,7 @@ final class QueueMembers {
         this.http = http;
         this.shares = shares;
         this.configs = configs;
-        this.coordinator = http.forwarded()
-                .byOwner(
-                        HEARTBEAT,
-                        request -> http.services()
-                                .coordinators()
-                                .ofGroup(request.pathParameter("group"))
-                                .map(outcome -> Problems.valueOf(outcome).nodeId()),
-                        HEARTBEAT_TIMEOUT_MS,
-                        this::heartbeatOnCoordinator);
+        http.forwarded().register(HEARTBEAT, (queue, caller) -> heartbeatOnCoordinator(queue.group(), queue.topic()));
     }
 
     /** Completes on the caller's context when the queue can be used. Sends a heartbeat if one is due. */
@@ -125,18 +115,18 @@ final class QueueMembers {
 
     /** Fails until the group has state for all partitions. */
     private Future<Void> heartbeat(QueueId queue) {
-        ApiRequest request = new ApiRequest(
-                HttpMethod.POST,
-                HEARTBEAT,
-                Map.of("group", queue.groupId(), "topic", queue.topic()),
-                Map.of(),
-                Map.of(),
-                Buffer.buffer());
-        Promise<ApiReply> here = ((ContextInternal) vertx.getOrCreateContext()).promise();
-        coordinator.handle(request).onComplete(here);
-        return here.future().compose(reply -> {
-            Map<String, Integer> counts =
-                    reply.requireSuccess().bodyAs(Assignment.class).partitionCounts();
+        Promise<Assignment> here = ((ContextInternal) vertx.getOrCreateContext()).promise();
+        http.services()
+                .coordinators()
+                .ofGroup(queue.groupId())
+                .compose(coordinator -> http.forwarded()
+                        .call(
+                                Problems.valueOf(coordinator).nodeId(),
+                                HEARTBEAT,
+                                new QueueName(queue.groupId(), queue.topic()),
+                                HEARTBEAT_TIMEOUT_MS))
+                .onComplete(here);
+        return here.future().map(Assignment::partitionCounts).compose(counts -> {
             return counts.getOrDefault(queue.topicId().toString(), 0) >= queue.partitionCount()
                     ? Future.succeededFuture()
                     : Future.failedFuture(new RequestRejectedException(
@@ -146,9 +136,7 @@ final class QueueMembers {
         });
     }
 
-    private Future<ApiReply> heartbeatOnCoordinator(ApiRequest request) {
-        String groupId = request.pathParameter("group");
-        String topic = request.pathParameter("topic");
+    private Future<Assignment> heartbeatOnCoordinator(String groupId, String topic) {
         Map<String, String> overrides =
                 http.services().cluster().image().dynamicConfigs().groups().getOrDefault(groupId, Map.of());
         ShareGroupHeartbeat heartbeat = new ShareGroupHeartbeat(
@@ -169,10 +157,10 @@ final class QueueMembers {
                                 ProblemCode.ILLEGAL_STATE,
                                 refused.error().message() + " Use another name for the queue.");
                     }
-                    return ApiReply.ok(new Assignment(Problems.valueOf(outcome).assignment().orElse(List.of()).stream()
+                    return new Assignment(Problems.valueOf(outcome).assignment().orElse(List.of()).stream()
                             .collect(Collectors.toMap(
                                     assigned -> assigned.topicId().toString(),
-                                    assigned -> assigned.partitions().size()))));
+                                    assigned -> assigned.partitions().size())));
                 });
     }
 

@@ -15,8 +15,11 @@ import io.millrace.feature.queues.request.ShareFetchParams;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.AsyncLoop;
 import io.millrace.http.PollDeadline;
+import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.http.app.AppRecordWriter;
+import io.millrace.service.consume.Resets;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -59,6 +62,13 @@ final class QueuePoll {
     private final int maxRecords;
     private final PollDeadline deadline;
     private final boolean waitsLong;
+    private final Resets resets;
+
+    /** The number of resets that had ended when the request began. */
+    private final long resetCount;
+
+    /** Whether a reset has made the latest round fail. The request then waits for the topic to be created again. */
+    private boolean interrupted;
 
     /** A partition's error in the latest round. */
     private Optional<OperationError> error = Optional.empty();
@@ -83,7 +93,8 @@ final class QueuePoll {
             ReceivedJobs jobs,
             ApiRequest request,
             int maxRecords,
-            PollDeadline deadline) {
+            PollDeadline deadline,
+            Resets resets) {
         this.clock = clock;
         this.vertx = vertx;
         this.waiting = waiting;
@@ -94,6 +105,8 @@ final class QueuePoll {
         this.maxRecords = maxRecords;
         this.deadline = deadline;
         this.waitsLong = deadline.remainingMs() > LONG_WAIT_MS;
+        this.resets = resets;
+        this.resetCount = resets.count() - (resets.isInProgress() ? 1 : 0);
     }
 
     /** Stops acquiring records, because the client has disconnected. */
@@ -109,7 +122,7 @@ final class QueuePoll {
                         ? Future.succeededFuture(false)
                         : next(queue).map(true)))
                 .compose(done -> {
-                    if (jobs.count() == 0) {
+                    if (jobs.count() == 0 && !wasReset()) {
                         Problems.throwIfPresent(
                                 jobs.oversized().or(() -> error)); // The queue is not known to be empty.
                     }
@@ -125,11 +138,18 @@ final class QueuePoll {
         return canceled
                 || jobs.count() > 0
                 || jobs.oversized().isPresent()
-                || (deadline.remainingMs() <= 0 && visitedAll && !skippedGaps);
+                || (deadline.remainingMs() <= 0 && (interrupted || (visitedAll && !skippedGaps)));
+    }
+
+    private boolean wasReset() {
+        return resets.count() > resetCount;
     }
 
     /** Waits for the next round. The one at the deadline visits all leaders, so that an empty response is proven. */
     private Future<?> next(Supplier<Future<QueueId>> queue) {
+        if (interrupted) {
+            return deadline.pause().compose(paused -> round(queue, OptionalInt.empty()));
+        }
         if (skippedGaps) {
             return round(queue, OptionalInt.empty());
         }
@@ -148,14 +168,20 @@ final class QueuePoll {
     }
 
     private Result result() {
-        if (skippedGaps || isFinished()) {
+        if (interrupted || skippedGaps || isFinished()) {
             return Result.PROGRESS;
         }
         return error.isPresent() ? Result.ERROR : Result.EMPTY;
     }
 
     private Future<Void> round(Supplier<Future<QueueId>> queue, OptionalInt onlyLeader) {
-        return queue.get().compose(current -> round(current, onlyLeader));
+        interrupted = false;
+        return queue.get().compose(current -> round(current, onlyLeader)).recover(failure -> {
+            interrupted = wasReset()
+                    && failure instanceof RequestRejectedException rejected
+                    && rejected.problem().code() != ProblemCode.NOT_ALLOWED;
+            return interrupted ? Future.succeededFuture() : Future.failedFuture(failure);
+        });
     }
 
     private Future<Void> round(QueueId queue, OptionalInt onlyLeader) {

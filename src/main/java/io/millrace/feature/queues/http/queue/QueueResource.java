@@ -1,5 +1,8 @@
 package io.millrace.feature.queues.http.queue;
 
+import static io.millrace.service.consume.ReadLimits.DEFAULT_WAIT_MS;
+import static io.millrace.service.consume.ReadLimits.MAX_WAIT_MS;
+
 import io.millrace.common.Clock;
 import io.millrace.common.config.group.ShareConfig;
 import io.millrace.feature.HttpContext;
@@ -20,12 +23,14 @@ import io.millrace.http.ApiRequest;
 import io.millrace.http.PollDeadline;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
+import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RequiredPermissions;
 import io.millrace.http.RouteDeclaration;
 import io.millrace.http.RouteTable;
 import io.millrace.http.app.AppRecordWriter;
 import io.millrace.http.decoding.PayloadCodec;
+import io.millrace.http.proxy.ReadOptionsParser;
 import io.millrace.http.spec.Param;
 import io.millrace.security.access.Operation;
 import io.vertx.core.Future;
@@ -44,8 +49,7 @@ import org.jspecify.annotations.Nullable;
 /** Serves the queue routes of the application API. Thread-safe because the map is concurrent. */
 public final class QueueResource {
     static final int MAX_RECORDS = 500;
-    private static final int DEFAULT_WAIT_MS = 20_000;
-    private static final int MAX_WAIT_MS = 60_000;
+
     public static final String PATH = "/api/v1/topics/{topic}/queues/{group}/";
     public static final RequiredPermissions PERMISSIONS =
             RequiredPermissions.onTopic(Operation.READ).and(RequiredPermissions.onGroup(Operation.READ));
@@ -175,7 +179,8 @@ public final class QueueResource {
                 jobs,
                 request,
                 (int) request.queryNumber("max_records", 1, 1, MAX_RECORDS),
-                new PollDeadline(vertx, clock, request.queryNumber("wait_ms", DEFAULT_WAIT_MS, 0, MAX_WAIT_MS)));
+                new PollDeadline(vertx, clock, ReadOptionsParser.waitMs(request, "wait_ms", DEFAULT_WAIT_MS)),
+                http.consume().resets());
         int maxPolls = http.services().config().http().maxConsumers();
         if (polls.size() >= maxPolls) {
             throw new RequestRejectedException(
@@ -216,7 +221,7 @@ public final class QueueResource {
         if (texts.isEmpty()) {
             return Future.succeededFuture(List.of());
         }
-        QueueId queue = QueueId.of(request, http.services().cluster());
+        QueueId queue = admit(request);
         Set<Receipt> receipts = decode("accept", texts, queue);
         ReceiptAcknowledger acknowledger = new ReceiptAcknowledger(
                 shares, queue, (first, last) -> new Acknowledgement(first, last, AcknowledgeType.ACCEPT));
@@ -227,9 +232,15 @@ public final class QueueResource {
 
     /** The permissions and the topic can change during a long poll. */
     private Future<QueueId> join(ApiRequest request) {
-        PERMISSIONS.of(request.path(), request.query()).forEach(request.permissions()::require);
-        QueueId queue = QueueId.of(request, http.services().cluster());
+        QueueId queue = admit(request);
         return members.join(queue).map(queue);
+    }
+
+    private QueueId admit(ApiRequest request) {
+        String groupId = request.pathParameter("group");
+        return QueueId.of(
+                groupId,
+                Problems.valueOf(http.consume().admit(request.permissions(), request.pathParameter("topic"), groupId)));
     }
 
     private Future<ApiReply> releaseUndelivered(ApiRequest request) {
@@ -246,7 +257,7 @@ public final class QueueResource {
             AcknowledgeType type,
             @Nullable Long durationMs,
             @Nullable String reason) {
-        QueueId queue = QueueId.of(request, http.services().cluster());
+        QueueId queue = admit(request);
         Set<Receipt> receipts = decode("receipts", texts, queue);
         ShareConfig config = configs.apply(queue.groupId());
         if (type == AcknowledgeType.RENEW && !config.renews()) {

@@ -19,6 +19,7 @@ import io.millrace.http.consumers.ConsumerType;
 import io.millrace.http.consumers.SnapshotStore;
 import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.http.json.Doc;
+import io.millrace.http.proxy.ReadOptionsParser;
 import io.millrace.metadata.ClusterView;
 import io.millrace.security.access.Operation;
 import io.vertx.core.Future;
@@ -42,9 +43,6 @@ public final class ShareHub implements ConsumerType {
     static final String TYPE = "share";
 
     private static final Logger log = LoggerFactory.getLogger(ShareHub.class);
-    private static final int DEFAULT_MAX_BYTES = 1 << 20;
-    private static final int MAX_BYTES = 16 << 20;
-    private static final int MAX_TIMEOUT_MS = 60_000;
     /** How long a subscription waits for its assignment. A new group gets one within a second. */
     private static final long ASSIGNMENT_TIMEOUT_MS = 5_000;
 
@@ -235,9 +233,8 @@ public final class ShareHub implements ConsumerType {
     @Override
     public Future<ApiReply> records(ApiRequest request, long nowMs) {
         ShareConsumer consumer = find(request, nowMs);
-        int maxBytes = (int) request.queryNumber("max_bytes", DEFAULT_MAX_BYTES, 1, MAX_BYTES);
-        long timeoutMs = request.queryNumber(
-                "timeout", Math.min(MAX_TIMEOUT_MS, consumer.settings.requestTimeoutMs()), 0, MAX_TIMEOUT_MS);
+        int maxBytes = ReadOptionsParser.maxBytes(request);
+        long timeoutMs = ReadOptionsParser.waitMs(request, "timeout", consumer.settings.requestTimeoutMs());
         return consumer.poll(
                         request.header(ApiRequest.REQUEST_ID_HEADER),
                         request.permissions(),

@@ -1,0 +1,268 @@
+package io.millrace.http.stream;
+
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
+import io.millrace.http.AsyncLoop;
+import io.millrace.http.Problem;
+import io.millrace.http.ProblemCode;
+import io.millrace.http.Problems;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.cluster.InMemoryFetchResult;
+import io.millrace.http.cluster.OffsetSelector;
+import io.millrace.http.records.FetchedRecordExtractor;
+import io.millrace.http.records.OutgoingRecord;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.partition.service.FetchCommand;
+import io.millrace.partition.service.FetchCommand.PartitionRead;
+import io.millrace.partition.service.PartitionRef;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a stream's partitions from its positions, and sends the records as events. It reads nothing while no memory is available. Owned by
+ * the connection's event loop, and used for one operation at a time.
+ */
+final class StreamReader {
+    private static final int READ_BYTES = 128 << 10;
+
+    /** Decompressed and with their IDs, the events of one read can be a thousand times its size. */
+    private static final int MAX_BACKLOG_BYTES = 1 << 20;
+
+    /** The framing of an event, and its entry in the socket's queue. */
+    private static final int EVENT_BYTES = 192;
+
+    private final StreamConnections broker;
+    private final TopicRegistration topic;
+    private final StreamSink sink;
+    private final StreamFormat format;
+    private final PartitionSource source;
+    private final Backlog backlog;
+    private final StreamPositions positions;
+
+    /** Completes when the socket has taken the last event. */
+    private Future<Void> written = Future.succeededFuture();
+
+    /** The size of the event for which the last read had no memory. */
+    private long missingBytes;
+
+    /** Which partition is read first. It moves on when a read stops early, so that one partition cannot starve the others. */
+    private int firstRead;
+
+    private boolean closed;
+
+    /** The position after a record, or after offsets that have none. */
+    private record Event(
+            int partition, long nextOffset, @Nullable Buffer json) {}
+
+    StreamReader(
+            StreamConnections broker,
+            TopicRegistration topic,
+            StreamSink sink,
+            StreamFormat format,
+            PartitionSource source,
+            Backlog backlog) {
+        this.broker = broker;
+        this.topic = topic;
+        this.sink = sink;
+        this.format = format;
+        this.source = source;
+        this.backlog = backlog;
+        this.positions = new StreamPositions(topic.id(), broker.checkpoints(), broker.clock());
+    }
+
+    StreamPositions positions() {
+        return positions;
+    }
+
+    void close() {
+        closed = true;
+        backlog.clear();
+    }
+
+    /** Sends an event with the current ID, if the format has notices. */
+    Future<Void> notice(String name, String message) {
+        if (!format.hasNotices()) {
+            return Future.succeededFuture();
+        }
+        return eventId().map(id -> {
+            if (!closed) {
+                sink.notice(id, name, message);
+            }
+            return null;
+        });
+    }
+
+    private Future<String> eventId() {
+        return positions.forEventId().map(current -> format.eventId(new EventId(topic.id(), current)));
+    }
+
+    /** Waits for records, and returns their size. */
+    Future<Integer> await(int waitMs) {
+        boolean hasMemory = missingBytes == 0 || backlog.tryReserve(missingBytes);
+        backlog.clear();
+        FetchCommand command = command(waitMs);
+        if (!hasMemory || command.reads().isEmpty()) {
+            return broker.pause().map(0);
+        }
+        missingBytes = 0;
+        return broker.reads().await(command);
+    }
+
+    private FetchCommand command(int waitMs) {
+        int readBytes = broker.memory().isLowForStreams() ? Backlog.FREE_BYTES : READ_BYTES;
+        List<PartitionRead> reads = positions.offsets().entrySet().stream()
+                .filter(at -> at.getValue() < positions.limit(at.getKey()))
+                .map(at -> new PartitionRead(topic.id(), topic.name(), at.getKey(), at.getValue(), readBytes, -1, -1))
+                .collect(Collectors.toCollection(ArrayList::new));
+        Collections.rotate(reads, -firstRead);
+        return new FetchCommand(format.isolation(), 1, readBytes, waitMs, reads);
+    }
+
+    /** Reads what {@link #await} has found. Completes when the socket has taken it, and the next read can succeed. */
+    Future<Void> send(int foundBytes) {
+        Future<Void> turn = foundBytes < Backlog.FREE_BYTES / 2
+                ? Future.succeededFuture()
+                : CatchUpQueue.current(broker.vertx()).turn();
+        return turn.compose(due -> {
+            if (closed || !broker.memory().tryReserve(foundBytes)) {
+                return broker.pause();
+            }
+            FetchCommand command = command(0);
+            return broker.reads()
+                    .read(command)
+                    .andThen(done -> broker.memory().release(foundBytes))
+                    .compose(outcomes ->
+                            closed ? Future.succeededFuture() : new Batch(command.reads(), outcomes).send());
+        });
+    }
+
+    private Future<?> write(Event event) {
+        positions.move(event.partition(), event.nextOffset());
+        Buffer json = event.json();
+        if (json == null || closed) {
+            return Future.succeededFuture();
+        }
+        return eventId().compose(id -> {
+            if (closed) {
+                return Future.succeededFuture();
+            }
+            boolean counted = backlog.bytes() < 2 * MAX_BACKLOG_BYTES && backlog.tryReserve(id.length());
+            written = sink.send(id, json);
+            return counted ? Future.succeededFuture() : flush();
+        });
+    }
+
+    private Future<Void> flush() {
+        return written.recover(failure -> Future.failedFuture(
+                new RequestRejectedException(ProblemCode.BAD_REQUEST, "The client has disconnected.")));
+    }
+
+    private Future<Void> onReadError(PartitionRead read, OperationError error) {
+        Problem problem = Problems.of(error);
+        if (error.reason() == OperationError.Reason.RECORDS_UNREADABLE) {
+            throw new RequestRejectedException(problem);
+        }
+        if (problem.code() != ProblemCode.OFFSET_OUT_OF_RANGE) {
+            return Future.succeededFuture();
+        }
+        return find(read, new OffsetSelector.Earliest()).compose(start -> {
+            boolean deleted = start > read.offset();
+            if (deleted && format.hasNotices()) {
+                positions.move(read.partition(), start);
+                return notice(
+                        StreamNotice.GAP,
+                        "Offsets " + read.offset() + " to " + (start - 1) + " of " + topic.name() + "-"
+                                + read.partition() + " were deleted before they were streamed.");
+            }
+            return find(
+                            read,
+                            source.onOutOfRange(read.partition(), deleted)
+                                    .orElseThrow(() -> new RequestRejectedException(problem)))
+                    .map(offset -> {
+                        positions.move(read.partition(), offset);
+                        return null;
+                    });
+        });
+    }
+
+    private Future<Long> find(PartitionRead read, OffsetSelector selector) {
+        return selector.resolve(
+                        broker.offsets(),
+                        new PartitionRef(topic.id(), topic.name(), read.partition(), -1),
+                        format.isolation())
+                .map(Problems::valueOf);
+    }
+
+    /** The events of one read. It does not keep the fetched batches while the client is slow. */
+    private final class Batch {
+        private final List<Event> events = new ArrayList<>();
+        private final Map<PartitionRead, OperationError> errors = new LinkedHashMap<>();
+
+        /** Why a record is not among the events: its schema is being fetched, or it cannot be converted. */
+        private Future<?> obstacle = Future.succeededFuture();
+
+        private boolean stopped;
+
+        Batch(List<PartitionRead> reads, List<Outcome<InMemoryFetchResult>> outcomes) {
+            for (int index = 0; index < reads.size() && !stopped; index++) {
+                if (outcomes.get(index) instanceof Outcome.Done<InMemoryFetchResult> done) {
+                    extract(reads.get(index), done.value());
+                } else {
+                    errors.put(reads.get(index), outcomes.get(index).error());
+                }
+            }
+            firstRead = stopped ? (firstRead + 1) % reads.size() : firstRead;
+        }
+
+        private void extract(PartitionRead read, InMemoryFetchResult found) {
+            long limit = positions.limit(read.partition());
+            FetchedRecordExtractor records =
+                    new FetchedRecordExtractor(topic.name(), read.partition(), read.offset(), found);
+            try {
+                records.forEach(record -> record.offset() >= limit || add(record));
+            } catch (RequestRejectedException corrupt) {
+                obstacle = Future.failedFuture(corrupt);
+                stopped = true;
+            }
+            if (records.nextOffset() != read.offset()) {
+                events.add(new Event(read.partition(), Math.min(limit, records.nextOffset()), null));
+            }
+        }
+
+        private boolean add(OutgoingRecord record) {
+            Future<Buffer> json = format.write(record);
+            if (!json.succeeded()) {
+                obstacle = json;
+                stopped = true;
+                return false;
+            }
+            long eventBytes = (long) json.result().length() + EVENT_BYTES;
+            stopped = backlog.bytes() > MAX_BACKLOG_BYTES || !backlog.tryReserve(eventBytes);
+            if (stopped) {
+                missingBytes = eventBytes;
+                return false;
+            }
+            return events.add(new Event(record.partition(), record.offset() + 1, json.result()));
+        }
+
+        Future<Void> send() {
+            // A partition without a leader ends every wait at once.
+            boolean idle = events.isEmpty() && !errors.isEmpty();
+            return AsyncLoop.forEach(events, StreamReader.this::write)
+                    .andThen(done -> events.clear())
+                    .compose(done -> flush())
+                    .andThen(done -> backlog.clear())
+                    .compose(done -> obstacle)
+                    .compose(done -> AsyncLoop.forEach(
+                            errors.entrySet(), error -> onReadError(error.getKey(), error.getValue())))
+                    .compose(done -> idle ? broker.pause() : Future.succeededFuture());
+        }
+    }
+}
