@@ -1,19 +1,22 @@
 package io.millrace.feature.tiering.identity;
 
-import io.millrace.common.text.Utf8Transcoder;
+import io.millrace.common.text.TextFile;
+import io.millrace.common.text.Whitespace;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Parses an AWS shared credentials file: profile names in brackets, each followed by key-value pairs. Stateless. */
 final class CredentialsFile {
     private static final String DEFAULT = "default";
+
+    private static final Pattern QUOTED_VALUE = Pattern.compile("(([\"']).*?\\2)(\\h+[#;].*)?");
 
     private CredentialsFile() {}
 
@@ -24,21 +27,15 @@ final class CredentialsFile {
      * @throws IOException with a user-facing message fragment
      */
     static Map<String, String> read(Path file, Optional<String> wanted) throws IOException {
-        Map<String, Map<String, String>> profiles = profiles(text(file));
+        Map<String, Map<String, String>> profiles = profiles(TextFile.readLeniently(file));
         String name = wanted.orElse(
                 profiles.size() == 1 ? profiles.keySet().iterator().next() : DEFAULT);
         Map<String, String> fields = profiles.getOrDefault(name, Map.of());
-        if (!fields.containsKey("AWS_ACCESS_KEY_ID") || !fields.containsKey("AWS_SECRET_ACCESS_KEY")) {
+        if (!fields.containsKey(CredentialValue.ACCESS_KEY) || !fields.containsKey(CredentialValue.SECRET_KEY)) {
             throw new IOException("it has no profile [" + name + "] with aws_access_key_id and aws_secret_access_key"
                     + (profiles.size() > 1 ? "; set AWS_PROFILE to one of " + profiles.keySet() : ""));
         }
         return fields;
-    }
-
-    private static String text(Path file) throws IOException {
-        Utf8Transcoder stream = Utf8Transcoder.ofText(Optional.empty());
-        return new String(stream.next(Files.readAllBytes(file)), StandardCharsets.UTF_8)
-                + new String(stream.end(), StandardCharsets.UTF_8);
     }
 
     /**
@@ -52,20 +49,20 @@ final class CredentialsFile {
         String section = DEFAULT;
         int parentIndent = Integer.MAX_VALUE;
         for (String raw : text.lines().toList()) {
-            String line = raw.replaceFirst("(^|\\s)[#;].*", "").strip();
+            String line = Whitespace.strip(Whitespace.strip(raw).replaceFirst("(^|\\h)[#;].*", ""));
             int indent = raw.length() - raw.stripLeading().length();
             String[] parts = line.split("=", 2);
             if (line.startsWith("[")) {
                 if (!line.contains("]")) {
                     throw new IOException("a profile name lacks its closing bracket");
                 }
-                section = line.substring(1, line.indexOf(']')).strip();
+                section = CredentialValue.unquote(line.substring(1, line.indexOf(']')));
                 parentIndent = Integer.MAX_VALUE;
             } else if (parts.length == 2 && indent <= parentIndent) {
-                String name = section.replaceFirst("^profile\\s+", "");
+                String name = section.replaceFirst("^profile\\h+", "");
                 (name.equals(section) ? profiles : prefixed)
                         .computeIfAbsent(name, first -> new HashMap<>())
-                        .put(parts[0].strip().toUpperCase(Locale.ROOT), value(raw));
+                        .put(Whitespace.strip(parts[0]).toUpperCase(Locale.ROOT), value(raw));
                 parentIndent = parts[1].isEmpty() ? indent : Integer.MAX_VALUE;
             }
         }
@@ -75,6 +72,8 @@ final class CredentialsFile {
 
     /** A secret of another vendor may start with a comment character. */
     private static String value(String line) {
-        return line.substring(line.indexOf('=') + 1).strip().replaceFirst("\\s+[#;].*", "");
+        String value = Whitespace.strip(line.substring(line.indexOf('=') + 1));
+        Matcher quoted = QUOTED_VALUE.matcher(value);
+        return quoted.matches() ? quoted.group(1) : value.replaceFirst("\\h+[#;].*", "");
     }
 }

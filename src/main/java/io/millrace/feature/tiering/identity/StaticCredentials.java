@@ -27,16 +27,22 @@ final class StaticCredentials implements CredentialSource {
     private volatile Credentials credentials = Credentials.NONE;
     private volatile Future<Credentials> periodicReload = Future.succeededFuture(Credentials.NONE);
 
-    StaticCredentials(Vertx vertx, RemoteStoreConfig config, Map<String, String> environment) {
+    StaticCredentials(Vertx vertx, RemoteStoreConfig config, Map<String, String> environment) throws IOException {
         this.vertx = vertx;
         this.file = config.credentialsFile().filter(path -> config.accessKey().isEmpty());
-        this.profile = Optional.ofNullable(environment.get("AWS_PROFILE"));
+        this.profile = Optional.ofNullable(environment.get("AWS_PROFILE"))
+                .map(CredentialValue::unquote)
+                .filter(name -> !name.isEmpty());
         if (file.isPresent()) {
             reload();
+        } else if (config.accessKey().isPresent()) {
+            credentials = new Credentials(config.accessKey().get(), config.secretKey(), Secret.NONE);
         } else {
-            credentials = config.accessKey()
-                    .map(key -> new Credentials(key, config.secretKey(), Secret.NONE))
-                    .orElseGet(() -> of(environment));
+            try {
+                credentials = of(environment);
+            } catch (IOException invalid) {
+                throw new IOException("The environment variable " + invalid.getMessage() + ".", invalid);
+            }
         }
     }
 
@@ -57,7 +63,7 @@ final class StaticCredentials implements CredentialSource {
         }
     }
 
-    /** Keeps the current credentials if the file is unreadable. */
+    /** Keeps the current credentials if the file is unreadable or invalid. */
     private Credentials reload() {
         try {
             credentials = of(CredentialsFile.read(file.orElseThrow(), profile));
@@ -70,10 +76,14 @@ final class StaticCredentials implements CredentialSource {
         return credentials;
     }
 
-    private static Credentials of(Map<String, String> fields) {
+    private static Credentials of(Map<String, String> fields) throws IOException {
         return new Credentials(
-                fields.getOrDefault("AWS_ACCESS_KEY_ID", ""),
-                Secret.of(fields.getOrDefault("AWS_SECRET_ACCESS_KEY", "")),
-                Secret.of(fields.getOrDefault("AWS_SESSION_TOKEN", "")));
+                value(fields, CredentialValue.ACCESS_KEY),
+                Secret.of(value(fields, CredentialValue.SECRET_KEY)),
+                Secret.of(value(fields, CredentialValue.SESSION_TOKEN)));
+    }
+
+    private static String value(Map<String, String> fields, String name) throws IOException {
+        return CredentialValue.parse(name, fields.getOrDefault(name, ""));
     }
 }
