@@ -7,6 +7,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
+import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -71,7 +72,7 @@ public final class MemoryStore implements AutoCloseable {
     }
 
     private void answer(HttpServerRequest request, Buffer body) {
-        String path = request.path().substring(1 + StoreServer.BUCKET.length());
+        String path = URI.create(request.path()).getPath().substring(1 + StoreServer.BUCKET.length());
         String key = path.startsWith("/") ? path.substring(1) : path;
         if (forbidden.test(request.method().name(), key)) {
             request.response().setStatusCode(403).end("<Error><Code>AccessDenied</Code></Error>");

@@ -14,12 +14,15 @@ import java.util.function.Function;
 public final class ObjectListing {
     private final StoreRequests requests;
     private final String prefix;
+    private final String afterKey;
     private String token = "";
     private boolean finished;
 
-    ObjectListing(StoreRequests requests, String prefix) {
+    /** Creates a listing that starts after a key, or at the beginning if that is empty. */
+    ObjectListing(StoreRequests requests, String prefix, String afterKey) {
         this.requests = requests;
         this.prefix = prefix;
+        this.afterKey = afterKey;
     }
 
     /** Collects all objects in memory. */
@@ -46,7 +49,7 @@ public final class ObjectListing {
         if (finished) {
             return Future.succeededFuture(false);
         }
-        return requests.execute(store -> store.page(prefix, token)).compose(page -> {
+        return requests.execute(store -> store.page(prefix, afterKey, token)).compose(page -> {
             token = page.next();
             finished = token.isEmpty();
             return page.objects().isEmpty()

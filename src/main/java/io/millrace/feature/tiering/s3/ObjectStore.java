@@ -18,13 +18,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * An S3 client for one bucket. It writes whole objects, reads byte ranges, lists and deletes. Transient errors are
  * retried for a few seconds, and failures surface as a {@link StoreFailure} with a user-facing message. A failed write
  * may still take effect, now or later.
  *
- * <p>A response is a success only if it passes {@link ResponseCheck}.
+ * <p>A response is a success only if it passes {@link ResponseCheck}. Objects with {@link LocalizedKeys} are listed,
+ * read and deleted by their ASCII keys.
  *
  * <p>Thread-safe because its {@link RequestSender} is. Futures complete on the caller's context.
  */
@@ -37,6 +39,7 @@ public final class ObjectStore {
 
     private final StoreSettings settings;
     private final RequestSender sender;
+    private final LocalizedKeys localized = new LocalizedKeys();
 
     public ObjectStore(Vertx vertx, StoreSettings settings, Clock clock) {
         this(vertx, settings, clock, IDLE_TIMEOUT_MS);
@@ -118,7 +121,7 @@ public final class ObjectStore {
         if (!response.header("etag").isBlank() || body.sizeBytes() == 0) {
             return Future.succeededFuture();
         }
-        return read(key, body.sizeBytes() - 1, 1)
+        return readRange(key, body.sizeBytes() - 1, 1)
                 .<Void>mapEmpty()
                 .recover(failed -> Future.failedFuture(
                         StoreFailure.ofObject(failed)
@@ -190,13 +193,22 @@ public final class ObjectStore {
 
     /** Reads a whole object of at most {@code maxBytes}. */
     public Future<Buffer> read(String key, int maxBytes) {
-        StoreRequest request = StoreRequest.of(HttpMethod.GET, key);
-        return execute(request, ObjectBody.of(Buffer.buffer()), ERROR_BYTES, maxBytes + ERROR_BYTES)
+        return find(
+                        key,
+                        stored -> execute(
+                                StoreRequest.of(HttpMethod.GET, stored),
+                                ObjectBody.of(Buffer.buffer()),
+                                ERROR_BYTES,
+                                maxBytes + ERROR_BYTES))
                 .map(StoreResponse::body);
     }
 
     /** Reads exactly {@code length} bytes of an object, starting at {@code position}. */
     public Future<Buffer> read(String key, long position, int length) {
+        return find(key, stored -> readRange(stored, position, length));
+    }
+
+    private Future<Buffer> readRange(String key, long position, int length) {
         return execute(range(key, position, length), ObjectBody.of(Buffer.buffer()), length, length + ERROR_BYTES)
                 .compose(response -> response.body().length() == length
                         ? Future.succeededFuture(response.body())
@@ -208,7 +220,36 @@ public final class ObjectStore {
      * until the future completes.
      */
     public Future<Void> read(String key, long position, int length, byte[] into) {
-        return settings.throttle().admit(length).compose(now -> readNow(key, position, length, into));
+        return settings.throttle()
+                .admit(length)
+                .compose(now -> find(key, stored -> readNow(stored, position, length, into)));
+    }
+
+    /** An object is missing only if it has no localized key either. */
+    private <T> Future<T> find(String key, Function<String, Future<T>> read) {
+        if (!LocalizedKeys.isNumbered(key)) {
+            return read.apply(key);
+        }
+        Future<T> known = orElseVariants(read.apply(key), key, read);
+        return known.recover(failed -> {
+            if (!StoreFailure.missing(failed)) {
+                return known;
+            }
+            // Other digits sort after all ASCII names, so this listing is normally empty.
+            String folder = key.substring(0, key.lastIndexOf('/') + 1);
+            return new ObjectListing(StoreRequests.to(this), folder, folder + "~")
+                    .forEach(object -> {})
+                    .compose(listed -> orElseVariants(known, key, read));
+        });
+    }
+
+    private <T> Future<T> orElseVariants(Future<T> first, String key, Function<String, Future<T>> read) {
+        Future<T> result = first;
+        for (String variant : localized.variants(key)) {
+            result = result.recover(
+                    failed -> StoreFailure.missing(failed) ? read.apply(variant) : Future.failedFuture(failed));
+        }
+        return result.recover(failed -> StoreFailure.missing(failed) ? first : Future.failedFuture(failed));
     }
 
     private Future<Void> readNow(String key, long position, int length, byte[] into) {
@@ -244,11 +285,15 @@ public final class ObjectStore {
     }
 
     /** Lists one page of the objects with a key prefix, starting at a continuation token. Only for {@link ObjectListing}. */
-    Future<Page> page(String prefix, String from) {
+    Future<Page> page(String prefix, String afterKey, String from) {
         StoreRequest request =
                 StoreRequest.of(HttpMethod.GET, "").withQuery("list-type", "2").withQuery("prefix", prefix);
-        StoreRequest next = from.isEmpty() ? request : request.withQuery("continuation-token", from);
-        return execute(next, ObjectBody.of(Buffer.buffer()), ERROR_BYTES, LIST_BYTES)
+        if (!from.isEmpty()) {
+            request = request.withQuery("continuation-token", from);
+        } else if (!afterKey.isEmpty()) {
+            request = request.withQuery("start-after", afterKey);
+        }
+        return execute(request, ObjectBody.of(Buffer.buffer()), ERROR_BYTES, LIST_BYTES)
                 .map(response -> {
                     XmlFields fields = XmlFields.of(response.body());
                     List<String> keys = fields.all("Key");
@@ -256,7 +301,7 @@ public final class ObjectStore {
                     for (int index = 0; index < keys.size(); index++) {
                         long sizeBytes = Long.parseLong(fields.all("Size").get(index));
                         objects.add(new ListedObject(
-                                keys.get(index),
+                                localized.normalize(keys.get(index)),
                                 sizeBytes,
                                 fields.all("LastModified").get(index),
                                 response.header("date")));
@@ -296,6 +341,11 @@ public final class ObjectStore {
 
     /** Deletes an object. Succeeds if it does not exist. */
     public Future<Void> delete(String key, DestructionReason reason) {
+        return Steps.forEach(localized.variants(key), variant -> deleteExactly(variant, reason))
+                .compose(deleted -> deleteExactly(key, reason));
+    }
+
+    private Future<Void> deleteExactly(String key, DestructionReason reason) {
         return RecordDestruction.deleteRemote(
                         key,
                         reason,

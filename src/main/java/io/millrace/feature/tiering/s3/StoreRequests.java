@@ -11,7 +11,7 @@ public interface StoreRequests {
 
     /** Lists the objects with a key prefix. */
     default ObjectListing list(String prefix) {
-        return new ObjectListing(this, prefix);
+        return new ObjectListing(this, prefix, "");
     }
 
     /** The sizes of all objects with a key prefix, by key. */

@@ -100,8 +100,8 @@ class ObjectStoreIT {
             Files.writeString(server.object(String.format(Locale.ROOT, "list/%05d", number)), "x");
         }
 
-        ObjectStore.Page first = store.page("list/", "").await();
-        ObjectStore.Page second = store.page("list/", first.next()).await();
+        ObjectStore.Page first = store.page("list/", "", "").await();
+        ObjectStore.Page second = store.page("list/", "", first.next()).await();
         store.delete("list/00000", DestructionReason.NO_RECORDS).await();
         store.delete("list/00000", DestructionReason.NO_RECORDS).await();
 
@@ -138,9 +138,9 @@ class ObjectStoreIT {
                 new ObjectStore(vertx, settings(server.url(), StoreServer.SECRET_KEY, StoreServer.BUCKET), late);
 
         assertThatThrownBy(() -> lost.put("a", Buffer.buffer()).await()).hasMessageContaining("does not exist");
-        assertThatThrownBy(() -> store(server.url(), "wrong").page("", "").await())
+        assertThatThrownBy(() -> store(server.url(), "wrong").page("", "", "").await())
                 .hasMessageContaining("remote.store.secret.key");
-        assertThatThrownBy(() -> behind.page("", "").await()).hasMessageContaining("clock skew");
+        assertThatThrownBy(() -> behind.page("", "", "").await()).hasMessageContaining("clock skew");
     }
 
     private static ObjectStore store(String url, String secret) {

@@ -62,7 +62,7 @@ class ResponseCheckTest {
                 open -> open.read("a", 5, body.length()),
                 open -> open.read("a", 5, body.length(), new byte[body.length()]),
                 open -> open.read("a", 5, 1000, new byte[1000]),
-                open -> open.page("", ""),
+                open -> open.page("", "", ""),
                 open -> open.folders(""),
                 open -> open.delete("a", DestructionReason.NO_RECORDS));
 
@@ -84,7 +84,7 @@ class ResponseCheckTest {
     void anIncompleteListingIsNotAnEmptyOne(String body) {
         server = request -> request.response().end(body);
 
-        assertRetriable(store.page("", "same"));
+        assertRetriable(store.page("", "", "same"));
     }
 
     @ParameterizedTest
@@ -158,7 +158,7 @@ class ResponseCheckTest {
                 .end(requests.getAndIncrement() == 0 ? ERROR : "<ListBucketResult>" + ENTRY + "</ListBucketResult>");
         ObjectStore retrying = store(KEYS, 2);
 
-        assertThat(retrying.page("", "").await().objects()).hasSize(1);
+        assertThat(retrying.page("", "", "").await().objects()).hasSize(1);
         assertThat(retrying.requests()).isEqualTo(new RequestCounts(0, 2, 0, 0));
     }
 
@@ -167,13 +167,13 @@ class ResponseCheckTest {
         ObjectStore anonymous = store(new Credentials("", Secret.NONE, Secret.NONE), 1);
         server = request -> malformed(request, "a non-empty Access Key (AKID) must be provided", "us-east-1");
 
-        assertThatThrownBy(() -> anonymous.page("", "").await())
+        assertThatThrownBy(() -> anonymous.page("", "", "").await())
                 .hasMessageContainingAll("no credentials", "remote.store.access.key")
                 .hasMessageNotContaining("region");
-        assertThatThrownBy(() -> store.page("", "").await()).hasMessageNotContaining("region");
+        assertThatThrownBy(() -> store.page("", "", "").await()).hasMessageNotContaining("region");
 
         server = request -> malformed(request, "the region 'us-east-1' is wrong", "eu-west-1");
-        assertThatThrownBy(() -> store.page("", "").await()).hasMessageContaining("remote.store.region=eu-west-1");
+        assertThatThrownBy(() -> store.page("", "", "").await()).hasMessageContaining("remote.store.region=eu-west-1");
     }
 
     @Test
