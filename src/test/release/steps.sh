@@ -32,7 +32,7 @@ step tests '^Total: ' \
   'rm -rf target/long && git clone -q . target/long && target/long/bin/test --long "-Dmillrace.it.jar=$PWD/target/millrace.jar"' fixed-ports
 # That step depends on everything, because tests also read the manual. These paths affect no other step, unless it uses them.
 known docs {ARCHITECTURE,CHANGELOG,CONTRIBUTING,SECURITY}.md src/site src/main/resources/console "$main/MillraceExtension.java" .ci .dockerignore \
-  bin/{test,rotation.sh,lint-scripts,record-contract,dashboards-test,release-check} src/test/release/{changes,results,self-test,steps,verdicts-test}.sh \
+  bin/{test,arm64-test,rotation.sh,lint-scripts,record-contract,dashboards-test,release-check} src/test/release/{changes,results,self-test,steps,verdicts-test}.sh \
   src/test/{lint,resources,peers/{clients-2.1,duckdb,issuer,junit,tools}} "$tests"/{'*Test.java','*IT.java'} \
   "$tests"/{architecture,bench,cli,cluster,common,console,contract,coordinator,filter,http,interleaving,interop,kafka,log,metadata} \
   "$tests"/{monitoring,packages,partition,security,server,upgrade,worlds,feature/{mirror,resources,schemas,search}} \
