@@ -2,9 +2,9 @@ package io.millrace.http.cluster;
 
 import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.cluster.rpc.PeerRequest;
+import io.millrace.cluster.rpc.PeerSplit;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.http.cluster.PartitionsByLeader.RequestedPartition;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.partition.service.AppendCommand;
@@ -72,21 +72,15 @@ public final class RoutedAppends {
     /** Appends on the leaders that the given image names. */
     public Future<List<Outcome<AppendReply>>> append(
             ClusterImage image, List<AppendCommand> commands, short acks, int timeoutMs) {
-        PartitionsByLeader groups = byLeader(image, commands);
-        if (groups.indexesByNode().keySet().equals(Collections.singleton(nodeId))) {
+        PeerSplit<AppendCommand> split = byLeader(image, commands);
+        if (split.parts().keySet().equals(Collections.singleton(nodeId))) {
             return appendHere(commands, acks, timeoutMs);
         }
-        return groups.sendToLeaders((node, indexes) ->
-                appendOn(node, indexes.stream().map(commands::get).toList(), acks, timeoutMs));
-    }
-
-    private Future<List<Outcome<AppendReply>>> appendOn(
-            int node, List<AppendCommand> commands, short acks, int timeoutMs) {
-        if (node == nodeId) {
-            return appendHere(commands, acks, timeoutMs);
-        }
-        return peers.call(node, kind, new AppendRpc(acks, timeoutMs, commands), timeoutMs + RESPONSE_GRACE_MS)
-                .map(outcome -> Outcomes.perItem(outcome, commands.size()));
+        return split.send(
+                (leader, part) -> leader == nodeId
+                        ? appendHere(part, acks, timeoutMs).map(Outcome::done)
+                        : peers.call(leader, kind, new AppendRpc(acks, timeoutMs, part), timeoutMs + RESPONSE_GRACE_MS),
+                Outcome.Refused::new);
     }
 
     private Future<List<Outcome<AppendReply>>> appendHere(List<AppendCommand> commands, short acks, int timeoutMs) {
@@ -94,18 +88,18 @@ public final class RoutedAppends {
             return local.append(commands, Optional.empty(), acks, timeoutMs);
         }
         // HTTP appends are resent after NOT_LEADER, so it must never stand for a batch that the new leader may have.
-        return byLeader(cluster.newestImage(), commands).sendToLeaders((leader, indexes) -> {
-            if (leader != nodeId) {
-                Outcome<AppendReply> moved = Outcome.refused(
-                        Reason.NOT_LEADER, "Leadership of the partition has moved to broker " + leader + ".");
-                return Future.succeededFuture(Collections.nCopies(indexes.size(), moved));
-            }
-            List<AppendCommand> led = indexes.stream().map(commands::get).toList();
-            return local.append(led, Optional.empty(), acks, timeoutMs)
-                    .map(outcomes -> IntStream.range(0, led.size())
-                            .mapToObj(index -> unknownIfRemoved(led.get(index), outcomes.get(index)))
-                            .toList());
-        });
+        return byLeader(cluster.newestImage(), commands)
+                .send(
+                        (leader, part) -> leader != nodeId
+                                ? Future.succeededFuture(Outcome.refused(
+                                        Reason.NOT_LEADER,
+                                        "Leadership of the partition has moved to broker " + leader + "."))
+                                : local.append(part, Optional.empty(), acks, timeoutMs)
+                                        .map(outcomes -> Outcome.done(IntStream.range(0, part.size())
+                                                .mapToObj(
+                                                        index -> unknownIfRemoved(part.get(index), outcomes.get(index)))
+                                                .toList())),
+                        Outcome.Refused::new);
     }
 
     /** A former leader learns the outcome of its pending appends by following the new one. A removed replica cannot. */
@@ -124,12 +118,10 @@ public final class RoutedAppends {
                 : outcome;
     }
 
-    private PartitionsByLeader byLeader(ClusterImage image, List<AppendCommand> commands) {
-        return PartitionsByLeader.of(
-                image,
-                nodeId,
-                commands.stream()
-                        .map(command -> new RequestedPartition(command.topicId(), command.topic(), command.partition()))
-                        .toList());
+    private PeerSplit<AppendCommand> byLeader(ClusterImage image, List<AppendCommand> commands) {
+        return new PeerSplit<>(
+                commands,
+                command -> Outcome.done(
+                        Leaders.orLocal(image, nodeId, command.topicId(), command.topic(), command.partition())));
     }
 }

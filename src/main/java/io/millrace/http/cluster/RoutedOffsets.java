@@ -2,7 +2,6 @@ package io.millrace.http.cluster;
 
 import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.common.Outcome;
-import io.millrace.http.cluster.PartitionsByLeader.RequestedPartition;
 import io.millrace.metadata.ClusterView;
 import io.millrace.partition.service.OffsetService;
 import io.millrace.partition.service.OffsetService.OffsetQuery;
@@ -34,9 +33,8 @@ public final class RoutedOffsets {
 
     /** Returns the offset, or -1 if there is none. */
     public Future<Outcome<Long>> find(PartitionRef partition, OffsetQuery query) {
-        RequestedPartition place =
-                new RequestedPartition(partition.topicId(), partition.topic(), partition.partition());
-        int leader = PartitionsByLeader.leaderOf(cluster.image(), nodeId, place);
+        int leader =
+                Leaders.orLocal(cluster.image(), nodeId, partition.topicId(), partition.topic(), partition.partition());
         return (leader == nodeId
                         ? local.find(partition, query)
                         : peers.call(leader, OffsetLookupRpc.KIND, new OffsetLookupRpc(partition, query), TIMEOUT_MS))

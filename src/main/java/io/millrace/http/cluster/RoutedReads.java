@@ -1,12 +1,13 @@
 package io.millrace.http.cluster;
 
 import io.millrace.cluster.rpc.PeerCalls;
+import io.millrace.cluster.rpc.PeerSplit;
 import io.millrace.common.Clock;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.http.HttpMemory;
-import io.millrace.http.cluster.PartitionsByLeader.RequestedPartition;
 import io.millrace.log.record.RecordSlice;
+import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
@@ -63,9 +64,9 @@ public final class RoutedReads {
         return awaitInSlices(groups(command), command, clock.nowNanos() + command.maxWaitMs() * 1_000_000L);
     }
 
-    private Future<Integer> awaitInSlices(PartitionsByLeader groups, FetchCommand command, long deadlineNanos) {
+    private Future<Integer> awaitInSlices(PeerSplit<PartitionRead> groups, FetchCommand command, long deadlineNanos) {
         long leftMs = Math.max(0, (deadlineNanos - clock.nowNanos()) / 1_000_000);
-        boolean alone = groups.indexesByNode().size() == 1;
+        boolean alone = groups.parts().size() == 1;
         return awaitFirstData(groups, command, (int) (alone ? leftMs : Math.min(leftMs, WAIT_SLICE_MS)))
                 .compose(bytes -> bytes > 0 || leftMs == 0
                         ? Future.succeededFuture(bytes)
@@ -73,12 +74,12 @@ public final class RoutedReads {
     }
 
     /** Returns the result of the first broker that has data within the wait time, without waiting for the others. */
-    private Future<Integer> awaitFirstData(PartitionsByLeader groups, FetchCommand command, int waitMs) {
+    private Future<Integer> awaitFirstData(PeerSplit<PartitionRead> groups, FetchCommand command, int waitMs) {
         Promise<Integer> heard = Promise.promise();
         List<Future<?>> calls = new ArrayList<>();
-        groups.indexesByNode()
-                .forEach((node, indexes) -> calls.add(
-                        awaitOn(node, part(groups, command, indexes, waitMs)).onSuccess(bytes -> {
+        groups.parts()
+                .forEach((node, reads) -> calls.add(
+                        awaitOn(node, part(groups, command, reads, waitMs)).onSuccess(bytes -> {
                             if (bytes > 0) {
                                 heard.tryComplete(bytes);
                             }
@@ -112,8 +113,8 @@ public final class RoutedReads {
 
     /** Reads the available data of each partition. Returns one outcome per read, in order. */
     public Future<List<Outcome<InMemoryFetchResult>>> read(FetchCommand command) {
-        PartitionsByLeader groups = groups(command);
-        return groups.sendToLeaders((node, indexes) -> readOn(node, part(groups, command, indexes, 0)));
+        PeerSplit<PartitionRead> groups = groups(command);
+        return groups.send((node, reads) -> readOn(node, part(groups, command, reads, 0)), Outcome.Refused::new);
     }
 
     /** Waits, reads and builds a response. Memory is reserved only once data is available. */
@@ -125,28 +126,23 @@ public final class RoutedReads {
                 .compose(bytes -> memory.forResponse(bytes, () -> read(command).map(answer)));
     }
 
-    private PartitionsByLeader groups(FetchCommand command) {
-        return PartitionsByLeader.of(
-                cluster.image(),
-                nodeId,
-                command.reads().stream()
-                        .map(read -> new RequestedPartition(read.topicId(), read.topic(), read.partition()))
-                        .toList());
+    private PeerSplit<PartitionRead> groups(FetchCommand command) {
+        ClusterImage image = cluster.image();
+        return new PeerSplit<>(
+                command.reads(),
+                read -> Outcome.done(Leaders.orLocal(image, nodeId, read.topicId(), read.topic(), read.partition())));
     }
 
     private static FetchCommand part(
-            PartitionsByLeader groups, FetchCommand command, List<Integer> indexes, int waitMs) {
-        List<PartitionRead> reads = indexes.stream().map(command.reads()::get).toList();
-        int maxBytes = Math.max(1, command.maxBytes() / groups.indexesByNode().size());
+            PeerSplit<PartitionRead> groups, FetchCommand command, List<PartitionRead> reads, int waitMs) {
+        int maxBytes = Math.max(1, command.maxBytes() / groups.parts().size());
         return new FetchCommand(command.isolation(), command.minBytes(), maxBytes, waitMs, reads);
     }
 
-    private Future<List<Outcome<InMemoryFetchResult>>> readOn(int node, FetchCommand command) {
-        if (node == nodeId) {
-            return readHere(command);
-        }
-        return peers.call(node, ReadRpc.KIND, command, command.maxWaitMs() + RESPONSE_GRACE_MS)
-                .map(outcome -> Outcomes.perItem(outcome, command.reads().size()));
+    private Future<Outcome<List<Outcome<InMemoryFetchResult>>>> readOn(int node, FetchCommand command) {
+        return node == nodeId
+                ? readHere(command).map(Outcome::done)
+                : peers.call(node, ReadRpc.KIND, command, command.maxWaitMs() + RESPONSE_GRACE_MS);
     }
 
     private Future<List<Outcome<InMemoryFetchResult>>> readHere(FetchCommand command) {

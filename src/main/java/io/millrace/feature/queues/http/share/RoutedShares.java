@@ -1,6 +1,7 @@
 package io.millrace.feature.queues.http.share;
 
 import io.millrace.cluster.rpc.PeerCalls;
+import io.millrace.cluster.rpc.PeerSplit;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
@@ -14,7 +15,7 @@ import io.millrace.feature.queues.request.ShareFetchParams;
 import io.millrace.feature.queues.request.ShareFetchResult;
 import io.millrace.feature.queues.request.ShareReply;
 import io.millrace.http.cluster.InMemoryFetchResult;
-import io.millrace.http.cluster.PartitionsByLeader;
+import io.millrace.http.cluster.Leaders;
 import io.millrace.http.records.FetchedRecordExtractor;
 import io.millrace.http.records.OutgoingRecord;
 import io.millrace.log.record.RecordSlice;
@@ -210,12 +211,7 @@ public final class RoutedShares {
     }
 
     public Map<Integer, List<PartitionId>> byLeader(List<PartitionId> places) {
-        Map<Integer, List<PartitionId>> leaders = new LinkedHashMap<>();
-        for (PartitionId place : places) {
-            int leader = leaderOf(place);
-            leaders.computeIfAbsent(leader, node -> new ArrayList<>()).add(place);
-        }
-        return leaders;
+        return new PeerSplit<>(places, partition -> Outcome.done(leaderOf(partition))).parts();
     }
 
     private Future<Visited> shareFetchOn(int node, SessionlessShareRequest shareFetch, ShareFetchParams fetchParams) {
@@ -312,6 +308,6 @@ public final class RoutedShares {
 
     /** Returns the broker to which a request for the partition is sent. */
     public int leaderOf(PartitionId partition) {
-        return PartitionsByLeader.leaderOf(cluster.image(), nodeId, partition);
+        return Leaders.orLocal(cluster.image(), nodeId, partition.topicId(), "", partition.partition());
     }
 }
