@@ -4,6 +4,7 @@ import AlertsPage from './alerts.js';
 import AuditPage from './audit.js';
 import BrokerPage from './broker.js';
 import BrokersPage from './brokers.js';
+import ChecklistPage from './checklist.js';
 import ClientsPage from './clients.js';
 import DeadLetterPage from './dead-letter.js';
 import DeadLettersPage from './dead-letters.js';
@@ -54,6 +55,7 @@ export const NAVIGATION_GROUPS = [
     { name: 'brokers', label: 'Brokers', href: '/console/brokers', key: 'b', icon: 'brokers', ofCluster: true },
     { name: 'partitions', label: 'Partitions', href: '/console/partitions', key: 'p', icon: 'partitions' },
     { name: 'mirrors', label: 'Mirrors', href: '/console/mirrors', key: 'r', icon: 'link', ofCluster: true },
+    { name: 'checklist', label: 'Production check', href: '/console/checklist', key: 'c', icon: 'check', ofCluster: true },
   ] },
   { heading: 'Security', entries: [
     { name: 'access', label: 'Access', href: '/console/access', key: 'u', icon: 'access', ofCluster: true },
@@ -90,6 +92,7 @@ const PAGES = [
   { pattern: '/console/brokers', section: 'brokers', page: BrokersPage },
   { pattern: '/console/brokers/:broker', section: 'brokers', page: BrokerPage, crumb: ({ broker }) => `Broker ${broker}` },
   { pattern: '/console/mirrors', section: 'mirrors', page: MirrorsPage },
+  { pattern: '/console/checklist', section: 'checklist', page: ChecklistPage },
   { pattern: '/console/access', section: 'access', page: AccessPage },
   { pattern: '/console/audit', section: 'audit', page: AuditPage },
   { pattern: '/console/alerts', section: 'alerts', page: AlertsPage },

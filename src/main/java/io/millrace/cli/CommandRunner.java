@@ -71,7 +71,7 @@ public final class CommandRunner {
         Clock clock = context.clock();
         commands.add("start", () -> new StartCommand(console, starter, clock));
         commands.add("dev-cluster", () -> new DevClusterCommand(console, clock));
-        commands.add("cluster", () -> ClusterCommand.withSubcommands(console, clock));
+        commands.add("cluster", () -> ClusterCommand.withSubcommands(console, clock, profiles));
         commands.add("broker", () -> NodeCommand.withSubcommands(console));
         commands.add("partition", () -> PartitionCommand.withSubcommands(console));
         commands.add(

@@ -1,6 +1,8 @@
 package io.millrace.server;
 
+import io.millrace.cli.terminal.BuildVersion;
 import io.millrace.common.Clock;
+import io.millrace.common.Extensions;
 import io.millrace.common.config.AlertConfig;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.SecurityProtocol;
@@ -36,8 +38,11 @@ import io.millrace.http.alert.AlertResource;
 import io.millrace.http.alert.AlertSource;
 import io.millrace.http.alert.AuthorizerComparison;
 import io.millrace.http.alert.HotPartitionAlerts;
+import io.millrace.http.alert.LastBackup;
 import io.millrace.http.alert.LocalAlert;
 import io.millrace.http.alert.LocalAlertDetector;
+import io.millrace.http.checklist.BrokerInspector;
+import io.millrace.http.checklist.ChecklistResource;
 import io.millrace.http.clients.ClientResource;
 import io.millrace.http.clients.TopicActivityResource;
 import io.millrace.http.cluster.ForwardedRequests;
@@ -65,7 +70,6 @@ import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -83,14 +87,14 @@ final class AdminRouteWiring {
     private final TopicDependents dependents;
 
     private final List<BrokerFeature> features;
-    private final Optional<ReadSource> readSource;
+    private final Extensions extensions;
     private final List<AlertSource> alertSources;
 
     AdminRouteWiring(
             HttpContext http,
             Clock clock,
             List<BrokerFeature> features,
-            Optional<ReadSource> readSource,
+            Extensions extensions,
             List<AlertSource> alertSources) {
         this.config = http.services().config();
         this.clock = clock;
@@ -99,7 +103,7 @@ final class AdminRouteWiring {
         this.diagnostics = http.diagnostics();
         this.dependents = http.dependents();
         this.features = features;
-        this.readSource = readSource;
+        this.extensions = extensions;
         this.alertSources = alertSources;
     }
 
@@ -158,7 +162,11 @@ final class AdminRouteWiring {
             TopicUsage use) {
         BrokerServices dryRun = services.dryRun();
         RetentionEffects effects = new RetentionEffects(
-                services.cluster(), services.configs(), diagnostics.replicas(), readSource, allBrokers);
+                services.cluster(),
+                services.configs(),
+                diagnostics.replicas(),
+                extensions.find(ReadSource.class),
+                allBrokers);
         new AdminTopicResource(
                         services.cluster(),
                         diagnostics.quorum(),
@@ -281,6 +289,16 @@ final class AdminRouteWiring {
                 vertx, aggregator, services.configs(), services.cluster(), clock, clock::nowMs, isReporter, intervalMs);
         notifier.start();
         new AlertResource(aggregator, notifier, hotPartitions, mutatingServices.configs(), clock::nowMs).addTo(routes);
+        BrokerInspector inspector = new BrokerInspector(
+                vertx,
+                services.configs(),
+                services.logDirs(),
+                extensions.all(LastBackup.class),
+                UnauthenticatedPorts.unencrypted(config),
+                BuildVersion.text(),
+                clock);
+        new ChecklistResource(services.cluster(), services.configs(), aggregator, inspector, allBrokers, clock)
+                .addTo(routes);
     }
 
     private HotPartitionAlerts startHotPartitionAlerts(Vertx vertx, ScatterGather allBrokers) {

@@ -50,7 +50,6 @@ import io.millrace.http.user.ApiTokenResource;
 import io.millrace.metadata.service.TopicAutoCreation;
 import io.millrace.monitoring.BrokerDiagnostics;
 import io.millrace.partition.service.ProduceValidator;
-import io.millrace.partition.service.ReadSource;
 import io.millrace.partition.service.ScheduleValidator;
 import io.millrace.partition.service.ThrottledProduceService;
 import io.millrace.partition.service.TopicValidators;
@@ -180,8 +179,7 @@ final class RouteWiring {
         addClientRoutes(routes, producer, producerStates, offsets, codec);
 
         addConsumerRoutes(vertx, routes, http, codec);
-        Supplier<ClusterStream.ClusterState> state = new AdminRouteWiring(
-                        http, clock, features, extensions.find(ReadSource.class), alerts)
+        Supplier<ClusterStream.ClusterState> state = new AdminRouteWiring(http, clock, features, extensions, alerts)
                 .addTo(vertx, routes, offsets, forwarded, allBrokers, health, isServing);
         metrics.addTo(routes);
         DiagnosticsResource.Sources sources = new DiagnosticsResource.Sources(

@@ -53,6 +53,7 @@ final class CodingRules {
             "feature.schedules.runtime.RecordValidation",
             "feature.schedules.runtime.Schedules",
             "feature.schedules.runtime.ScheduleMonitor",
+            "feature.tiering.runtime.Backups",
             "feature.tiering.runtime.RemoteRetentionEstimator",
             "feature.tiering.runtime.SegmentUploadTask",
             "feature.tiering.runtime.TieredStorageMetrics",
@@ -60,6 +61,7 @@ final class CodingRules {
             "feature.tiering.s3.StoreClient",
             "http.admin.AdminTransactionResource",
             "http.app.BatchValidation",
+            "http.checklist.ChecklistResource",
             "http.clients.TopicActivityResource",
             "http.deleted.DeletedTopicResource",
             "http.records.RecordProducer",
@@ -88,6 +90,7 @@ final class CodingRules {
             "security.tls.KeyReloader",
             "server.AdminRouteWiring",
             "server.port.CertificateExpiry",
+            "server.port.EncryptedPort",
             "server.port.InterBrokerTls",
             "server.port.SecureListenerSetup"));
 

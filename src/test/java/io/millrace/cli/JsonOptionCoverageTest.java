@@ -10,7 +10,7 @@ class JsonOptionCoverageTest {
     private static final List<String> ACTIONS = List.of("""
             start, dev-cluster, load-classes, restore, completion, produce, debug bundle, log-dir recover, log-dir reset-metadata,
             acl grant, acl revoke, role grant, role revoke, role delete, user delete, token revoke, quota set, quota delete,
-            broker drain, broker remove, broker replace-disk, broker retire, cluster ca, cluster finalize, cluster recover, partition elect,
+            broker drain, broker remove, broker replace-disk, broker retire, cluster ca, cluster init, cluster finalize, cluster recover, partition elect,
             topic create, topic alter, topic delete, table drop, transaction abort, group delete,
             profile create, profile use, profile delete, schema delete, schedule cancel, dead-letter cancel,
             mirror update, mirror pause, mirror resume, mirror promote, mirror failover, mirror reverse, mirror back,

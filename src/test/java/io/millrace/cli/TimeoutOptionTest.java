@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class TimeoutOptionTest {
     /** These commands start a broker or work on files. */
     private static final List<String> LOCAL_COMMANDS = List.of("""
-            start, dev-cluster, load-classes, restore, completion, version, dump-log, cluster ca, cluster recover,
+            start, dev-cluster, load-classes, restore, completion, version, dump-log, cluster ca, cluster init, cluster recover,
             inspect, log-dir recover, log-dir reset-metadata,
             profile create, profile use, profile delete, profile list, profile show""".split(",\\s"));
 

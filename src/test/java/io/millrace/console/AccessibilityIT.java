@@ -65,6 +65,7 @@ class AccessibilityIT {
                 "/console/access?tab=tokens",
                 "/console/access?tab=rules",
                 "/console/alerts",
+                "/console/checklist",
                 "/console/no-such-page",
             })
     void nothingKeepsPeopleFromUsingIt(String page) {

@@ -211,6 +211,15 @@ class OperationsPagesIT {
     }
 
     @Test
+    void showsTheProductionCheckWithEachFix() {
+        browser.open("/console/checklist");
+
+        browser.await("[aria-label='Security findings'] li", "ACLs are not enforced");
+        browser.await("[aria-label='Security findings'] code", "systemctl restart millrace");
+        browser.screenshot("checklist");
+    }
+
+    @Test
     void countsAlertsAndLetsPeopleMuteThem() {
         abandon("lonely", "left-alone", 1);
         http.post("/admin/groups/left-alone/reset", "{\"topic\":\"lonely\",\"to\":\"earliest\"}");

@@ -2,8 +2,14 @@ package io.millrace.cli.client;
 
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.common.text.Redaction;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.net.URL;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +28,8 @@ import org.apache.kafka.common.config.ConfigDef;
  */
 public record Profile(String name, Path file, Map<String, String> settings) {
     public static final String HTTP_ADDRESS = "http.address";
+
+    private static final int CONNECT_TIMEOUT_MS = 2_000;
 
     public Profile {
         settings = Map.copyOf(settings);
@@ -52,9 +60,14 @@ public record Profile(String name, Path file, Map<String, String> settings) {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns whether an address has the scheme, host and port of this profile's HTTP address. */
+    /** Returns whether an address has the scheme, host and port of one of this profile's HTTP addresses. */
     boolean hasHttp(String address) {
-        return http().filter(own -> origin(own).equals(origin(address))).isPresent();
+        return httpAddresses().stream().anyMatch(own -> origin(own).equals(origin(address)));
+    }
+
+    private List<String> httpAddresses() {
+        return http().map(list -> List.of(list.split("\\s*,\\s*(?=https?://)", -1)))
+                .orElse(List.of());
     }
 
     private static String origin(String address) {
@@ -67,9 +80,31 @@ public record Profile(String name, Path file, Map<String, String> settings) {
         return bootstrap().orElseThrow(() -> missing("Kafka", CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG));
     }
 
-    /** Fails without an HTTP address, because the default address belongs to another cluster. */
+    /**
+     * Returns the HTTP address, or the first of several that accepts connections. Fails without one, because the default
+     * address belongs to another cluster.
+     */
     String requireHttp() {
-        return http().orElseThrow(() -> missing("HTTP", HTTP_ADDRESS));
+        List<String> addresses = httpAddresses();
+        if (addresses.isEmpty()) {
+            throw missing("HTTP", HTTP_ADDRESS);
+        }
+        return addresses.stream()
+                .filter(address -> addresses.size() > 1 && acceptsConnections(address))
+                .findFirst()
+                .orElse(addresses.get(0));
+    }
+
+    private static boolean acceptsConnections(String address) {
+        try (Socket socket = new Socket()) {
+            URL url = URI.create(origin(address)).toURL();
+            socket.connect(
+                    new InetSocketAddress(url.getHost(), url.getPort() < 0 ? url.getDefaultPort() : url.getPort()),
+                    CONNECT_TIMEOUT_MS);
+            return true;
+        } catch (IOException | IllegalArgumentException unreachable) {
+            return false; // If no address works, the request to the first one reports the cause.
+        }
     }
 
     private CommandFailure missing(String port, String key) {

@@ -1,5 +1,7 @@
 package io.millrace.cli.cluster;
 
+import io.millrace.cli.client.ProfileStore;
+import io.millrace.cli.init.ClusterInitCommand;
 import io.millrace.cli.resize.ClusterGrowCommand;
 import io.millrace.cli.resize.ClusterShrinkCommand;
 import io.millrace.cli.terminal.Console;
@@ -14,14 +16,15 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "cluster",
         synopsisSubcommandLabel = "COMMAND",
-        description =
-                "Show cluster status, finalize an upgrade, resize, set up inter-broker mTLS, and recover from quorum loss.")
+        description = "Set up, check and resize a cluster, finalize an upgrade, and recover from quorum loss.")
 public final class ClusterCommand implements Runnable {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    public static CommandLine withSubcommands(Console console, Clock clock) {
+    public static CommandLine withSubcommands(Console console, Clock clock, ProfileStore profiles) {
         return new CommandLine(new ClusterCommand())
+                .addSubcommand("init", new ClusterInitCommand(console, clock, profiles))
+                .addSubcommand("check", new ClusterCheckCommand(console))
                 .addSubcommand("status", new ClusterStatusCommand(console))
                 .addSubcommand("finalize", new ClusterFinalizeCommand(console))
                 .addSubcommand("grow", new ClusterGrowCommand(console, clock))

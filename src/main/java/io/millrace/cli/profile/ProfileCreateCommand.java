@@ -139,7 +139,7 @@ final class ProfileCreateCommand implements Callable<Integer> {
             throw CommandFailure.usage("Invalid bootstrap servers '" + Redaction.ofAddress(servers)
                     + "'. Expected a comma-separated list of host:port pairs.");
         }
-        if (address != null && !address.matches(HTTP)) {
+        if (address != null && !address.matches(HTTP + "(\\s*,\\s*(?=https?://)" + HTTP + ")*")) {
             throw CommandFailure.usage("Invalid HTTP address '" + Redaction.ofAddress(address)
                     + "'. Expected host:port or https://host:port. To save a password, use --user.");
         }

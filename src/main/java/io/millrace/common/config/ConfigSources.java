@@ -44,6 +44,9 @@ import java.util.stream.Collectors;
  * which reports all problems at once. Confined to the startup thread.
  */
 public final class ConfigSources {
+    /** At the start of a value in a config file, stands for the directory of that file. */
+    public static final String CONFIG_DIR = "${config.dir}";
+
     private static final String IN_FILE = ".file";
     private static final long HEAP_BYTES_PER_CPU = 80L << 20;
 
@@ -68,7 +71,11 @@ public final class ConfigSources {
     /** Adds a properties file as the given kind of source. */
     public ConfigSources file(Path path, Kind kind) {
         try {
-            addAll(PropertiesFile.read(path), "file " + path, kind);
+            Map<String, String> values = new HashMap<>(PropertiesFile.read(path));
+            String directory = String.valueOf(path.toAbsolutePath().getParent());
+            values.replaceAll((name, value) ->
+                    value.startsWith(CONFIG_DIR) ? directory + value.substring(CONFIG_DIR.length()) : value);
+            addAll(values, "file " + path, kind);
         } catch (IOException unreadable) {
             rejectFile(path, unreadable);
         }

@@ -13,6 +13,7 @@ import io.millrace.feature.tiering.runtime.TieredStorageMetrics;
 import io.millrace.feature.tiering.runtime.Tiering;
 import io.millrace.http.RouteTable;
 import io.millrace.http.alert.AlertSource;
+import io.millrace.http.alert.LastBackup;
 import io.millrace.http.alert.LocalAlert;
 import io.millrace.kafka.net.SocketWorkers;
 import io.millrace.partition.retention.PartitionHold;
@@ -76,6 +77,7 @@ final class TieringWiring implements BrokerFeature {
         opened.start();
         context.extensions().provide(ReadSource.class, opened.reads());
         context.extensions().provide(RemoteRecordsCheck.class, opened::missingRecords);
+        context.extensions().provide(LastBackup.class, opened::lastBackupMs);
         tiering = Optional.of(opened);
     }
 

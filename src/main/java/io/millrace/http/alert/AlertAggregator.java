@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Aggregates alerts from all brokers, each of which reports on its groups and disks. A condition that a restart could
@@ -101,6 +102,26 @@ public final class AlertAggregator {
         Findings withAlerts(List<JsonObject> changed) {
             return new Findings(timeMs, changed, pending, notices, unresponsive, responded);
         }
+    }
+
+    /** An alert or a notice. Immutable. */
+    public record Condition(String name, String message) {}
+
+    /** Returns the alerts, pending alerts and notices that are neither muted nor about a group. */
+    public Future<List<Condition>> conditions(Predicate<String> visibleTopic) {
+        return findings(visibleTopic)
+                .map(found -> Stream.of(found.alerts(), found.pending(), found.notices())
+                        .flatMap(List::stream)
+                        .filter(alert -> !alert.containsKey("group") && !alert.containsKey("muted"))
+                        .map(alert -> new Condition(Alerts.name(alert), alert.getString("message")))
+                        .toList());
+    }
+
+    /** Returns whether a name is muted for the whole cluster. */
+    public boolean isMuted(String name) {
+        return MutedAlerts.of(configs.effective().alerts().muted())
+                .of(Alerts.of(name, Alerts.NOTICE, ""), nowMs.getAsLong())
+                .isPresent();
     }
 
     /** Returns the current findings. Muted alerts have {@code muted} and {@code muted_until_ms} set. */

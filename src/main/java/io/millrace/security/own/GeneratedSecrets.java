@@ -19,9 +19,9 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 
 /**
- * The directory of secrets that a broker generates for itself. It is created atomically. Every startup renews the
- * certificate, because addresses can change, and keeps the CA and the credentials. Immutable; used by the startup
- * thread.
+ * The directory with a broker's generated secrets: the CA of its certificate, and the password of the initial user. With
+ * {@code --listen}, the broker creates it atomically, and every startup renews the certificate, because addresses can
+ * change. {@code cluster init} writes one that the broker only reads. Immutable.
  *
  * @param directory readable only by its owner
  */
@@ -36,9 +36,13 @@ public record GeneratedSecrets(Path directory) {
     /** This file exists until the user has been stored in the cluster. */
     private static final String NEW_PASSWORD = "new-password";
 
+    /** Takes the place of that file if several brokers share the password. It is never deleted. */
+    private static final String INITIAL_PASSWORD = "initial-password";
+
+    /** The files that {@link #createShared} writes for the brokers. */
+    public static final List<String> SHARED_FILES = List.of(CA_FILE, INITIAL_PASSWORD);
+
     private static final Duration CA_LIFETIME = Duration.ofDays(20 * 365);
-    /** Some browsers reject certificates with a longer lifetime. */
-    private static final Duration CERTIFICATE_LIFETIME = Duration.ofDays(820);
 
     /** Returns the file with the broker's key and certificate. */
     public Path keyFile() {
@@ -61,10 +65,7 @@ public record GeneratedSecrets(Path directory) {
             create(names, bootstrap, now);
             return;
         }
-        Path file = directory.resolve(CA_FILE);
-        CertificateAuthority authority = CertificateAuthority.read(file.toString(), Files.readString(file))
-                .get(0);
-        PrivateFiles.write(keyFile(), certificate(authority, names, now));
+        PrivateFiles.write(keyFile(), certificate(authority(), names, now));
         if (Files.exists(clientConfigFile())) {
             String moved = "bootstrap.servers=" + Matcher.quoteReplacement(bootstrap);
             String before = Files.readString(clientConfigFile());
@@ -75,22 +76,45 @@ public record GeneratedSecrets(Path directory) {
         }
     }
 
+    /** Reads the CA that signs the broker's certificate. */
+    public CertificateAuthority authority() throws IOException, UnusableKeysException {
+        Path file = directory.resolve(CA_FILE);
+        return CertificateAuthority.read(file.toString(), Files.readString(file))
+                .get(0);
+    }
+
     private void create(List<String> names, String bootstrap, Instant now) throws IOException {
         Path making = directory.resolveSibling(directory.getFileName() + ".new");
         PrivateFiles.emptyDirectory(making);
-        CertificateAuthority authority = CertificateAuthority.create("Millrace " + now, now, CA_LIFETIME);
-        String trusted = Identity.pem(authority.certificate());
-        Secret password = PasswordGenerator.generate();
-        PrivateFiles.write(making.resolve(CA_FILE), authority.secretPem());
-        PrivateFiles.write(making.resolve(TRUSTED), trusted);
+        CertificateAuthority authority = generate(making.resolve(NEW_PASSWORD), making, bootstrap, now);
         PrivateFiles.write(making.resolve(NODE), certificate(authority, names, now));
-        PrivateFiles.write(making.resolve(CLIENT_CONFIG), settings(bootstrap, password, trusted));
-        PrivateFiles.write(making.resolve(NEW_PASSWORD), password.reveal());
         FileReplacement.move(making, directory);
     }
 
+    /**
+     * Writes the secrets that all brokers of a new cluster share to this directory, which must exist.
+     *
+     * @param clients receives the CA certificate and the {@link #clientConfigFile}
+     */
+    public void createShared(GeneratedSecrets clients, String bootstrap, Instant now) throws IOException {
+        generate(directory.resolve(INITIAL_PASSWORD), clients.directory, bootstrap, now);
+    }
+
+    /** Writes a new CA next to the password file, and what clients need to their own directory. */
+    private static CertificateAuthority generate(Path passwordFile, Path clients, String bootstrap, Instant now)
+            throws IOException {
+        CertificateAuthority authority = CertificateAuthority.create("Millrace " + now, now, CA_LIFETIME);
+        String trusted = Identity.pem(authority.certificate());
+        Secret password = PasswordGenerator.generate();
+        PrivateFiles.write(passwordFile.resolveSibling(CA_FILE), authority.secretPem());
+        PrivateFiles.write(passwordFile, password.reveal());
+        PrivateFiles.write(clients.resolve(TRUSTED), trusted);
+        PrivateFiles.write(clients.resolve(CLIENT_CONFIG), settings(bootstrap, password, trusted));
+        return authority;
+    }
+
     private static String certificate(CertificateAuthority authority, List<String> names, Instant now) {
-        Identity node = authority.issue("millrace", names, now, CERTIFICATE_LIFETIME);
+        Identity node = new RenewingCertificate(authority, names, now).at(now);
         return node.certificatesPem() + node.keyPem();
     }
 
@@ -114,12 +138,25 @@ public record GeneratedSecrets(Path directory) {
 
     /** Returns the password of {@link #USER} if the user has not been stored in the cluster yet. */
     public Optional<Secret> pendingPassword() throws IOException {
-        Path file = directory.resolve(NEW_PASSWORD);
-        return Files.exists(file) ? Optional.of(Secret.of(Files.readString(file, UTF_8))) : Optional.empty();
+        return password(NEW_PASSWORD);
+    }
+
+    /** Returns the password that {@link #USER} gets in a cluster that has never had a user. */
+    public Optional<Secret> sharedPassword() throws IOException {
+        return password(INITIAL_PASSWORD);
+    }
+
+    private Optional<Secret> password(String name) throws IOException {
+        Path file = directory.resolve(name);
+        return Files.exists(file)
+                ? Optional.of(Secret.of(Files.readString(file, UTF_8).strip()))
+                : Optional.empty();
     }
 
     /** Discards the pending password once the user has been stored in the cluster. */
     public void discardPendingPassword() throws IOException {
-        Files.deleteIfExists(directory.resolve(NEW_PASSWORD));
+        if (pendingPassword().isPresent()) { // On a read-only file system, even a missing file cannot be deleted.
+            Files.delete(directory.resolve(NEW_PASSWORD));
+        }
     }
 }

@@ -3,6 +3,7 @@ package io.millrace.security.tls;
 import io.millrace.common.Secret;
 import io.millrace.common.config.PortConfig;
 import io.millrace.common.config.key.PortKeys;
+import io.millrace.security.keys.Identity;
 import io.millrace.security.keys.KeySource;
 import io.millrace.security.keys.PrincipalMapping;
 import java.util.List;
@@ -54,6 +55,29 @@ public record TlsSettings(
                 port.flag("ssl.allow.dn.changes"),
                 port.flag("ssl.allow.san.changes"),
                 port.prefix().equals(PortKeys.HTTP) && port.flag("tls.http2"));
+    }
+
+    /** Returns these settings with a key that is only in memory. */
+    public TlsSettings withIdentity(Identity identity) {
+        KeySource inline = new KeySource(
+                keys.prefix(),
+                "",
+                "",
+                Secret.NONE,
+                Secret.NONE,
+                Secret.of(identity.keyPem()),
+                identity.certificatesPem());
+        return new TlsSettings(
+                inline,
+                trust,
+                clientAuth,
+                principalMapping,
+                protocols,
+                cipherSuites,
+                provider,
+                allowDnChanges,
+                allowSanChanges,
+                http2);
     }
 
     private static KeySource keys(PortConfig port) {

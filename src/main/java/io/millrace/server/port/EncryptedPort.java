@@ -2,15 +2,22 @@ package io.millrace.server.port;
 
 import io.millrace.common.Clock;
 import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.config.Listener;
+import io.millrace.common.text.FileErrorMessages;
+import io.millrace.security.keys.CertificateAuthority;
 import io.millrace.security.keys.Identity;
 import io.millrace.security.keys.UnusableKeysException;
+import io.millrace.security.own.GeneratedSecrets;
+import io.millrace.security.own.RenewingCertificate;
 import io.millrace.security.tls.ClientAuthMode;
 import io.millrace.security.tls.KeyReloader;
 import io.millrace.security.tls.TlsSettings;
 import io.millrace.security.transport.TlsPort;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,10 +44,9 @@ final class EncryptedPort {
     EncryptedPort(String name, BrokerConfig startup, Function<BrokerConfig, TlsSettings> settings, Clock clock)
             throws IOException {
         this.name = name;
-
-        this.settings = settings;
         try {
-            TlsSettings initial = settings.apply(startup);
+            this.settings = withGeneratedKeys(startup, settings, clock);
+            TlsSettings initial = this.settings.apply(startup);
             this.keys = new KeyReloader(name, initial, clock);
             this.tls = new TlsPort(name, initial, keys.current());
             if (initial.clientAuth() != ClientAuthMode.NONE
@@ -53,6 +59,33 @@ final class EncryptedPort {
             throw new IOException("Cannot enable TLS for " + name + ": " + unusable.getMessage(), unusable);
         }
         this.identities = keys.current().identities();
+    }
+
+    /** A port without a keystore gets its certificate from the CA in {@code security.secrets.dir}. */
+    private static Function<BrokerConfig, TlsSettings> withGeneratedKeys(
+            BrokerConfig startup, Function<BrokerConfig, TlsSettings> configured, Clock clock)
+            throws IOException, UnusableKeysException {
+        if (startup.secretsDir().isEmpty() || !configured.apply(startup).keys().isEmpty()) {
+            return configured;
+        }
+        CertificateAuthority authority;
+        try {
+            authority = new GeneratedSecrets(startup.secretsDir().get()).authority();
+        } catch (IOException unreadable) {
+            throw new UnusableKeysException(
+                    "Cannot read the CA in security.secrets.dir: " + FileErrorMessages.describe(unreadable)
+                            + ". Copy all files that 'millrace cluster init' wrote for this host, and make the broker's"
+                            + " user their owner.",
+                    unreadable);
+        }
+        List<String> hosts = Stream.concat(
+                        startup.listeners().stream().map(Listener::host),
+                        Stream.of(startup.http().host()))
+                .toList();
+        RenewingCertificate certificate = new RenewingCertificate(
+                authority, SecureListenerSetup.names(startup, hosts), Instant.ofEpochMilli(clock.nowMs()));
+        return configured.andThen(port ->
+                port.keys().isEmpty() ? port.withIdentity(certificate.at(Instant.ofEpochMilli(clock.nowMs()))) : port);
     }
 
     String name() {

@@ -64,9 +64,8 @@ public record SecureListenerSetup(String host, int port) {
     public Map<String, String> prepare(BrokerConfig config, Clock clock) throws ConfigException, IOException {
         if (!config.cluster().isStandalone()) {
             throw new ConfigException(
-                    "--listen generates certificates only for a standalone broker. In a cluster, give all brokers"
-                            + " certificates from the same CA and set listeners=SASL_SSL://ADDRESS:9092,"
-                            + " ssl.keystore.location=FILE, http.tls=true and http.login=true.");
+                    "--listen generates certificates only for a standalone broker. For a cluster, run 'millrace cluster"
+                            + " init HOST1 HOST2 HOST3', which gives all brokers certificates from the same CA.");
         }
         Set<String> given = given(config);
         if (given.contains("ssl.keystore.location") || given.contains("ssl.keystore.key")) {
@@ -76,7 +75,8 @@ public record SecureListenerSetup(String host, int port) {
         }
         GeneratedSecrets secrets = new GeneratedSecrets(config.primaryLogDir().resolve("secrets"));
         try {
-            secrets.prepare(names(config), bootstrap(config), Instant.ofEpochMilli(clock.nowMs()));
+            secrets.prepare(
+                    names(config, List.of(plain(host))), bootstrap(config), Instant.ofEpochMilli(clock.nowMs()));
         } catch (UnusableKeysException unusable) {
             throw new IOException(unusable.getMessage(), unusable);
         } catch (FileSystemException unusable) {
@@ -126,12 +126,10 @@ public record SecureListenerSetup(String host, int port) {
         return host.contains(":") ? "[" + host.replaceFirst("%.*", "") + "]" : host;
     }
 
-    /** Returns all names and addresses at which this host may be reached. */
-    private List<String> names(BrokerConfig config) throws IOException {
+    /** Returns all names and addresses at which a broker that binds to these hosts may be reached. */
+    static List<String> names(BrokerConfig config, List<String> hosts) throws IOException {
         Set<String> names = new LinkedHashSet<>(List.of("localhost", "127.0.0.1", "::1"));
-        if (!LocalAddresses.isWildcard(plain(host))) {
-            names.add(plain(host));
-        }
+        hosts.stream().filter(host -> !LocalAddresses.isWildcard(host)).forEach(names::add);
         config.advertisedListeners().forEach(advertised -> names.add(advertised.host()));
         try {
             names.add(InetAddress.getLocalHost().getHostName());

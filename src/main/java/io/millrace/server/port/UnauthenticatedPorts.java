@@ -66,6 +66,20 @@ public final class UnauthenticatedPorts {
         return ports;
     }
 
+    /** Returns the client ports that other hosts can reach without TLS. May perform DNS lookups. */
+    public static List<String> unencrypted(BrokerConfig config) {
+        List<String> ports = new ArrayList<>();
+        config.listeners().stream()
+                .filter(listener -> !config.protocol(listener).isEncrypted() && isReachable(listener.host()))
+                .forEach(listener -> ports.add("listener " + listener.name()));
+        if (config.http().enabled()
+                && config.http().tls().isEmpty()
+                && isReachable(config.http().host())) {
+            ports.add("HTTP");
+        }
+        return ports;
+    }
+
     private static boolean authenticatesClients(BrokerConfig config, Listener listener) {
         return config.protocol(listener).usesSasl()
                 || (config.protocol(listener).isEncrypted() && wantsCertificate(config.of(listener)));

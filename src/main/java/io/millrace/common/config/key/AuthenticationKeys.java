@@ -95,8 +95,9 @@ final class AuthenticationKeys {
                                 STRING,
                                 "",
                                 any(),
-                                "The directory that holds the broker's generated TLS keys and initial credentials. It is set"
-                                        + " by 'millrace start --listen'.")
+                                "The directory with the CA and the initial credentials that 'millrace cluster init' or"
+                                        + " 'millrace start --listen' generated. A TLS port without a keystore gets a"
+                                        + " certificate from this CA, which renews itself.")
                         .withoutDefault(),
                 broker(
                         "login.timeout.ms",

@@ -28,6 +28,7 @@ public final class ConfigPage {
             7. Dynamic configs, marked † below: first those for all brokers, then those for one broker. Change them with `millrace config set`, `kafka-configs.sh` or any admin client.
 
             The file can be encoded in UTF-8 or UTF-16. Escape backslashes in it (`log.dirs=C:\\\\data`), or use forward slashes (`C:/data`). `--set` options and environment variables need no escaping.
+            `${config.dir}` at the start of a value in the file stands for the directory of that file.
 
             ## Checking and changing configs
 

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -62,6 +63,7 @@ final class Backups {
     private long sweepMs;
     private boolean inProgress;
     private boolean stopped;
+    private volatile OptionalLong lastCompleteMs = OptionalLong.empty();
 
     /** Failing backups, keyed by partition for a single log and by this object for the whole round. */
     private final StallTracker<Object> stallTracker;
@@ -123,6 +125,7 @@ final class Backups {
 
     /** Backs up the logs before the metadata, so that a restore finds the records of every topic in the metadata. */
     private Future<Void> round() {
+        long startMs = tieringContext.clock().nowMs();
         ClusterImage image = cluster.image();
         Set<HostedPartition> led = directory.all().stream()
                 .filter(hosted -> isBackedUp(hosted) && isLed(image, hosted))
@@ -130,6 +133,7 @@ final class Backups {
         stallTracker.keepOnly(work -> work.equals(this) || led.contains(work));
         return inBundles(led)
                 .compose(done -> metadata())
+                .onSuccess(done -> lastCompleteMs = OptionalLong.of(startMs))
                 .compose(done -> cleanBundles())
                 .compose(done -> sweep());
     }
@@ -159,6 +163,11 @@ final class Backups {
         } else if (stallTracker.add(hosted, hosted.topicPartition().toString(), String.valueOf(failure.getMessage()))) {
             log.warn("The backup of {} failed and will be retried: {}", hosted.topicPartition(), failure.getMessage());
         }
+    }
+
+    /** Returns when the last round that reached its end began. May be called from any thread. */
+    OptionalLong lastCompleteMs() {
+        return lastCompleteMs;
     }
 
     /** Returns an alert message if backups are overdue. May be called from any thread. */

@@ -32,6 +32,7 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -302,6 +303,11 @@ public final class Tiering {
         checks.alertMessage().ifPresent(sentence -> complaints.put("remote_copies_missing", sentence));
         duplicateDetector.alertMessage().ifPresent(sentence -> complaints.put("remote_store_shared", sentence));
         return complaints;
+    }
+
+    /** Returns the time of this broker's last backup since its start. */
+    public OptionalLong lastBackupMs() {
+        return backups.lastCompleteMs();
     }
 
     /** Adds the traffic and request metrics. */

@@ -1,0 +1,58 @@
+package io.millrace.server.port;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.security.own.GeneratedSecrets;
+import io.millrace.security.tls.TlsSettings;
+import io.millrace.testkit.ManualClock;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class EncryptedPortTest {
+    private final ManualClock clock = new ManualClock(1_700_000_000_000L);
+    private final GeneratedSecrets secrets;
+    private final BrokerConfig config;
+
+    EncryptedPortTest(@TempDir Path directory) {
+        this.secrets = new GeneratedSecrets(directory);
+        this.config = BrokerConfig.defaults()
+                .with("listeners", "SASL_SSL://:9092")
+                .with("advertised.listeners", "SASL_SSL://mr1.example:9092")
+                .with("security.secrets.dir", directory.toString());
+    }
+
+    private EncryptedPort open() throws IOException {
+        return new EncryptedPort(
+                "listener", config, now -> TlsSettings.of(now.of(now.listeners().get(0)), true), clock);
+    }
+
+    @Test
+    void renewsAGeneratedCertificateBeforeItExpires() throws Exception {
+        secrets.createShared(secrets, "mr1.example:9092", Instant.ofEpochMilli(clock.nowMs()));
+        EncryptedPort port = open();
+
+        for (int month = 0; month < 60; month++) {
+            clock.advanceMs(Duration.ofDays(30).toMillis());
+            port.reloadIfChanged(config);
+
+            X509Certificate presented = port.identities().get(0).certificate();
+            presented.verify(secrets.authority().certificate().getPublicKey());
+            assertThat(presented.getNotAfter().toInstant())
+                    .isAfter(Instant.ofEpochMilli(clock.nowMs()).plus(Duration.ofDays(365)));
+            assertThat(presented.getSubjectAlternativeNames()).contains(List.of(2, "mr1.example"));
+        }
+    }
+
+    @Test
+    void namesAMissingCa() {
+        assertThatThrownBy(this::open).hasMessageContainingAll("security.secrets.dir", "authority.pem");
+    }
+}
