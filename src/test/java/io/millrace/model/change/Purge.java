@@ -48,6 +48,8 @@ public final class Purge implements Action {
             life.retry("no file holds a purged record", () -> {
                 List<File> holders = new ArrayList<>();
                 search(life, life.brokers().node(broker).logDir().toFile(), holders);
+                // A table outlives its topic, and the purge must state for how long.
+                holders.removeIf(file -> file.getPath().contains("/millrace.tables/") && output.contains("table drop"));
                 if (!holders.isEmpty()) {
                     Await.passing(Duration.ofSeconds(2)); // A search is expensive.
                 }
