@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -32,6 +33,9 @@ public record DeletionImage(
 
     private static final int PURGED_BATCH = 1_000;
 
+    /** Replaces the partition epoch in {@code restored}, which has no other use there. See {@link #transactionsResolved}. */
+    private static final int RESOLVED = -1;
+
     public DeletionImage {
         holders = PersistentMap.copyOf(holders);
         restorable = PersistentMap.copyOf(restorable);
@@ -41,10 +45,34 @@ public record DeletionImage(
 
     /** Returns the leader epoch in which a restored partition was deleted; -1 if it was never restored. */
     public int epochBeforeRestore(TopicId id, int partition) {
-        return Optional.ofNullable(restored.get(id))
-                .flatMap(deleted -> deleted.topic().partition(partition))
+        return beforeRestore(id, partition)
                 .map(PartitionRegistration::leaderEpoch)
                 .orElse(-1);
+    }
+
+    /** Returns whether every transaction that is still open in a restored partition is known to be running at its coordinator. */
+    public boolean transactionsResolved(TopicId id, int partition) {
+        return beforeRestore(id, partition)
+                .filter(before -> before.partitionEpoch() == RESOLVED)
+                .isPresent();
+    }
+
+    /** Returns the changes that record {@link #transactionsResolved} for partitions of a restored topic. */
+    public List<MetadataChange> resolveTransactions(TopicId id, Set<Integer> partitions) {
+        SoftDeletedTopic deleted = Objects.requireNonNull(restored.get(id));
+        TopicRegistration topic = deleted.topic();
+        List<PartitionRegistration> marked = topic.partitions().stream()
+                .map(old -> partitions.contains(old.partition())
+                        ? new PartitionRegistration(
+                                old.partition(), old.leader(), old.leaderEpoch(), RESOLVED, old.replicas(), old.isr())
+                        : old)
+                .toList();
+        return restoreOf(deleted.withTopic(new TopicRegistration(id, topic.name(), topic.overrides(), marked)));
+    }
+
+    private Optional<PartitionRegistration> beforeRestore(TopicId id, int partition) {
+        return Optional.ofNullable(restored.get(id))
+                .flatMap(deleted -> deleted.topic().partition(partition));
     }
 
     /** Returns whether the latest restore of a topic changed its name. */

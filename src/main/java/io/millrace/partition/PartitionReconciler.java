@@ -199,7 +199,8 @@ public final class PartitionReconciler implements ImageListener {
                     readOnlyError,
                     image.recordsElectionState(),
                     image.deletions().epochBeforeRestore(topic.id(), registration.partition()),
-                    image.deletions().isRenamed(topic));
+                    image.deletions().isRenamed(topic),
+                    image.deletions().transactionsResolved(topic.id(), registration.partition()));
             if (hosted.isPresent() && !configChanged) {
                 changes.commands()
                         .add(hosted.get().call(control, writer -> writer.roles().apply(leadership)));

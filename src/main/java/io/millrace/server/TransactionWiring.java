@@ -26,8 +26,8 @@ import io.millrace.coordinator.transaction.service.TransactionEffects;
 import io.millrace.coordinator.transaction.service.TransactionService;
 import io.millrace.feature.BrokerContext;
 import io.millrace.feature.ShardHosts;
-import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.runtime.ControllerVerticle;
 import io.millrace.metadata.runtime.ImageListener;
 import io.millrace.partition.service.HostedTransactionMarkers;
 import io.millrace.partition.transaction.TransactionMarkers;
@@ -65,7 +65,7 @@ final class TransactionWiring {
     TransactionWiring(
             BrokerContext broker,
             ShardHosts hosts,
-            ClusterView cluster,
+            ControllerVerticle cluster,
             PeerCalls peers,
             ProducerIdService producerIds) {
         Vertx vertx = broker.vertx();
@@ -73,7 +73,7 @@ final class TransactionWiring {
         this.config = broker.config().transactions();
         this.peers = peers;
         this.logMarkers = new HostedTransactionMarkers(vertx, clock, hosts.partitions(), cluster, COMMIT_TIMEOUT_MS);
-        this.restored = new RestoredTransactions(vertx, cluster, peers, hosts.partitions(), logMarkers);
+        this.restored = new RestoredTransactions(vertx, cluster, cluster, peers, hosts.partitions(), logMarkers);
         this.verification = new RoutedTransactionVerification(cluster, peers);
         TransactionSettings settings = new TransactionSettings(
                 this.config.maxTimeoutMs(),

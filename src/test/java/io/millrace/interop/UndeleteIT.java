@@ -241,6 +241,25 @@ class UndeleteIT {
         }
     }
 
+    @Test
+    void anOldProducerCommitsAfterARestoreAndARestart() throws Exception {
+        try (FatJarNode node = new FatJarNode(home, Map.of("transaction.state.log.num.partitions", "2"))) {
+            node.start();
+            try (Admin admin = Clients.admin(node.bootstrap())) {
+                create(admin, "orders", Map.of());
+                OldProtocolProducer ongoing = new OldProtocolProducer(node, "ongoing", "orders").send("ongoing");
+                admin.deleteTopics(List.of("orders")).all().get();
+                assertThat(command(node, "restore", "orders")).contains("still ongoing");
+
+                node.kill();
+                node.start();
+
+                assertThat(ongoing.end(true)).isEqualTo(Errors.NONE);
+                awaitValues(node, "ongoing");
+            }
+        }
+    }
+
     private static void awaitValues(FatJarNode node, String... values) {
         Await.untilAsserted(
                 "no transaction is open",

@@ -101,6 +101,7 @@ class SourceAppendsTest {
                         MIRRORS.readOnlyError(ORDERS),
                         true,
                         -1,
+                        false,
                         false),
                 List.of());
     }
@@ -221,7 +222,7 @@ class SourceAppendsTest {
         PartitionRegistration next = new PartitionRegistration(0, 1, LEADER_EPOCH + 1, 1, List.of(1), List.of(1));
 
         long highWatermark = await(hosted.call(context, writer -> {
-            writer.roles().apply(new PartitionLeadership(1, next, Optional.empty(), true, -1, false));
+            writer.roles().apply(new PartitionLeadership(1, next, Optional.empty(), true, -1, false, false));
             return hosted.snapshot().highWatermark().offset();
         }));
 

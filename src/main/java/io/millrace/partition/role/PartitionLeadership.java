@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param recordsUncleanElections false while a rolling upgrade keeps the metadata from recording them
  * @param epochBeforeRestore the leader epoch in which the partition was deleted if it has been restored, or -1
  * @param renamed whether that restore changed the topic's name
+ * @param transactionsResolved whether an earlier leader has decided about all transactions from before that restore
  */
 public record PartitionLeadership(
         int nodeId,
@@ -20,10 +21,11 @@ public record PartitionLeadership(
         Optional<OperationError> readOnlyError,
         boolean recordsUncleanElections,
         int epochBeforeRestore,
-        boolean renamed) {
+        boolean renamed,
+        boolean transactionsResolved) {
     /** Creates the metadata of a partition that producers write to. */
     public PartitionLeadership(int nodeId, PartitionRegistration registration) {
-        this(nodeId, registration, Optional.empty(), true, -1, false);
+        this(nodeId, registration, Optional.empty(), true, -1, false, false);
     }
 
     public int leader() {

@@ -9,15 +9,19 @@ import io.millrace.common.TopicId;
 import io.millrace.common.text.EmbeddedMessage;
 import io.millrace.coordinator.transaction.restore.RestoreMessages.Query;
 import io.millrace.coordinator.transaction.restore.RestoreMessages.RestoredLog;
+import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.controller.placement.TopicRestorePlan;
+import io.millrace.metadata.runtime.MetadataCommands;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.service.HostedTransactionMarkers;
 import io.millrace.partition.transaction.RestoreGate;
+import io.millrace.partition.waiting.PartitionSnapshot;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -26,7 +30,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,6 +59,7 @@ public final class RestoredTransactions {
     private final Vertx vertx;
     private final Context context;
     private final ClusterView cluster;
+    private final MetadataCommands metadata;
     private final PeerCalls peers;
     private final HostedPartitions partitions;
     private final HostedTransactionMarkers markers;
@@ -60,6 +67,16 @@ public final class RestoredTransactions {
     private volatile long timer = -1;
 
     private record Open(HostedPartition hosted, RestoreGate gate, ActiveProducer producer) {
+        int partition() {
+            return hosted.topicPartition().partition();
+        }
+
+        /** Whether every later leader has the markers of the partition's other transactions. */
+        boolean markersCommitted() {
+            PartitionSnapshot snapshot = hosted.snapshot();
+            return snapshot.highWatermark().offset() == snapshot.logEnd().offset();
+        }
+
         Query query() {
             return new Query(hosted.topicPartition(), producer.producerId(), producer.producerEpoch());
         }
@@ -68,12 +85,14 @@ public final class RestoredTransactions {
     public RestoredTransactions(
             Vertx vertx,
             ClusterView cluster,
+            MetadataCommands metadata,
             PeerCalls peers,
             HostedPartitions partitions,
             HostedTransactionMarkers markers) {
         this.vertx = vertx;
         this.context = vertx.getOrCreateContext();
         this.cluster = cluster;
+        this.metadata = metadata;
         this.peers = peers;
         this.partitions = partitions;
         this.markers = markers;
@@ -155,8 +174,50 @@ public final class RestoredTransactions {
         }
         return askCoordinators(open.stream().map(Open::query).toList())
                 .compose(resolutions -> all(IntStream.range(0, open.size())
-                        .mapToObj(index -> apply(open.get(index), resolutions.get(index)))
-                        .toList()));
+                                .mapToObj(index -> apply(open.get(index), resolutions.get(index)))
+                                .toList())
+                        .compose(applied -> continueOngoing(IntStream.range(0, open.size())
+                                .filter(index -> resolutions.get(index) == Resolution.ONGOING)
+                                .mapToObj(open::get)
+                                .toList())));
+    }
+
+    /**
+     * Opens the gates that only ongoing transactions keep closed. The metadata records that first, because a restarted coordinator
+     * could no longer identify an old producer's transaction, and a later leader would abort records that the producer has committed.
+     */
+    private Future<?> continueOngoing(List<Open> ongoing) {
+        Map<RestoreGate, Set<Long>> producers = ongoing.stream()
+                .collect(Collectors.groupingBy(
+                        Open::gate, Collectors.mapping(open -> open.producer().producerId(), Collectors.toSet())));
+        Set<RestoreGate> ready = producers.keySet().stream()
+                .filter(gate -> gate.unresolved().stream()
+                        .allMatch(producer ->
+                                producers.getOrDefault(gate, Set.of()).contains(producer.producerId())))
+                .collect(Collectors.toSet());
+        Map<TopicId, List<Open>> byTopic = ongoing.stream()
+                .filter(open -> ready.contains(open.gate()) && open.markersCommitted())
+                .collect(Collectors.groupingBy(open -> open.hosted().topicId()));
+        return all(byTopic.entrySet().stream()
+                .map(topic -> metadata.submit(state -> markResolved(state.image(), topic.getKey(), topic.getValue()))
+                        .map(Outcome::orElseThrow)
+                        .onSuccess(marked -> marked.forEach(
+                                open -> open.gate().resolve(open.producer().producerId()))))
+                .toList());
+    }
+
+    /** Leaves out the partitions that have another leader epoch by now, as they have after another deletion. */
+    private static Decision<List<Open>> markResolved(ClusterImage image, TopicId topic, List<Open> ongoing) {
+        List<Open> current = ongoing.stream()
+                .filter(open -> image.topic(topic)
+                        .flatMap(found -> found.partition(open.partition()))
+                        .filter(partition ->
+                                partition.leaderEpoch() == open.gate().leaderEpoch())
+                        .isPresent())
+                .toList();
+        Set<Integer> partitions = current.stream().map(Open::partition).collect(Collectors.toSet());
+        return new Decision<>(
+                current.isEmpty() ? List.of() : image.deletions().resolveTransactions(topic, partitions), current);
     }
 
     /**
@@ -187,20 +248,19 @@ public final class RestoredTransactions {
     private Future<String> apply(Open open, Resolution resolution) {
         Future<String> result = switch (resolution) {
             case UNKNOWN -> Future.succeededFuture("its coordinator is not available." + WAITING);
-            case ONGOING -> {
-                open.gate().resolve(open.producer().producerId());
-                yield Future.succeededFuture("is still ongoing.");
-            }
+            case ONGOING -> Future.succeededFuture("is still ongoing.");
             case COMMIT -> write(open, true, "has been committed.");
             case ABORT -> write(open, false, ABORTED);
         };
-        return result.onSuccess(outcome -> {
-            String sentence = open.hosted().topicPartition() + ": the transaction from offset "
-                    + open.producer().transactionFirstOffset() + " was open at the deletion, and " + outcome;
-            if (open.gate().report(open.producer(), sentence)) {
-                LOG.info("{}", sentence);
-            }
-        });
+        return result.onSuccess(outcome -> report(open, outcome));
+    }
+
+    private static void report(Open open, String outcome) {
+        String sentence = open.hosted().topicPartition() + ": the transaction from offset "
+                + open.producer().transactionFirstOffset() + " was open at the deletion, and " + outcome;
+        if (open.gate().report(open.producer(), sentence)) {
+            LOG.info("{}", sentence);
+        }
     }
 
     private Future<String> write(Open open, boolean commit, String success) {
