@@ -1,5 +1,6 @@
 package io.millrace.http.server;
 
+import java.util.function.Consumer;
 import io.millrace.common.SystemClock;
 import io.millrace.common.metrics.HttpLatencies;
 import io.millrace.common.metrics.LatencyHistogram;
@@ -78,7 +79,14 @@ final class ApiDispatch {
     }
 
     void addTo(Router router, RouteTable table, LatencyHistogram.Factory histograms, HttpLatencies latencies) {
-        for (StreamRoute route : table.streams()) {
+        Consumer<Route> add = route -> {
+LatencyHistogram records = route.produces() ? latencies.produce()::record : route.polls() ? latencies.fetch()::record : LatencyHistogram.NONE;
+Dispatched dispatched = new Dispatched(route, latencyOf(route, histograms), records, interceptorOf(route, table));
+router.route(route.method(), vertxPath(route.path())).handler(context -> respond(context, dispatched));
+};
+// The router tries each route in turn, and those of the application API get the most requests.
+table.routes().stream().filter(route -> route.spec().application()).forEach(add);
+for (StreamRoute route : table.streams()) {
             io.vertx.ext.web.Route added = router.route(route.method(), vertxPath(route.path()));
             if (!route.mediaType().isEmpty()) {
                 added.consumes(route.mediaType());
@@ -86,21 +94,10 @@ final class ApiDispatch {
             Optional<Interceptor> interceptor = interceptorOf(route, table);
             added.handler(context -> stream(context, route, interceptor)).failureHandler(ApiDispatch::failed);
         }
-        Set<String> paths = new LinkedHashSet<>();
-        table.streams().stream().filter(stream -> !stream.isPage()).forEach(stream -> paths.add(stream.path()));
-        // The router tries each route in turn, and those of the application API get the most requests.
-        List<Route> routes = new ArrayList<>(table.routes());
-        routes.sort(Comparator.comparing(route -> !route.spec().application()));
-        for (Route route : routes) {
-            paths.add(route.path());
-
-            LatencyHistogram records = route.produces()
-                    ? latencies.produce()::record
-                    : route.polls() ? latencies.fetch()::record : LatencyHistogram.NONE;
-            Dispatched dispatched =
-                    new Dispatched(route, latencyOf(route, histograms), records, interceptorOf(route, table));
-            router.route(route.method(), vertxPath(route.path())).handler(context -> respond(context, dispatched));
-        }
+table.routes().stream().filter(route -> !route.spec().application()).forEach(add);
+Set<String> paths = new LinkedHashSet<>();
+table.streams().stream().filter(stream -> !stream.isPage()).forEach(stream -> paths.add(stream.path()));
+table.routes().forEach(route -> paths.add(route.path()));
         for (String path : paths) {
             router.route(vertxPath(path)).handler(context -> Replies.methodNotAllowed(context, path, table));
         }

@@ -89,8 +89,10 @@ final class HttpAdmission {
     /** Returns the caller as established by authentication. */
     static Caller caller(RoutingContext context) {
         Caller known = context.get(HttpAuthenticator.CALLER);
-        return known != null
-                ? known
-                : new Caller(Caller.ANONYMOUS, context.request().remoteAddress().hostAddress());
+        if (known == null) {
+known = new Caller(Caller.ANONYMOUS, context.request().remoteAddress().hostAddress());
+context.put(HttpAuthenticator.CALLER, known);
+}
+return known;
     }
 }

@@ -25,7 +25,7 @@ final class IgnoredInput {
     /** What clients send when they serialize a missing body. */
     private static final Pattern NO_BODY = Pattern.compile("\\s*+(null|false|0|\"\"|\\[\\s*+])?\\s*+");
 
-    private static final Pattern NOT_A_LETTER = Pattern.compile("[^a-z]");
+    
     private static final Pattern DRY_RUN_SYNONYM = Pattern.compile(
             ".*dry.*|(check|plan|preview|simulate|test|validate)(only)?|noop|pretend|whatif|execute|confirm");
 
@@ -61,7 +61,8 @@ final class IgnoredInput {
         for (Param known : spec.headers()) {
             String word = letters(known.name());
             for (String name : headers.contains(known.name()) ? Set.<String>of() : headers.names()) {
-                if (letters(name).equals(word) || NameSuggestions.isTypo(letters(name), word)) {
+                String given = letters(name);
+if (given.equals(word) || NameSuggestions.isTypo(given, word)) {
                     throw new RequestRejectedException(
                             ProblemCode.BAD_REQUEST,
                             "Unknown header '" + name + "'. Did you mean " + known.name() + "?");
@@ -149,6 +150,13 @@ final class IgnoredInput {
     }
 
     private static String letters(String name) {
-        return NOT_A_LETTER.matcher(name.toLowerCase(Locale.ROOT)).replaceAll("");
+        StringBuilder letters = new StringBuilder(name.length());
+for (int index = 0; index < name.length(); index++) {
+char character = Character.toLowerCase(name.charAt(index));
+if (character >= 'a' && character <= 'z') {
+letters.append(character);
+}
+}
+return letters.toString();
     }
 }
