@@ -8,7 +8,7 @@ import { Table } from '../components/Table.js';
 import { Badge } from '../components/parts.js';
 import { Empty } from '../components/states.js';
 import { Place } from './group-trouble.js';
-import { accessHref, memberHref } from './links.js';
+import { accessHref, httpUserOf, memberHref } from './links.js';
 
 const SHOWN_PARTITIONS = 12;
 
@@ -38,6 +38,7 @@ export function GroupMembers({ name, group }) {
   const columns = [
     { key: 'client', title: 'Client ID', cell: ({ client, instance }) => html`<strong>${client || 'no client ID'}</strong><${Throttled} client=${client} use=${use} />${instance && html` <span class="quiet">instance ${instance}</span>`}` },
     { key: 'host', title: 'Host', width: '150px', cell: (member) => html`<${Place} group=${group} member=${member} />` },
+    ...(group.members.some(httpUserOf) ? [{ key: 'user', title: 'HTTP user', width: '150px', cell: (member) => httpUserOf(member) ?? '–' }] : []),
     { key: 'heard', title: 'Last heartbeat', number: true, width: '130px', cell: ({ heartbeat_age_ms: since }) => (since === null ? '–' : ago(Date.now() - since)) },
     { key: 'partitions', title: 'Assigned partitions', cell: ({ member }) => html`<${Assigned} partitions=${owned.get(member) ?? []} />` },
     { key: 'member', title: 'Member ID', spare: true, width: '200px', cell: ({ member }) => html`<code class="quiet" title=${member}>${member.length > 24 ? `${member.slice(0, 10)}…${member.slice(-10)}` : member}</code>` },

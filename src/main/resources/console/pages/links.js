@@ -25,7 +25,9 @@ export const groupLink = (group) => html`<${Link} href=${groupHref(group)} title
 export const brokerLink = (broker) => html`<${Link} href=${brokerHref(broker)}>Broker ${broker}<//>`;
 
 /** The host of a group member, without Kafka's leading slash. */
-export const hostOf = ({ host }) => host.replace(/^\//, '');
+export const hostOf = ({ host }) => host.replace(/^\/| \(HTTP, .*/gs, '');
+/** The user of a member that is an HTTP consumer or a stream. The broker appends it to the address. */
+export const httpUserOf = ({ host }) => host.match(/ \(HTTP, (?:User:)?(.*)\)$/s)?.[1];
 
 /** A key. A text key links to a search for it, or for its prefix if the broker truncated it. */
 export function keyLink({ key, key_base64: raw, key_truncated: cut }, messages) {

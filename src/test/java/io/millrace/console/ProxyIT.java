@@ -158,6 +158,11 @@ class ProxyIT {
 
                 awaitAll(browser, produced.get());
                 browser.screenshot("after-rolling-restart");
+                browser.press("Groups");
+                browser.press("billing");
+                browser.click("a[href*='tab=members']");
+                assertThat(browser.await("tbody tr", "ann").getText()).contains("127.0.0.1");
+                browser.screenshot("stream-member");
                 browser.press("Access");
                 browser.press("API tokens");
                 browser.press("Revoke shop");

@@ -82,6 +82,13 @@ class HttpOversizeIT {
     }
 
     @Test
+    void streamEndsAtARecordWhoseJsonDoesNotFit() {
+        Answer answer = http.get("/api/v1/topics/escaped/stream?from=earliest");
+
+        assertThat(answer.body()).contains("event: error", "offset 0", "MILLRACE_HEAP");
+    }
+
+    @Test
     @RequiresFeature("search")
     void searchPreviewsARecordWhoseJsonDoesNotFit() {
         Answer answer = http.get("/topics/escaped/search?limit=1&max_bytes=100");

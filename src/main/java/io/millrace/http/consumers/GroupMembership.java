@@ -37,7 +37,10 @@ final class GroupMembership {
     private final ClusterView cluster;
     private final String groupId;
     private final String memberId;
-    private final ClientIdentity client;
+
+    /** Names the first caller, because each change is written to the group's log. */
+    private ClientIdentity client;
+
     private List<String> topics = List.of();
     private Optional<String> pattern = Optional.empty();
     private int epoch = JOINING;
@@ -94,6 +97,10 @@ final class GroupMembership {
     }
 
     void setCaller(CallerPermissions caller) {
+        if (callerPermissions == CallerPermissions.INTERNAL && caller != CallerPermissions.INTERNAL) {
+            client = ClientIdentity.ofHttp(
+                    client.clientId(), caller.caller().host(), caller.caller().principal());
+        }
         callerPermissions = caller;
     }
 

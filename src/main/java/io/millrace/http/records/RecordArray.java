@@ -15,8 +15,8 @@ public final class RecordArray {
     /** @param memory holds the array and its copies; the array is full if it cannot grow */
     public RecordArray(EmbeddedFormat format, int maxBytes, HttpMemory.Reservation memory) {
         this.memory = memory;
-        this.budget = new RecordBudget(memory, format == EmbeddedFormat.TEXT);
         this.writer = new RecordWriter(format);
+        this.budget = new RecordBudget(memory, writer.escapesNul());
         this.maxBytes = maxBytes;
     }
 

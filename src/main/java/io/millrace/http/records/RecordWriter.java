@@ -39,6 +39,11 @@ public final class RecordWriter {
         this.format = format;
     }
 
+    /** Returns whether text with NUL characters is written as a string, where each takes six bytes. */
+    public boolean escapesNul() {
+        return format == EmbeddedFormat.TEXT;
+    }
+
     /** Writes one record as a JSON object. */
     public Buffer write(OutgoingRecord record) {
         return write(record, NOT_COUNTED);

@@ -1,6 +1,5 @@
 package io.millrace.http.server;
 
-import java.util.function.Consumer;
 import io.millrace.common.SystemClock;
 import io.millrace.common.metrics.HttpLatencies;
 import io.millrace.common.metrics.LatencyHistogram;
@@ -29,13 +28,11 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -80,13 +77,16 @@ final class ApiDispatch {
 
     void addTo(Router router, RouteTable table, LatencyHistogram.Factory histograms, HttpLatencies latencies) {
         Consumer<Route> add = route -> {
-LatencyHistogram records = route.produces() ? latencies.produce()::record : route.polls() ? latencies.fetch()::record : LatencyHistogram.NONE;
-Dispatched dispatched = new Dispatched(route, latencyOf(route, histograms), records, interceptorOf(route, table));
-router.route(route.method(), vertxPath(route.path())).handler(context -> respond(context, dispatched));
-};
-// The router tries each route in turn, and those of the application API get the most requests.
-table.routes().stream().filter(route -> route.spec().application()).forEach(add);
-for (StreamRoute route : table.streams()) {
+            LatencyHistogram records = route.produces()
+                    ? latencies.produce()::record
+                    : route.polls() ? latencies.fetch()::record : LatencyHistogram.NONE;
+            Dispatched dispatched =
+                    new Dispatched(route, latencyOf(route, histograms), records, interceptorOf(route, table));
+            router.route(route.method(), vertxPath(route.path())).handler(context -> respond(context, dispatched));
+        };
+        // The router tries each route in turn, and those of the application API get the most requests.
+        table.routes().stream().filter(route -> route.spec().application()).forEach(add);
+        for (StreamRoute route : table.streams()) {
             io.vertx.ext.web.Route added = router.route(route.method(), vertxPath(route.path()));
             if (!route.mediaType().isEmpty()) {
                 added.consumes(route.mediaType());
@@ -94,10 +94,10 @@ for (StreamRoute route : table.streams()) {
             Optional<Interceptor> interceptor = interceptorOf(route, table);
             added.handler(context -> stream(context, route, interceptor)).failureHandler(ApiDispatch::failed);
         }
-table.routes().stream().filter(route -> !route.spec().application()).forEach(add);
-Set<String> paths = new LinkedHashSet<>();
-table.streams().stream().filter(stream -> !stream.isPage()).forEach(stream -> paths.add(stream.path()));
-table.routes().forEach(route -> paths.add(route.path()));
+        table.routes().stream().filter(route -> !route.spec().application()).forEach(add);
+        Set<String> paths = new LinkedHashSet<>();
+        table.streams().stream().filter(stream -> !stream.isPage()).forEach(stream -> paths.add(stream.path()));
+        table.routes().forEach(route -> paths.add(route.path()));
         for (String path : paths) {
             router.route(vertxPath(path)).handler(context -> Replies.methodNotAllowed(context, path, table));
         }

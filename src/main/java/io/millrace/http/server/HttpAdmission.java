@@ -90,9 +90,10 @@ final class HttpAdmission {
     static Caller caller(RoutingContext context) {
         Caller known = context.get(HttpAuthenticator.CALLER);
         if (known == null) {
-known = new Caller(Caller.ANONYMOUS, context.request().remoteAddress().hostAddress());
-context.put(HttpAuthenticator.CALLER, known);
-}
-return known;
+            known = new Caller(
+                    Caller.ANONYMOUS, context.request().remoteAddress().hostAddress());
+            context.put(HttpAuthenticator.CALLER, known);
+        }
+        return known;
     }
 }

@@ -12,7 +12,6 @@ import io.millrace.http.spec.RouteSpec;
 import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
-import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +24,6 @@ final class IgnoredInput {
     /** What clients send when they serialize a missing body. */
     private static final Pattern NO_BODY = Pattern.compile("\\s*+(null|false|0|\"\"|\\[\\s*+])?\\s*+");
 
-    
     private static final Pattern DRY_RUN_SYNONYM = Pattern.compile(
             ".*dry.*|(check|plan|preview|simulate|test|validate)(only)?|noop|pretend|whatif|execute|confirm");
 
@@ -62,7 +60,7 @@ final class IgnoredInput {
             String word = letters(known.name());
             for (String name : headers.contains(known.name()) ? Set.<String>of() : headers.names()) {
                 String given = letters(name);
-if (given.equals(word) || NameSuggestions.isTypo(given, word)) {
+                if (given.equals(word) || NameSuggestions.isTypo(given, word)) {
                     throw new RequestRejectedException(
                             ProblemCode.BAD_REQUEST,
                             "Unknown header '" + name + "'. Did you mean " + known.name() + "?");
@@ -151,12 +149,12 @@ if (given.equals(word) || NameSuggestions.isTypo(given, word)) {
 
     private static String letters(String name) {
         StringBuilder letters = new StringBuilder(name.length());
-for (int index = 0; index < name.length(); index++) {
-char character = Character.toLowerCase(name.charAt(index));
-if (character >= 'a' && character <= 'z') {
-letters.append(character);
-}
-}
-return letters.toString();
+        for (int index = 0; index < name.length(); index++) {
+            char character = Character.toLowerCase(name.charAt(index));
+            if (character >= 'a' && character <= 'z') {
+                letters.append(character);
+            }
+        }
+        return letters.toString();
     }
 }

@@ -22,8 +22,18 @@ sealed interface StreamFormat {
     /** Whether the stream announces its start, and reports deleted records instead of failing. */
     boolean hasNotices();
 
+    /** Whether text with NUL characters is written as a string, instead of base64. */
+    default boolean escapesNul() {
+        return false;
+    }
+
     /** The format of the REST proxies. */
     record Proxy(RecordFormatConverter converter, RecordWriter writer) implements StreamFormat {
+        @Override
+        public boolean escapesNul() {
+            return writer.escapesNul();
+        }
+
         @Override
         public Future<Buffer> write(OutgoingRecord record) {
             return converter

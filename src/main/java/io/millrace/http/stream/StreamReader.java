@@ -3,6 +3,7 @@ package io.millrace.http.stream;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.http.AsyncLoop;
+import io.millrace.http.HttpMemory;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
@@ -11,6 +12,7 @@ import io.millrace.http.cluster.InMemoryFetchResult;
 import io.millrace.http.cluster.OffsetSelector;
 import io.millrace.http.records.FetchedRecordExtractor;
 import io.millrace.http.records.OutgoingRecord;
+import io.millrace.http.records.RecordBudget;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
@@ -131,15 +133,19 @@ final class StreamReader {
                 ? Future.succeededFuture()
                 : CatchUpQueue.current(broker.vertx()).turn();
         return turn.compose(due -> {
-            if (closed || !broker.memory().tryReserve(foundBytes)) {
+            HttpMemory.Reservation memory = broker.memory().newReservation();
+            if (closed || !memory.tryGrow(foundBytes)) {
                 return broker.pause();
             }
             FetchCommand command = command(0);
             return broker.reads()
                     .read(command)
-                    .andThen(done -> broker.memory().release(foundBytes))
-                    .compose(outcomes ->
-                            closed ? Future.succeededFuture() : new Batch(command.reads(), outcomes).send());
+                    .map(outcomes -> new Batch(
+                            closed ? List.of() : command.reads(),
+                            outcomes,
+                            new RecordBudget(memory, format.escapesNul())))
+                    .andThen(done -> memory.close())
+                    .compose(batch -> closed ? Future.succeededFuture() : batch.send());
         });
     }
 
@@ -210,10 +216,10 @@ final class StreamReader {
 
         private boolean stopped;
 
-        Batch(List<PartitionRead> reads, List<Outcome<InMemoryFetchResult>> outcomes) {
+        Batch(List<PartitionRead> reads, List<Outcome<InMemoryFetchResult>> outcomes, RecordBudget budget) {
             for (int index = 0; index < reads.size() && !stopped; index++) {
                 if (outcomes.get(index) instanceof Outcome.Done<InMemoryFetchResult> done) {
-                    extract(reads.get(index), done.value());
+                    extract(reads.get(index), done.value(), budget);
                 } else {
                     errors.put(reads.get(index), outcomes.get(index).error());
                 }
@@ -221,14 +227,14 @@ final class StreamReader {
             firstRead = stopped ? (firstRead + 1) % reads.size() : firstRead;
         }
 
-        private void extract(PartitionRead read, InMemoryFetchResult found) {
+        private void extract(PartitionRead read, InMemoryFetchResult found, RecordBudget budget) {
             long limit = positions.limit(read.partition());
             FetchedRecordExtractor records =
-                    new FetchedRecordExtractor(topic.name(), read.partition(), read.offset(), found);
+                    new FetchedRecordExtractor(topic.name(), read.partition(), read.offset(), found).within(budget);
             try {
                 records.forEach(record -> record.offset() >= limit || add(record));
-            } catch (RequestRejectedException corrupt) {
-                obstacle = Future.failedFuture(corrupt);
+            } catch (RequestRejectedException unreadable) {
+                obstacle = Future.failedFuture(unreadable);
                 stopped = true;
             }
             if (records.nextOffset() != read.offset()) {
