@@ -8,6 +8,7 @@ import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.TopicConfig;
 import io.millrace.common.config.topic.ScheduleSettings;
 import io.millrace.common.text.Amounts;
+import io.millrace.common.text.WireStrings;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.EffectiveConfigs;
 import io.millrace.metadata.InternalTopicDefinition;
@@ -30,6 +31,9 @@ import java.util.stream.IntStream;
 
 /** Evaluates the creation of one topic, or the addition of partitions to it. Owned by the controller's worker. */
 final class TopicDecisions {
+    /** A log directory with this name is taken for Kafka's metadata log at startup. */
+    private static final String KAFKA_METADATA_TOPIC = "__cluster_metadata";
+
     private final BrokerConfig startup;
     private final RandomGenerator random;
     private final TopicNameIndex names;
@@ -83,6 +87,11 @@ final class TopicDecisions {
         Optional<String> badName = TopicNames.validationError(name);
         if (badName.isPresent()) {
             return Optional.of(new OperationError(Reason.INVALID_TOPIC, badName.get()));
+        }
+        if (name.equals(KAFKA_METADATA_TOPIC)) {
+            return Optional.of(new OperationError(
+                    Reason.INVALID_REQUEST,
+                    "Topic '" + name + "' is reserved for internal use by Kafka and cannot be created."));
         }
         if (image.topic(name).isPresent()) {
             // Kafka's exact wording, because scripts match on it.
@@ -165,6 +174,11 @@ final class TopicDecisions {
         for (ConfigOperation operation : command.configs()) {
             if (operation.value().isEmpty()) {
                 return Outcome.refused(Reason.INVALID_CONFIG, "Config " + operation.key() + " requires a value.");
+            }
+            Optional<String> tooLong = WireStrings.lengthError(
+                    "The value of " + operation.key(), operation.value().get());
+            if (tooLong.isPresent()) {
+                return Outcome.refused(Reason.INVALID_CONFIG, tooLong.get());
             }
             overrides.put(operation.key(), operation.value().get());
         }

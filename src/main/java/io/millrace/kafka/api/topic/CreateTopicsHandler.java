@@ -28,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.apache.kafka.common.message.CreateTopicsResponseData;
@@ -109,12 +108,6 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, C
 
     /** Returns the error that is evident from the request alone, if any. */
     private static Optional<CreatableTopicResult> validationError(CreatableTopic topic) {
-        if (topic.name().equals(Topic.CLUSTER_METADATA_TOPIC_NAME)) {
-            return Optional.of(failed(
-                    topic.name(),
-                    Errors.INVALID_REQUEST,
-                    "Topic '" + topic.name() + "' is reserved for internal use by Kafka and cannot be created."));
-        }
         Set<Integer> partitions = new HashSet<>();
         return topic.assignments().stream().allMatch(assignment -> partitions.add(assignment.partitionIndex()))
                 ? Optional.empty()
