@@ -34,22 +34,6 @@ public record ApiRequest(
         headers = Map.copyOf(headers);
     }
 
-    /** Creates an internal request, issued by the broker itself. */
-    public ApiRequest(
-            HttpMethod method,
-            String target,
-            Map<String, String> path,
-            Map<String, String> query,
-            Map<String, String> headers,
-            Buffer body) {
-        this(method, target, path, query, headers, body, CallerPermissions.INTERNAL);
-    }
-
-    /** Returns a copy with the given caller. */
-    public ApiRequest withCaller(CallerPermissions caller) {
-        return new ApiRequest(method, target, path, query, headers, body, caller);
-    }
-
     /** Returns a copy with different path parameters. */
     public ApiRequest withPath(Map<String, String> otherPath) {
         return new ApiRequest(method, target, otherPath, query, headers, body, permissions);

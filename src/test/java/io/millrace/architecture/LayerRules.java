@@ -10,10 +10,15 @@ import static io.millrace.architecture.Sources.ours;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaConstructor;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.millrace.http.ApiRequest;
+import io.millrace.http.cluster.BrokerCall;
+import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.log.file.DestructionReason;
 import io.millrace.log.file.RecordDestruction;
 import io.millrace.log.file.SetAsideLog;
@@ -126,6 +131,20 @@ final class LayerRules {
             .should()
             .dependOnClassesThat(resideInAnyPackage(ours("partition..", "log..", "kafka.net.."))
                     .and(not(resideInAnyPackage(ours("partition.[service|transaction|disk|logdir]", "log.record..")))));
+
+    /** Other code calls a service, or makes a {@link BrokerCall}. */
+    @ArchTest
+    static final ArchRule onlyTheServerBuildsRequests = noClasses()
+            .that()
+            .resideOutsideOfPackages(ours("http.server"))
+            .and()
+            .doNotBelongToAnyOf(ApiRequest.class, ForwardedRequests.class)
+            .should()
+            .accessTargetWhere(DescribedPredicate.describe(
+                    "it is a constructor of ApiRequest",
+                    (JavaAccess<?> access) -> access.getTargetOwner().isEquivalentTo(ApiRequest.class)
+                            && access.getName().equals(JavaConstructor.CONSTRUCTOR_NAME)))
+            .because("a request comes from a client, directly or through another broker");
 
     @ArchTest
     static final ArchRule onlyTheWiringUsesTheSockets = usedOnlyBy("kafka.net..", "server..", "feature.*");

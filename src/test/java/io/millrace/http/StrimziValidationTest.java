@@ -25,7 +25,8 @@ class StrimziValidationTest {
             .get(0);
 
     private static List<String> complaints(String body, Map<String, String> query) {
-        ApiRequest request = new ApiRequest(HttpMethod.POST, "/things", Map.of(), query, Map.of(), Buffer.buffer(body));
+        ApiRequest request = new ApiRequest(
+                HttpMethod.POST, "/things", Map.of(), query, Map.of(), Buffer.buffer(body), CallerPermissions.INTERNAL);
         RequestRejectedException refused =
                 catchThrowableOfType(RequestRejectedException.class, () -> StrimziValidation.check(ROUTE, request));
         return refused == null ? List.of() : refused.problem().strimziMessages();

@@ -73,7 +73,14 @@ class TypedRouteTest {
                 .routes()
                 .get(0)
                 .handler()
-                .handle(new ApiRequest(HttpMethod.POST, "/orders", Map.of(), Map.of(), Map.of(), json(body)))
+                .handle(new ApiRequest(
+                        HttpMethod.POST,
+                        "/orders",
+                        Map.of(),
+                        Map.of(),
+                        Map.of(),
+                        json(body),
+                        CallerPermissions.INTERNAL))
                 .result();
     }
 

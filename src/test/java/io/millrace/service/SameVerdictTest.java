@@ -339,10 +339,8 @@ class SameVerdictTest {
                     .values()) {
                 ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic.name());
                 state.put("partitions of " + topic.name(), topic.partitions().size());
-                admin.describeConfigs(List.of(resource))
-                        .all()
-                        .get()
-                        .values().stream().flatMap(configs -> configs.entries().stream())
+                admin.describeConfigs(List.of(resource)).all().get().values().stream()
+                        .flatMap(configs -> configs.entries().stream())
                         .forEach(config -> state.put(config.name() + " of " + topic.name(), config.value()));
             }
             Map<TopicPartition, OffsetSpec> ends = new HashMap<>();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.millrace.http.ApiRequest;
+import io.millrace.http.CallerPermissions;
 import io.millrace.security.access.Caller;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.TokenScope;
@@ -27,7 +28,8 @@ class CallerHeadersTest {
         Map<String, String> headers = new HashMap<>();
         CallerHeaders.write(caller, headers);
 
-        ApiRequest request = new ApiRequest(HttpMethod.GET, "/topics", Map.of(), Map.of(), headers, Buffer.buffer());
+        ApiRequest request = new ApiRequest(
+                HttpMethod.GET, "/topics", Map.of(), Map.of(), headers, Buffer.buffer(), CallerPermissions.INTERNAL);
         assertEquals(caller, CallerHeaders.read(request));
     }
 
@@ -39,8 +41,8 @@ class CallerHeadersTest {
 
         CallerHeaders.write(caller, headers);
 
-        assertThat(CallerHeaders.read(
-                        new ApiRequest(HttpMethod.GET, "/", Map.of(), Map.of(), headers, Buffer.buffer())))
+        assertThat(CallerHeaders.read(new ApiRequest(
+                        HttpMethod.GET, "/", Map.of(), Map.of(), headers, Buffer.buffer(), CallerPermissions.INTERNAL)))
                 .isEqualTo(caller);
     }
 }

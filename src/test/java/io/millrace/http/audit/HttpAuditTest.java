@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
+import io.millrace.http.CallerPermissions;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
@@ -77,7 +78,10 @@ class HttpAuditTest {
             Future<ApiReply> reply) {
         Route asked = route(method, route, requiredPermissions, reply);
         audit.recordOutcome(
-                ANN, asked, new ApiRequest(method, route, path, query, NOTHING, Buffer.buffer(body)), reply);
+                ANN,
+                asked,
+                new ApiRequest(method, route, path, query, NOTHING, Buffer.buffer(body), CallerPermissions.INTERNAL),
+                reply);
     }
 
     private static Route route(

@@ -14,6 +14,7 @@ import io.millrace.coordinator.group.command.ListGroups;
 import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
+import io.millrace.http.CallerPermissions;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
@@ -185,8 +186,14 @@ class ConsumerHubTest {
     void consumersCountAgainstTheHeapUntilTheyAreRemoved() {
         ConsumerHub hub = hub(1);
         String group = "g".repeat(50_000);
-        ApiRequest request =
-                new ApiRequest(HttpMethod.POST, "/", Map.of("group", group), Map.of(), Map.of(), Buffer.buffer());
+        ApiRequest request = new ApiRequest(
+                HttpMethod.POST,
+                "/",
+                Map.of("group", group),
+                Map.of(),
+                Map.of(),
+                Buffer.buffer(),
+                CallerPermissions.INTERNAL);
         Consumer first = hub.create(group, new JsonObject(), false);
 
         assertThatThrownBy(() -> hub.requireHeap(request, "create a consumer"))
@@ -200,7 +207,8 @@ class ConsumerHubTest {
     void allConsumersOfAGroupThatMovedAreGivenUpInOneTurn() {
         vertx.exceptionHandler(unhandled::add);
         ConsumerHub hub = hub(1);
-        ApiRequest any = new ApiRequest(HttpMethod.POST, "/", Map.of(), Map.of(), Map.of(), Buffer.buffer());
+        ApiRequest any = new ApiRequest(
+                HttpMethod.POST, "/", Map.of(), Map.of(), Map.of(), Buffer.buffer(), CallerPermissions.INTERNAL);
         hub.onHub(request -> createAll(hub)).handle(any).await();
 
         hub.start();
@@ -213,7 +221,8 @@ class ConsumerHubTest {
     void aNodeThatHasJustStartedHearsOfConsumersFromTheOthers() {
         ConsumerHub old = hub(1);
         old.start();
-        ApiRequest any = new ApiRequest(HttpMethod.POST, "/", Map.of(), Map.of(), Map.of(), Buffer.buffer());
+        ApiRequest any = new ApiRequest(
+                HttpMethod.POST, "/", Map.of(), Map.of(), Map.of(), Buffer.buffer(), CallerPermissions.INTERNAL);
         old.onHub(request -> createAll(old)).handle(any).await();
         old.onHub(request -> {
                     old.createOfAnyType(
@@ -246,7 +255,8 @@ class ConsumerHubTest {
                                 ApiReply.json(new JsonObject().put("found", hub.find(request).name))),
                         (type, request, nowMs) ->
                                 Future.succeededFuture(ApiReply.json(new JsonObject().put("found", type.name()))))
-                .handle(new ApiRequest(HttpMethod.GET, "/", path, Map.of(), Map.of(), Buffer.buffer()))
+                .handle(new ApiRequest(
+                        HttpMethod.GET, "/", path, Map.of(), Map.of(), Buffer.buffer(), CallerPermissions.INTERNAL))
                 .await()
                 .body()
                 .toJsonObject()

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
+import io.millrace.http.CallerPermissions;
 import io.millrace.http.Route;
 import io.millrace.http.RouteTable;
 import io.millrace.metadata.access.AccessService;
@@ -59,7 +60,8 @@ class RoleResourceTest {
                         role.isEmpty() ? Map.of() : Map.of("role", role),
                         dryRun ? Map.of("dry_run", "true") : Map.of(),
                         Map.of("principal", caller, "client", "127.0.0.1"),
-                        Buffer.buffer(body)))
+                        Buffer.buffer(body),
+                        CallerPermissions.INTERNAL))
                 .await();
         return reply.body().toJsonObject().put("status", reply.status());
     }
@@ -128,7 +130,8 @@ class RoleResourceTest {
                         Map.of(),
                         Map.of("principal", "ann"),
                         Map.of("principal", caller, "client", "127.0.0.1"),
-                        Buffer.buffer()))
+                        Buffer.buffer(),
+                        CallerPermissions.INTERNAL))
                 .await();
 
         assertThat(access.acls()).isEmpty();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.http.ApiRequest;
+import io.millrace.http.CallerPermissions;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.Route;
 import io.millrace.http.RouteTable;
@@ -87,7 +88,8 @@ class SecurityRoutesTest {
                 ofUser ? Map.of("user", user) : Map.of(),
                 query,
                 known,
-                Buffer.buffer(body));
+                Buffer.buffer(body),
+                CallerPermissions.INTERNAL);
         return route.handler()
                 .handle(request)
                 .toCompletionStage()

@@ -7,6 +7,7 @@ import io.millrace.feature.queues.http.dlq.DeadLetterScanRequests.ScanCaller;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
+import io.millrace.http.CallerPermissions;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.RequestRejectedException;
 import io.vertx.core.Promise;
@@ -29,7 +30,8 @@ class DeadLetterScanRequestsTest {
     });
 
     private static ApiRequest request(String exchange) {
-        return new ApiRequest(HttpMethod.GET, "/", Map.of(), Map.of(), Map.of(), Buffer.buffer())
+        return new ApiRequest(
+                        HttpMethod.GET, "/", Map.of(), Map.of(), Map.of(), Buffer.buffer(), CallerPermissions.INTERNAL)
                 .withRequestId(exchange);
     }
 
