@@ -10,6 +10,7 @@ import io.millrace.feature.BrokerFeature;
 import io.millrace.feature.BrokerServices;
 import io.millrace.feature.FeatureContext;
 import io.millrace.feature.HttpContext;
+import io.millrace.feature.StartupSteps;
 import io.millrace.http.HealthCheck;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.RouteTable;
@@ -42,6 +43,7 @@ import io.millrace.http.proxy.TopicResource;
 import io.millrace.http.records.RecordProducer;
 import io.millrace.http.stream.AppStreamResource;
 import io.millrace.http.stream.BulkResource;
+import io.millrace.http.stream.JoinedStreams;
 import io.millrace.http.stream.StreamCheckpoints;
 import io.millrace.http.stream.StreamConnections;
 import io.millrace.http.stream.StreamOffsets;
@@ -76,6 +78,7 @@ final class RouteWiring {
 
     private final BrokerConfig config;
     private final Clock clock;
+    private final StartupSteps steps;
     private final RandomGenerator random;
     private final Executor background;
     private final HttpMemory memory;
@@ -99,6 +102,7 @@ final class RouteWiring {
             List<AlertSource> alerts) {
         this.config = context.broker().config();
         this.clock = context.broker().clock();
+        this.steps = context.broker().steps();
         this.random = context.broker().random();
         this.background = context.broker().scheduler().executor(1);
         this.memory = memory;
@@ -243,6 +247,8 @@ final class RouteWiring {
         hub.start();
         new ConsumerResource(hub, forwarded, services.coordinators(), services.groups(), services.cluster())
                 .addTo(routes);
+        JoinedStreams joined = new JoinedStreams();
+        steps.doneAsync("the group members of streams", joined::leaveAll);
         StreamConnections streams = new StreamConnections(
                 vertx,
                 clock,
@@ -250,6 +256,7 @@ final class RouteWiring {
                 reads,
                 offsets,
                 new StreamConsumers(hub, http.consume(), services.coordinators(), forwarded),
+                joined,
                 new StreamCheckpoints(
                         vertx, clock, services.cluster(), services.internalTopics(), services.internalAppends(), reads),
                 memory);

@@ -313,6 +313,32 @@ class HttpStreamsTest {
     }
 
     @Test
+    void aGroupsStreamDoesNotWaitForItsOwnSessionAfterARestart(@TempDir Path data) throws Exception {
+        String[] settings = {
+            "group.consumer.max.session.timeout.ms",
+            "600000",
+            "group.consumer.session.timeout.ms",
+            "600000",
+            "offsets.topic.num.partitions",
+            "1"
+        };
+        String path = "/api/v1/topics/kept/stream?group=kept";
+        HttpNode first = HttpNode.start(data, settings);
+        first.http().createTopic("kept", 1);
+        first.http().produceNumbers("kept", 0, 1);
+        try (EventStream stream = new EventStream(first.http().uri() + path, "");
+                first) {
+            stream.take("message", 1);
+        }
+
+        try (HttpNode second = HttpNode.start(data, settings);
+                EventStream stream = new EventStream(second.http().uri() + path, "")) {
+            assertThat(stream.take("message", 1).get(0).fields().getLong("offset"))
+                    .isZero();
+        }
+    }
+
+    @Test
     void streamsAddedPartitionsFromTheirBeginning() throws Exception {
         http.createTopic("grown", 1);
         produce("grown", 0, 1);

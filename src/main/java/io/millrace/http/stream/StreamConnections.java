@@ -28,6 +28,7 @@ public record StreamConnections(
         RoutedReads reads,
         RoutedOffsets offsets,
         StreamConsumers consumers,
+        JoinedStreams joined,
         StreamCheckpoints checkpoints,
         HttpMemory memory) {
     private static final long PAUSE_MS = 500;
@@ -50,7 +51,7 @@ public record StreamConnections(
     }
 
     StreamMember member(RoutingContext context, String group) {
-        return new StreamMember(vertx, consumers, group, StreamRoute.permissions(context));
+        return new StreamMember(vertx, consumers, joined, group, StreamRoute.permissions(context));
     }
 
     /** Responds with Server-Sent Events or upgrades to a WebSocket, and runs a stream until either ends. */

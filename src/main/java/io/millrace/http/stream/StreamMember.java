@@ -23,8 +23,11 @@ final class StreamMember implements StreamGroup {
     /** How often a stream checks its assignment. */
     static final int CHECK_MS = 1_000;
 
+    private static final long RETRY_MS = 200;
+
     private final Vertx vertx;
     private final StreamConsumers consumers;
+    private final JoinedStreams joinedStreams;
     private final String groupId;
     private final CallerPermissions caller;
 
@@ -36,9 +39,15 @@ final class StreamMember implements StreamGroup {
 
     private boolean closed;
 
-    StreamMember(Vertx vertx, StreamConsumers consumers, String groupId, CallerPermissions caller) {
+    StreamMember(
+            Vertx vertx,
+            StreamConsumers consumers,
+            JoinedStreams joinedStreams,
+            String groupId,
+            CallerPermissions caller) {
         this.vertx = vertx;
         this.consumers = consumers;
+        this.joinedStreams = joinedStreams;
         this.groupId = groupId;
         this.caller = caller;
     }
@@ -49,6 +58,10 @@ final class StreamMember implements StreamGroup {
 
     @Override
     public Future<Set<Integer>> assignment(TopicRegistration topic) {
+        if (closed) {
+            return Future.failedFuture(
+                    new RequestRejectedException(ProblemCode.NOT_READY, "The broker is shutting down."));
+        }
         Future<?> joined = name.isEmpty() ? join(topic.name()) : Future.succeededFuture();
         return joined.compose(done -> here(consumers.assignment(member(name))))
                 .andThen(assigned -> {
@@ -65,6 +78,7 @@ final class StreamMember implements StreamGroup {
     }
 
     private Future<?> join(String topic) {
+        joinedStreams.add(this, vertx.getOrCreateContext());
         return leave().compose(left -> here(consumers.create(groupId, caller))).compose(created -> {
             name = created;
             return here(consumers.subscribe(member(name), topic));
@@ -100,8 +114,20 @@ final class StreamMember implements StreamGroup {
     @Override
     public void close() {
         closed = true;
+        joinedStreams.remove(this);
         abandon();
         leave().onFailure(failure -> log.info("Failed to leave group {} cleanly: {}", groupId, failure.getMessage()));
+    }
+
+    /** Repeats the request while the coordinator moves, as it does if it was on this broker. */
+    Future<?> leaveForShutdown() {
+        closed = true;
+        abandon();
+        return leave().<Void>mapEmpty()
+                .recover(failure -> TopicStream.isTransient(failure)
+                        ? vertx.timer(RETRY_MS)
+                                .compose(paused -> leaveForShutdown().mapEmpty())
+                        : Future.failedFuture(failure));
     }
 
     /** Notifies the current coordinator that the previous consumer has left, so that it does not wait for the session timeout. */
