@@ -1,0 +1,53 @@
+package io.millrace.feature.backup;
+
+import static io.millrace.feature.backup.Backups.backUp;
+import static io.millrace.feature.backup.Backups.createTopic;
+import static io.millrace.feature.backup.Backups.failure;
+import static io.millrace.feature.backup.Backups.produce;
+import static io.millrace.feature.backup.Backups.values;
+import static io.millrace.feature.backup.Backups.verify;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.millrace.testkit.CommittedReader;
+import io.millrace.testkit.FatJarNode;
+import io.millrace.testkit.SmallDisk;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("root")
+class BackupDiskFullIT {
+    @Test
+    void aFullTargetKeepsThePreviousBackupAndTheBrokersDiskIsNeverFilled(@TempDir Path home) throws Exception {
+        try (SmallDisk own = SmallDisk.mount(Files.createDirectory(home.resolve("own")), 64);
+                SmallDisk other = SmallDisk.mount(Files.createDirectory(home.resolve("other")), 8);
+                FatJarNode node = new FatJarNode(
+                        home, Map.of("log.dirs", own.root().resolve("data").toString(), "log.wal.bytes", "0"))) {
+            Path target = other.root().resolve("backup");
+            node.start();
+            createTopic(node.bootstrap(), "orders", 1, Map.of());
+            produce(node.bootstrap(), "orders", values(0, 100, 10_000));
+            backUp(node.http(), target);
+            produce(node.bootstrap(), "orders", values(100, 500, 10_000));
+
+            other.leave(1 << 20);
+            assertThat(failure(node.http(), target)).contains("Not enough disk space", target.toString());
+            other.fillUp();
+            assertThat(failure(node.http(), target)).containsIgnoringCase("space");
+            verify(target);
+
+            own.leave(10 << 20);
+            assertThat(failure(node.http(), own.root().resolve("backup")))
+                    .contains("the broker seems to use this disk");
+
+            produce(node.bootstrap(), "orders", values(500, 501, 10_000));
+            assertThat(CommittedReader.read(node.bootstrap(), "orders", 1)).hasSize(501);
+            other.makeRoom();
+            assertThat(backUp(node.http(), target).getLong("size_bytes")).isGreaterThan(5_000_000);
+            verify(target);
+        }
+    }
+}
