@@ -66,6 +66,7 @@ final class CodingRules {
             "http.deleted.DeletedTopicResource",
             "http.records.RecordProducer",
             "http.server.HttpClientTracker",
+            "http.stream.StreamCheckpoints",
             "kafka.net.tracking.ConnectionTracker",
             "log.recovery.LogLoader",
             "log.LogEnvironment",
