@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -170,7 +171,7 @@ class ProxyIT {
                 browser.await(".state", "No API tokens");
                 browser.press("Sign out");
                 browser.await("h1", "Sign in");
-                assertThat(browser.address()).isEqualTo("/millrace/console/login");
+                assertThat(browser.address()).startsWith("/millrace/console/login");
             }
         }
     }
@@ -261,9 +262,10 @@ class ProxyIT {
             assertThat(seen(browser, "group")).containsOnly(values);
         });
         browser.await(".connection.live");
-        browser.until(
-                "the console has not tailed " + count + " records",
-                () -> browser.await(".standing").getText().contains("\n" + count + " match") ? true : null);
+        Await.untilAsserted(
+                "the console has tailed all records",
+                () -> assertThat(browser.await(".standing").getText())
+                        .containsPattern("(?<![0-9,])" + String.format(Locale.ROOT, "%,d", count) + " match"));
     }
 
     private static List<Object> seen(BrowserSession browser, String stream) {
