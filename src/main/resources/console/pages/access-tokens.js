@@ -26,10 +26,10 @@ const Expiry = ({ ms }) => (ms > Date.now() ? html`<span title=${exactTime(ms)}>
 
 const columns = (revoke) => [
   { key: 'name', title: 'Name', least: 120, cell: ({ name, id }) => html`<strong title="ID ${id}">${name}</strong>` },
-  { key: 'owner', title: 'Owner', width: '150px', cell: ({ owner }) => owner.replace(/^User:/, '') },
+  { key: 'owner', title: 'Owner', width: '120px', cell: ({ owner }) => owner.replace(/^User:/, '') },
   { key: 'operations', title: 'Allows', spare: true, width: '180px', cell: operationsOf },
-  { key: 'topics', title: 'Topics', cell: ({ topics }) => html`<span title=${patterns(topics)}>${patterns(topics)}</span>` },
-  { key: 'groups', title: 'Groups', spare: true, cell: ({ groups }) => html`<span title=${patterns(groups)}>${patterns(groups)}</span>` },
+  { key: 'topics', title: 'Topics', least: 130, cell: ({ topics }) => html`<span title=${patterns(topics)}>${patterns(topics)}</span>` },
+  { key: 'groups', title: 'Groups', spare: true, least: 110, cell: ({ groups }) => html`<span title=${patterns(groups)}>${patterns(groups)}</span>` },
   { key: 'expires', title: 'Expires', number: true, width: '130px', cell: ({ expires_ms: ms }) => html`<${Expiry} ms=${ms} />` },
   { key: 'change', title: 'Actions', hidden: true, stays: true, width: '110px',
     cell: (token) => html`<${ChangeButton} aria-label="Revoke ${token.name}" onClick=${() => revoke(token)}>Revoke<//>` },
