@@ -3,6 +3,7 @@ package io.millrace.feature.mirror.controller;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.GroupOverrides;
 import io.millrace.common.config.TopicConfig;
+import io.millrace.common.config.topic.HoldSettings;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.EffectiveConfigs;
@@ -49,6 +50,11 @@ public final class MirrorConfigSync {
     Map<String, String> syncedConfigs(ClusterImage image, TopicRegistration here, SourceTopic topic) {
         Set<String> follow = new TreeSet<>(ALWAYS_SYNCED);
         follow.addAll(topic.changed());
+        // A change is missed if it precedes a broker's first sync. The mirror must not get a limit without its hold.
+        if ((follow.contains("retention.ms") || follow.contains("retention.bytes"))
+                && !here.overrides().containsKey(HoldSettings.GROUPS_KEY)) {
+            follow.addAll(List.of(HoldSettings.GROUPS_KEY, HoldSettings.MAX_BYTES_KEY));
+        }
         return with(image, here.overrides(), topic, follow);
     }
 

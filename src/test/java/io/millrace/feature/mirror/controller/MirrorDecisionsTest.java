@@ -122,6 +122,15 @@ class MirrorDecisionsTest {
     }
 
     @Test
+    void aNewRetentionLimitBringsAHoldWhoseChangeWasMissed() {
+        Map<String, String> held = Map.of("retention.ms", "2000", "retention.hold.groups", "billing");
+
+        ClusterState state = mirror(mirror(linked, orders(ID, 1, Map.of())), orders(ID, 1, held, "retention.ms"));
+
+        assertThat(topic(state).overrides()).isEqualTo(held);
+    }
+
+    @Test
     void leadsNoLinkToThisClusterItself() {
         ClusterState state = ClusterState.empty(1)
                 .apply(List.of(new BrokerRegistered(new BrokerRegistration(
