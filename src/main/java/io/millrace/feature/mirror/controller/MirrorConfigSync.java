@@ -37,6 +37,9 @@ public final class MirrorConfigSync {
     private static final Set<String> NEVER_SYNCED =
             Set.of("leader.replication.throttled.replicas", "follower.replication.throttled.replicas");
 
+    /** A broker lists these only while they are set. */
+    private static final Set<String> HOLD_KEYS = Set.of(HoldSettings.GROUPS_KEY, HoldSettings.MAX_BYTES_KEY);
+
     private final BrokerConfig startup;
 
     MirrorConfigSync(BrokerConfig startup) {
@@ -53,7 +56,7 @@ public final class MirrorConfigSync {
         // A change is missed if it precedes a broker's first sync. The mirror must not get a limit without its hold.
         if ((follow.contains("retention.ms") || follow.contains("retention.bytes"))
                 && !here.overrides().containsKey(HoldSettings.GROUPS_KEY)) {
-            follow.addAll(List.of(HoldSettings.GROUPS_KEY, HoldSettings.MAX_BYTES_KEY));
+            HOLD_KEYS.stream().filter(topic.configs()::containsKey).forEach(follow::add);
         }
         return with(image, here.overrides(), topic, follow);
     }
@@ -67,6 +70,9 @@ public final class MirrorConfigSync {
         Map<String, String> wanted = new TreeMap<>();
         for (String name : names) {
             String value = topic.configs().get(name);
+            if (value == null && HOLD_KEYS.contains(name)) {
+                after.remove(name);
+            }
             if (value == null || NEVER_SYNCED.contains(name) || !defaults.containsKey(name)) {
                 continue;
             }
@@ -117,9 +123,9 @@ public final class MirrorConfigSync {
 
     private static Map<String, Optional<String>> effective(BrokerConfig broker, Map<String, String> overrides) {
         Map<String, Optional<String>> values = new HashMap<>();
-        TopicConfig.of(broker, overrides)
-                .describe()
-                .forEach(config -> values.put(config.key().name(), config.value()));
+        TopicConfig topic = TopicConfig.of(broker, overrides);
+        topic.describe().forEach(config -> values.put(config.key().name(), config.value()));
+        HOLD_KEYS.forEach(name -> values.putIfAbsent(name, Optional.of(topic.text(name))));
         return values;
     }
 

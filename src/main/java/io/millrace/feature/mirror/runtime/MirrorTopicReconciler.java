@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -115,15 +116,12 @@ final class MirrorTopicReconciler {
     }
 
     private static Set<String> changed(@Nullable Map<String, String> before, Map<String, String> now) {
-        if (before == null || before.equals(now)) {
+        if (before == null || now.isEmpty() || before.equals(now)) {
             return Set.of();
         }
-        Set<String> names = new HashSet<>();
-        now.forEach((name, value) -> {
-            if (!value.equals(before.get(name))) {
-                names.add(name);
-            }
-        });
+        Set<String> names = new HashSet<>(before.keySet());
+        names.addAll(now.keySet());
+        names.removeIf(name -> Objects.equals(before.get(name), now.get(name)));
         return names;
     }
 

@@ -131,6 +131,18 @@ class MirrorDecisionsTest {
     }
 
     @Test
+    void mirrorsAHoldAndItsRemoval() {
+        Map<String, String> held = Map.of("retention.hold.groups", "billing", "retention.hold.max.bytes", "5000");
+
+        ClusterState created = mirror(linked, orders(ID, 1, held));
+        ClusterState released =
+                mirror(created, orders(ID, 1, Map.of("retention.hold.max.bytes", "5000"), "retention.hold.groups"));
+
+        assertThat(topic(created).overrides()).isEqualTo(held);
+        assertThat(topic(released).overrides()).isEqualTo(Map.of("retention.hold.max.bytes", "5000"));
+    }
+
+    @Test
     void leadsNoLinkToThisClusterItself() {
         ClusterState state = ClusterState.empty(1)
                 .apply(List.of(new BrokerRegistered(new BrokerRegistration(
