@@ -30,6 +30,7 @@ public enum ProblemCode {
     TABLE_NOT_FOUND(40410, "Table not found"),
     NAMESPACE_NOT_FOUND(40411, "Namespace not found"),
     SCHEDULED_RECORD_NOT_FOUND(40412, "Scheduled record not found"),
+    BACKUP_NOT_FOUND(40413, "Backup not found"),
     FAULT_NOT_FOUND(40420, "Fault not found"),
     METHOD_NOT_ALLOWED(40500, "Method not allowed"),
     FORMAT_MISMATCH(40601, "Format mismatch"),

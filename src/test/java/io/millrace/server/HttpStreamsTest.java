@@ -256,7 +256,7 @@ class HttpStreamsTest {
                 if (!operation.containsKey("requestBody")) {
                     assertThat(verb + " " + path)
                             .matches(
-                                    "(get|head|delete) .*|post .*/(drain|empty|abort|restore|retire|send|retry|receive|test)");
+                                    "(get|head|delete) .*|post .*/(drain|empty|abort|restore|retire|send|retry|receive|test|backups)");
                     continue;
                 }
                 JsonObject content = operation.getJsonObject("requestBody").getJsonObject("content");

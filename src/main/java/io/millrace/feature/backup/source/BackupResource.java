@@ -205,7 +205,7 @@ public final class BackupResource {
         Snapshot snapshot = snapshots.get(request.pathParameter("backup"));
         if (snapshot == null) {
             throw new RequestRejectedException(
-                    ProblemCode.NO_SUCH_ROUTE,
+                    ProblemCode.BACKUP_NOT_FOUND,
                     "The backup is no longer in progress: the broker has restarted, " + MAX_SNAPSHOTS
                             + " others have begun, or it was idle for " + Amounts.duration(MAX_IDLE_MS)
                             + ". Run it again.");
