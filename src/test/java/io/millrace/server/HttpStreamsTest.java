@@ -313,6 +313,22 @@ class HttpStreamsTest {
     }
 
     @Test
+    void aGroupCommitsTheRecordsBeforeOneThatEndsItsStream() {
+        http.createTopic("mixed", 1);
+        produce("mixed", 0, 2);
+        http.send("POST", "/api/v1/topics/mixed/records", "text/plain", "not JSON");
+        String url = http.uri() + "/topics/mixed/stream?group=mixed&from=earliest&format=json";
+
+        try (EventStream first = new EventStream(url, "")) {
+            first.take("message", 2);
+            assertThat(first.next().name()).isEqualTo("error");
+        }
+        try (EventStream second = new EventStream(url, "0:2")) {
+            assertThat(second.next().name()).isEqualTo("error");
+        }
+    }
+
+    @Test
     void aGroupsStreamDoesNotWaitForItsOwnSessionAfterARestart(@TempDir Path data) throws Exception {
         String[] settings = {
             "group.consumer.max.session.timeout.ms",

@@ -261,11 +261,13 @@ final class StreamReader {
         Future<Void> send() {
             // A partition without a leader ends every wait at once.
             boolean idle = events.isEmpty() && !errors.isEmpty();
+            // A group commits these events before the stream fails, in a later read that has nothing else to send.
+            Future<?> cleared = events.isEmpty() ? obstacle : obstacle.otherwiseEmpty();
             return AsyncLoop.forEach(events, StreamReader.this::write)
                     .andThen(done -> events.clear())
                     .compose(done -> flush())
                     .andThen(done -> backlog.clear())
-                    .compose(done -> obstacle)
+                    .compose(done -> cleared)
                     .compose(done -> AsyncLoop.forEach(
                             errors.entrySet(), error -> onReadError(error.getKey(), error.getValue())))
                     .compose(done -> idle ? broker.pause() : Future.succeededFuture());
