@@ -98,6 +98,32 @@ class HttpOversizeIT {
 
     @Test
     @RequiresFeature("queues")
+    void queueContinuesAfterARecordWithTooManyHeaders() {
+        String queue = "/api/v1/topics/headers/queues/headers/";
+        http.createTopic("headers", 1);
+        http.postKafka(
+                "/topics/headers",
+                "json",
+                "{\"records\":[{\"value\":1,\"headers\":" + repeated("{\"key\":\"a\"}", 140_000) + "},{\"value\":2}]}");
+
+        Answer received = Await.until(
+                "a job is received",
+                Await.PATIENCE,
+                () -> http.post(queue + "receive?max_records=10", ""),
+                answer -> answer.status() == 200
+                        && !answer.json().getJsonArray("records").isEmpty());
+
+        assertThat(received.json().getJsonArray("records").getJsonObject(0).getLong("offset"))
+                .isEqualTo(1);
+        Await.until(
+                "the DLQ lists the record",
+                Await.PATIENCE,
+                () -> http.get(queue + "failed"),
+                answer -> answer.status() == 200 && answer.body().contains("too many headers to copy"));
+    }
+
+    @Test
+    @RequiresFeature("queues")
     void sharePollDeliversCompressedRecordsInParts() throws Exception {
         int count = 200;
         produceCompressed("jobs", Collections.nCopies(count, "a".repeat(400_000)));

@@ -11,6 +11,7 @@ import io.millrace.log.record.RecordReader;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.IntPredicate;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,7 @@ public final class FetchedRecordExtractor {
     private final int partition;
     private final LogCursor cursor;
     private @Nullable RecordBudget budget;
+    private LongConsumer onTooManyHeaders = this::rejectAsTooLarge;
 
     /**
      * Starts at {@code offset}.
@@ -52,6 +54,16 @@ public final class FetchedRecordExtractor {
         });
     }
 
+    /** Makes {@link #forEach} report the offset of a record with too many headers to decode, and continue instead of throwing. */
+    public FetchedRecordExtractor onTooManyHeaders(LongConsumer offsets) {
+        onTooManyHeaders = offsets;
+        return this;
+    }
+
+    private void rejectAsTooLarge(long offset) {
+        throw new RequestRejectedException(RecordBudget.tooLargeError(partition, offset));
+    }
+
     /** Returns the offset after the last record examined. */
     public long nextOffset() {
         return cursor.nextOffset();
@@ -63,7 +75,8 @@ public final class FetchedRecordExtractor {
             while (cursor.next()) {
                 RecordReader record = cursor.record();
                 if (record.headerCount() > RecordReader.MAX_DECODED_HEADERS) {
-                    throw new RequestRejectedException(RecordBudget.tooLargeError(partition, record.offset()));
+                    onTooManyHeaders.accept(record.offset());
+                    continue;
                 }
                 OutgoingRecord copy = new OutgoingRecord(
                         topic,

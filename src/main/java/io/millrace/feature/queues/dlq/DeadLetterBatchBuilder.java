@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 /** Builds DLQ records in batches that fit the DLQ topic's size limit. Not thread-safe. */
 final class DeadLetterBatchBuilder implements AutoCloseable {
     private static final int MAX_BATCH_BYTES = 512 << 10;
+    /** Leaves room for the DLQ headers. A record that the broker cannot decode would keep it from listing those after it. */
+    private static final long MAX_COPIED_HEADERS = RecordReader.MAX_DECODED_HEADERS - 100;
+
     /** An upper bound on the record framing plus the DLQ headers, excluding the error text. */
     private static final int OVERHEAD_BYTES = 1_000;
 
@@ -48,6 +51,10 @@ final class DeadLetterBatchBuilder implements AutoCloseable {
         count++;
         if (!copies) {
             append(compression, 0, null, null, headers(List.of(), record, deadLetterMetadata));
+            return;
+        }
+        if (record.headerCount() > MAX_COPIED_HEADERS) {
+            addPointer(record, compression, "The record has too many headers to copy (" + record.headerCount() + ").");
             return;
         }
         List<RecordHeader> own = record.headers();
@@ -93,8 +100,14 @@ final class DeadLetterBatchBuilder implements AutoCloseable {
                 return;
             }
         }
-        String error = "The record is too large for this topic (" + bytes + " bytes; max.message.bytes is " + maxBytes
-                + "). " + deadLetterMetadata.error();
+        addPointer(
+                record,
+                compression,
+                "The record is too large for this topic (" + bytes + " bytes; max.message.bytes is " + maxBytes + ").");
+    }
+
+    private void addPointer(RecordReader record, Compression compression, String why) {
+        String error = why + " " + deadLetterMetadata.error();
         append(compression, 0, null, null, headers(List.of(), record, deadLetterMetadata.withError(error.strip())));
     }
 

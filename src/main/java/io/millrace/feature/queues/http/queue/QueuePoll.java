@@ -19,6 +19,7 @@ import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.app.AppRecordWriter;
+import io.millrace.log.record.RecordReader;
 import io.millrace.service.consume.Resets;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -236,7 +237,12 @@ final class QueuePoll {
             rest = partition.forEachRecord(
                     queue.topic(),
                     bytes -> admitted[0] = jobs.admits(bytes),
-                    (record, deliveries) -> jobs.add(queue, record, deliveries).ifPresent(unsent::add));
+                    (record, deliveries) -> jobs.add(queue, record, deliveries).ifPresent(unsent::add),
+                    offset -> unsent.add(jobs.refuse(
+                            queue,
+                            partition.partitionId().partition(),
+                            offset,
+                            "more than " + RecordReader.MAX_DECODED_HEADERS + " headers")));
         } finally {
             jobs.releaseUnusedPermit();
         }

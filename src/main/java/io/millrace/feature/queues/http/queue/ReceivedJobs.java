@@ -92,7 +92,7 @@ final class ReceivedJobs implements AutoCloseable {
         long recordBytes = record.sizeBytes();
         long heapBytes = RecordBudget.heapToWrite(record, false);
         if (!memory.newReservation().canEverGrow(heapBytes)) {
-            return Optional.of(refuse(record));
+            return Optional.of(refuse(queue, record.partition(), offset, recordBytes + " bytes"));
         }
         if (!admits(Math.toIntExact(recordBytes))) {
             return Optional.of(Acknowledgement.unsent(offset, offset));
@@ -107,17 +107,16 @@ final class ReceivedJobs implements AutoCloseable {
         return Optional.empty();
     }
 
-    private Acknowledgement refuse(OutgoingRecord record) {
-        String message =
-                "The record at offset " + record.offset() + " of " + record.topic() + "-" + record.partition() + " has "
-                        + record.sizeBytes() + " bytes, which is too large to send over HTTP with this broker's heap."
-                        + " Increase MILLRACE_HEAP, or use a Kafka client.";
+    /** Returns the acknowledgement of a record that is too large to send. */
+    Acknowledgement refuse(QueueId queue, int partition, long offset, String size) {
+        String message = "The record at offset " + offset + " of " + queue.topic() + "-" + partition + " has "
+                + size + ", which is too large to send over HTTP with this broker's heap."
+                + " Increase MILLRACE_HEAP, or use a Kafka client.";
         if (hasDlq.getAsBoolean()) {
-            return new Acknowledgement(
-                    record.offset(), record.offset(), AcknowledgeType.REJECT, Acknowledgement.AS_CONFIGURED, message);
+            return new Acknowledgement(offset, offset, AcknowledgeType.REJECT, Acknowledgement.AS_CONFIGURED, message);
         }
         oversized = Optional.of(new OperationError(OperationError.Reason.THROTTLED, message));
-        return Acknowledgement.unsent(record.offset(), record.offset(), OVERSIZED_DELAY_MS);
+        return Acknowledgement.unsent(offset, offset, OVERSIZED_DELAY_MS);
     }
 
     Future<List<QueueRecord>> convert(AppRecordWriter writer) {

@@ -12,6 +12,7 @@ import io.millrace.http.decoding.SchemaNotLoadedException;
 import io.millrace.http.records.EmbeddedFormat;
 import io.millrace.http.records.OutgoingRecord;
 import io.millrace.http.records.RecordArray;
+import io.millrace.http.records.RecordBudget;
 import io.millrace.log.record.SchemaTag;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
@@ -53,7 +54,8 @@ final class AcquiredRecordArray {
             partition.forEachRecord(
                     "",
                     records.budget()::tryDecompress,
-                    (record, deliveries) -> converter.missing(record).forEach(missing::add));
+                    (record, deliveries) -> converter.missing(record).forEach(missing::add),
+                    offset -> {});
         }
         return missing;
     }
@@ -64,7 +66,12 @@ final class AcquiredRecordArray {
         Set<Long> rest = partition.forEachRecord(
                 topic,
                 bytes -> admitted[0] = !full && records.budget().tryDecompress(bytes),
-                (record, deliveries) -> add(place, record, deliveries));
+                (record, deliveries) -> add(place, record, deliveries),
+                offset -> release(
+                        topic,
+                        place,
+                        offset,
+                        new RequestRejectedException(RecordBudget.tooLargeError(place.partition(), offset))));
         full |= !admitted[0];
         rest.stream()
                 .sorted()
@@ -88,14 +95,17 @@ final class AcquiredRecordArray {
                 acknowledge(place, Acknowledgement.unsent(record.offset(), record.offset()));
             }
         } catch (RequestRejectedException mismatch) {
-
-            unreadable = unreadable.or(() -> Optional.of(mismatch));
-            unreadableRecords.add(record.topic() + "-" + record.partition() + " at offset " + record.offset());
-            acknowledge(place, record.offset(), AcknowledgeType.RELEASE);
+            release(record.topic(), place, record.offset(), mismatch);
         } catch (SchemaNotLoadedException later) {
             // A later poll fetches the remaining schemas.
             acknowledge(place, Acknowledgement.unsent(record.offset(), record.offset()));
         }
+    }
+
+    private void release(String topic, PartitionId place, long offset, RequestRejectedException cause) {
+        unreadable = unreadable.or(() -> Optional.of(cause));
+        unreadableRecords.add(topic + "-" + place.partition() + " at offset " + offset);
+        acknowledge(place, offset, AcknowledgeType.RELEASE);
     }
 
     private static void noteHandedOver(List<Acknowledgement> ranges, long offset) {

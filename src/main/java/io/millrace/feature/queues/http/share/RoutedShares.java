@@ -34,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.function.LongConsumer;
 import java.util.function.ObjIntConsumer;
 
 /**
@@ -81,9 +82,11 @@ public final class RoutedShares {
         /**
          * Passes each acquired record and its delivery count to {@code action}, up to one whose decompressed size is declined.
          *
+         * @param tooManyHeaders is given the offset of each acquired record that cannot be decoded with this broker's heap
          * @return the acquired offsets from there on, and those without a record, which compaction and transaction markers leave
          */
-        public Set<Long> forEachRecord(String topic, IntPredicate admits, ObjIntConsumer<OutgoingRecord> action) {
+        public Set<Long> forEachRecord(
+                String topic, IntPredicate admits, ObjIntConsumer<OutgoingRecord> action, LongConsumer tooManyHeaders) {
             Map<Long, Integer> expected = new HashMap<>();
             for (AcquiredRun run : acquired) {
                 for (long offset = run.first(); offset <= run.last(); offset++) {
@@ -94,6 +97,11 @@ public final class RoutedShares {
             new FetchedRecordExtractor(
                             topic, partitionId.partition(), acquired.get(0).first(), read)
                     .admitting(admits)
+                    .onTooManyHeaders(offset -> {
+                        if (expected.remove(offset) != null) {
+                            tooManyHeaders.accept(offset);
+                        }
+                    })
                     .forEach(record -> {
                         Integer deliveries = expected.remove(record.offset());
                         if (deliveries != null) {
