@@ -120,6 +120,11 @@ class AppStreamsTest {
             assertThat(committed.status()).isBetween(400, 499);
             assertThat(committed.body()).contains("Kafka consumers");
             assertThat(consumer.committed(Set.of(partition))).containsEntry(partition, new OffsetAndMetadata(1));
+            try (EventStream stream = open("shared", "group=shared", "")) {
+                assertThat(stream.next().fields().encode()).contains("Kafka consumers");
+            }
+            assertThat(http().get("/admin/groups/shared").json().getJsonArray("members"))
+                    .hasSize(1);
         }
     }
 
@@ -146,6 +151,9 @@ class AppStreamsTest {
         assertThat(commit("nightly", "nightly", startId("nightly", "from=latest"))
                         .body())
                 .contains("Kafka consumers");
+        try (EventStream successor = open("nightly", "group=nightly", "")) {
+            assertReceives(successor, 1, 5);
+        }
     }
 
     @Test

@@ -42,7 +42,9 @@ final class AcknowledgedStream implements PartitionSource {
         if (assigned && clock.monotonicMs() - checkedMs < StreamMember.CHECK_MS) {
             return Future.succeededFuture(false);
         }
-        return member.assignment(topic)
+        // A stream that cannot use the group must not take partitions from its members.
+        Future<?> admitted = assigned ? Future.succeededFuture() : offsets.start(member.groupId(), topic, fromLatest);
+        return admitted.compose(started -> member.assignment(topic))
                 .compose(partitions ->
                         assigned && partitions.equals(positions.offsets().keySet())
                                 ? Future.succeededFuture(false)

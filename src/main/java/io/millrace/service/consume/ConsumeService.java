@@ -103,6 +103,8 @@ public record ConsumeService(ClusterView cluster, GroupService groups, OffsetFin
                     .boxed()
                     .toList();
             return offsets.find(topic, missing, query)
+                    // Storing an existing offset changes nothing, but fails if the group has other kinds of members.
+                    .map(found -> found.isEmpty() ? Map.of(0, committed.getOrDefault(0, 0L)) : found)
                     .compose(found ->
                             store(groupId, topic, found.entrySet().iterator(), SkipRecords.Cause.STREAM_START));
         });

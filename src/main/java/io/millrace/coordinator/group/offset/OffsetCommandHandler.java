@@ -7,6 +7,7 @@ import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.HeapShare;
 import io.millrace.coordinator.ReplyToken;
+import io.millrace.coordinator.group.classic.ClassicGroup;
 import io.millrace.coordinator.group.command.DeleteGroup;
 import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.command.OffsetDelete;
@@ -132,11 +133,16 @@ public final class OffsetCommandHandler {
                 .map(CommittedOffset::offset)
                 .orElse(OffsetFetch.NO_OFFSET);
         boolean advances = skip.offset() > now && (now < 0 || skip.cause() != SkipRecords.Cause.STREAM_START);
-        if (advances
-                && skip.cause() != SkipRecords.Cause.OPERATOR
-                && groups.byId(skip.groupId())
-                        .filter(group -> !group.acceptsStreamCommits())
-                        .isPresent()) {
+        boolean foreign = groups.byId(skip.groupId())
+                .filter(group -> !group.acceptsStreamCommits())
+                .filter(group -> switch (skip.cause()) {
+                    case OPERATOR -> false;
+                    case STREAM_COMMIT -> advances;
+                    // Like any member, a stream can take over a classic group that has none.
+                    case STREAM_START -> group.hasMembers() || !(group instanceof ClassicGroup);
+                })
+                .isPresent();
+        if (foreign) {
             decisionBuilder.reject(
                     replyTo,
                     new OperationError(
