@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  */
 record IdempotencyKey(String sent, String bare) {
     private static final Pattern VALID = Pattern.compile("[ -~]{1,255}");
-    private static final Pattern QUOTED = Pattern.compile("\"(?:[^\"\\\\]|\\\\[\"\\\\]){1,255}\"");
+    private static final Pattern QUOTED = Pattern.compile("\"(?:[^\"\\\\]|\\\\[\"\\\\]){0,255}\"");
 
     static IdempotencyKey parse(String header) {
         String bare = header.startsWith("\"") && QUOTED.matcher(header).matches()

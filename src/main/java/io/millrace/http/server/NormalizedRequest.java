@@ -49,7 +49,7 @@ final class NormalizedRequest extends HttpServerRequestWrapper {
     static String relativeRoot(HttpServerRequest request) {
         String path = Objects.requireNonNullElse(request.headers().get(ORIGINAL_PATH), request.path());
         int depth = (int) path.chars().filter(character -> character == '/').count() - 1;
-        return depth == 0 ? "./" : depth <= MAX_PAGE_DEPTH ? "../".repeat(depth) : "/";
+        return depth <= 0 ? "./" : depth <= MAX_PAGE_DEPTH ? "../".repeat(depth) : "/";
     }
 
     static String normalize(String path) {

@@ -9,6 +9,11 @@ import org.junit.jupiter.api.Test;
 
 class IdempotencyKeyTest {
     @Test
+    void rejectsAnEmptyKeyInQuotes() {
+        assertThatThrownBy(() -> IdempotencyKey.parse("\"\"")).hasMessageContaining("1 to 255");
+    }
+
+    @Test
     void aRetryFindsTheFirstAttemptInEitherSpelling() {
         List<String> headers = List.of("a\"b\\c", "\"a\\\"b\\\\c\"");
         for (boolean finalized : List.of(false, true)) {
