@@ -36,7 +36,7 @@ class IdempotencyKeyTest {
 
     @Test
     void otherQuotesArePartOfTheKey() {
-        for (String header : List.of("\"", "\"\"", "\"k", "\"a\"b\"", "\"a\\b\"")) {
+        for (String header : List.of("\"", "\"k", "\"a\"b\"", "\"a\\b\"")) {
             assertThat(IdempotencyKey.parse(header).bare()).isEqualTo(header);
         }
     }

@@ -215,6 +215,11 @@ public final class ClassicGroup implements Group {
     }
 
     @Override
+    public boolean acceptsStreams() {
+        return !hasMembers();
+    }
+
+    @Override
     public String stateLabel() {
         return state.label();
     }

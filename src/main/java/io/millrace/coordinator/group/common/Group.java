@@ -61,6 +61,11 @@ public interface Group {
         return false;
     }
 
+    /** Returns whether a stream that commits by event ID may join. */
+    default boolean acceptsStreams() {
+        return acceptsStreamCommits();
+    }
+
     /** Returns the estimated heap size, without offsets, in constant time. */
     long heapBytes();
 

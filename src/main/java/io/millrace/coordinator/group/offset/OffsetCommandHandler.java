@@ -7,7 +7,6 @@ import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.HeapShare;
 import io.millrace.coordinator.ReplyToken;
-import io.millrace.coordinator.group.classic.ClassicGroup;
 import io.millrace.coordinator.group.command.DeleteGroup;
 import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.command.OffsetDelete;
@@ -134,12 +133,10 @@ public final class OffsetCommandHandler {
                 .orElse(OffsetFetch.NO_OFFSET);
         boolean advances = skip.offset() > now && (now < 0 || skip.cause() != SkipRecords.Cause.STREAM_START);
         boolean foreign = groups.byId(skip.groupId())
-                .filter(group -> !group.acceptsStreamCommits())
                 .filter(group -> switch (skip.cause()) {
                     case OPERATOR -> false;
-                    case STREAM_COMMIT -> advances;
-                    // Like any member, a stream can take over a classic group that has none.
-                    case STREAM_START -> group.hasMembers() || !(group instanceof ClassicGroup);
+                    case STREAM_START -> !group.acceptsStreams();
+                    case STREAM_COMMIT -> advances && !group.acceptsStreamCommits();
                 })
                 .isPresent();
         if (foreign) {
