@@ -38,6 +38,7 @@ class LocaleIT {
                 FatJarNode node = new FatJarNode(home, StoreServer.settings("http://127.0.0.1:" + store.port()))) {
             node.set("remote.log.manager.task.interval.ms", "100");
             node.set("log.retention.check.interval.ms", "100");
+            node.set("remote.delete.delay.ms", "100");
             node.setJvmOptions("-Duser.language=fa", "-Duser.country=IR", "-Duser.timezone=Asia/Tehran");
             node.start();
             fill(node);
@@ -81,13 +82,14 @@ class LocaleIT {
                 producer.send(new ProducerRecord<>(ORDERS.topic(), "x".repeat(400_000)))
                         .get();
             }
+            // An upload that the stop interrupts would leave an object that is deleted only much later.
             Await.until(
-                    "a segment is only remote",
+                    "all sealed segments are only remote",
                     () -> admin.listOffsets(Map.of(ORDERS, OffsetSpec.earliestLocal()))
                                     .partitionResult(ORDERS)
                                     .get()
                                     .offset()
-                            > 0);
+                            >= RECORDS - 2);
         }
     }
 
