@@ -45,6 +45,7 @@ final class TransientErrorFilter extends TurboFilter {
                         .limit(MAX_CAUSES)
                         .anyMatch(TransientErrorFilter::isMemberFailure)
                 || isOfOutdatedMigration(logger, thrown)
+                || isOfOutdatedMemberList(logger, thrown)
                 || isOfEarlyQueryCacheScan(thrown)
                 || (thrown == null && message != null && message.endsWith(NOT_JOINED));
     }
@@ -58,6 +59,12 @@ final class TransientErrorFilter extends TurboFilter {
     private static boolean isOfOutdatedMigration(String logger, @Nullable Throwable thrown) {
         return logger.startsWith("com.hazelcast.internal.partition.")
                 && (thrown == null || thrown instanceof IllegalStateException);
+    }
+
+    /** Members reject the claims and member lists of one that they have removed. It then leaves, and merges again. */
+    private static boolean isOfOutdatedMemberList(String logger, @Nullable Throwable thrown) {
+        return logger.startsWith("com.hazelcast.internal.cluster.impl.operations.")
+                && (thrown instanceof IllegalArgumentException || thrown instanceof IllegalStateException);
     }
 
     /** On a slow machine, Hazelcast can scan its query caches before it has set them up. The broker uses none. */

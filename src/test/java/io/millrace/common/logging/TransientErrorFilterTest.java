@@ -80,6 +80,15 @@ class TransientErrorFilterTest {
     }
 
     @Test
+    void logsTheClaimOfARemovedMemberAsAWarning() {
+        assertThat(levelsOfError(
+                        "com.hazelcast.internal.cluster.impl.operations.FetchMembersViewOp",
+                        Level.ERROR,
+                        new IllegalArgumentException("claims mastership but it is not a member!")))
+                .containsExactly(Level.WARN);
+    }
+
+    @Test
     void keepsOtherErrors() {
         assertThat(levelsOfError(CONNECTION, Level.INFO, new IllegalStateException("bug")))
                 .containsExactly(Level.ERROR);
