@@ -336,10 +336,10 @@ public final class BrokerHttpClient {
                 + (address.startsWith("https") ? " " + TRUSTSTORE_HINT : "");
     }
 
-    private HttpResponse<String> exchange(String method, String path, String body) throws InterruptedException {
+    private HttpResponse<String> exchange(String method, String path, String body, boolean changes)
+            throws InterruptedException {
         WatchedExchange exchange =
                 new WatchedExchange(client(), request("GET", WatchedExchange.CHECK_PATH, ""), warnings);
-        boolean changes = !method.equals("GET") && !path.contains("dry_run=true");
         try {
             return exchange.send(request(method, path, body), changes, waitPolicy);
         } catch (IOException e) {
@@ -354,8 +354,17 @@ public final class BrokerHttpClient {
      * @param body the JSON body; empty for none
      */
     public Response send(String method, String path, String body) throws InterruptedException {
+        return send(method, path, body, !method.equals("GET") && !path.contains("dry_run=true"));
+    }
+
+    /** Sends a POST request whose outcome the user need not check if there is no response. */
+    public Response postHarmless(String path, String body) throws InterruptedException {
+        return send("POST", path, body, false);
+    }
+
+    private Response send(String method, String path, String body, boolean changes) throws InterruptedException {
         try {
-            HttpResponse<String> response = exchange(method, path, body);
+            HttpResponse<String> response = exchange(method, path, body, changes);
             if (requiresHttps(response)) {
                 throw CommandFailure.failed("The port at " + displayAddress + " requires HTTPS. Use --http https://"
                         + displayAddress.replaceFirst(".*//", "") + ". " + TRUSTSTORE_HINT);

@@ -285,9 +285,11 @@ public final class BrokerConfig {
 
     /** Returns the value of an integer config if it is set explicitly, or empty if the default applies. */
     public OptionalInt explicit(String name) {
-        ConfigSource source =
-                layers.broker(ConfigTable.BROKER.find(name).orElseThrow()).source();
-        return source == ConfigSource.DEFAULT ? OptionalInt.empty() : OptionalInt.of(values.integer(name));
+        return isSet(name) ? OptionalInt.of(values.integer(name)) : OptionalInt.empty();
+    }
+
+    private boolean isSet(String name) {
+        return layers.broker(ConfigTable.BROKER.find(name).orElseThrow()).source() != ConfigSource.DEFAULT;
     }
 
     public int defaultReplicationFactor() {
@@ -417,6 +419,11 @@ public final class BrokerConfig {
     /** Returns a log message if tiered storage is enabled without a bucket. */
     public Optional<String> remoteStoreWarning() {
         return RemoteStoreConfig.warning(values);
+    }
+
+    /** Returns whether tiered storage is switched off explicitly, and not merely unconfigured. */
+    public boolean disablesRemoteStore() {
+        return isSet(RemoteStoreConfig.ENABLE) && !values.flag(RemoteStoreConfig.ENABLE);
     }
 
     /** Remote storage configs; empty if tiered storage is disabled. */

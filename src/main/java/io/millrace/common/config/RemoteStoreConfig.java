@@ -50,7 +50,7 @@ public record RemoteStoreConfig(
         double pricePer1000Writes,
         double pricePer1000Reads,
         long cacheBytes) {
-    private static final String ENABLE = "remote.log.storage.system.enable";
+    static final String ENABLE = "remote.log.storage.system.enable";
     private static final Pattern HOST_LABEL = Pattern.compile("[a-z0-9-]+");
     private static final Pattern NOT_A_FOLDER = Pattern.compile("(^|/)\\.{0,2}/|[\\\\\\p{Cntrl}]");
 

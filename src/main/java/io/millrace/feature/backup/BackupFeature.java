@@ -20,7 +20,7 @@ public final class BackupFeature implements Feature {
 
     @Override
     public void prepareDirectories(BrokerConfig config, Clock clock) throws IOException {
-        BackupStartup.prepare(config.logDirs(), clock);
+        BackupStartup.prepare(config, clock);
     }
 
     @Override

@@ -19,8 +19,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -191,6 +195,23 @@ public final class BackupDirectory implements AutoCloseable {
         recover();
         createPrivately(root, staging);
         FileReplacement.fsync(root.resolve(STATE));
+    }
+
+    /** Rejects files whose directories would be one on a disk that ignores case, such as those of the topics orders and Orders. */
+    public void requireDistinct(Collection<String> names) throws BackupException {
+        if (Files.exists(root.resolve(STATE.toUpperCase(Locale.ROOT)))) {
+            Map<String, String> directories = new HashMap<>();
+            for (String name : names) {
+                String directory = name.split("/", 2)[0];
+                String other = directories.putIfAbsent(directory.toLowerCase(Locale.ROOT), directory);
+                if (other != null && !other.equals(directory)) {
+                    throw new BackupException(
+                            "The file system of " + root + " ignores case, so it cannot hold both " + other + " and "
+                                    + directory
+                                    + ". Choose a case-sensitive one, or a new directory if one of the topics no longer exists.");
+                }
+            }
+        }
     }
 
     /** Creates the empty file that takes a name with the commit. */

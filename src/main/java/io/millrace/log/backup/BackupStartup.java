@@ -1,12 +1,20 @@
 package io.millrace.log.backup;
 
 import io.millrace.common.Clock;
+import io.millrace.common.ListenException;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.config.Listener;
 import io.millrace.common.text.Amounts;
 import io.millrace.log.directory.DirectoryContents;
+import io.millrace.log.directory.DirectoryScan;
+import io.millrace.log.directory.MetaProperties;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.List;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,12 +27,13 @@ public final class BackupStartup {
     /**
      * Verifies a backup among the log directories, if there is one, and removes its manifest.
      *
-     * @throws IOException with a user-facing message, if it is corrupt or would be mixed with other data
+     * @throws IOException with a user-facing message, if it is corrupt, would be mixed with other data, or does not fit the config
      */
-    public static void prepare(List<Path> logDirs, Clock clock) throws IOException {
-        for (Path root : logDirs) {
+    public static void prepare(BrokerConfig config, Clock clock) throws IOException {
+        for (Path root : config.logDirs()) {
+            OriginalBucket.requireOther(root, config.remoteStore());
             if (BackupDirectory.isBackup(root)) {
-                if (!DirectoryContents.scan(logDirs.stream()
+                if (!DirectoryContents.scan(config.logDirs().stream()
                                 .filter(other -> !other.equals(root))
                                 .toList())
                         .areNew()) {
@@ -32,26 +41,65 @@ public final class BackupStartup {
                             root + " is a backup, which has all of a broker's data, but other directories in log.dirs"
                                     + " have data too. Remove either it or them from log.dirs, or replace them with empty directories.");
                 }
-                open(root, clock);
+                open(root, config, clock);
             }
         }
     }
 
-    private static void open(Path root, Clock clock) throws IOException {
+    private static void open(Path root, BrokerConfig config, Clock clock) throws IOException {
         try (BackupDirectory backup = BackupDirectory.openToWrite(root)) {
+            requireFittingConfig(backup, config);
+            boolean takesOverBucket = Files.notExists(root.resolve(OriginalBucket.FILE_NAME));
             // By now, --listen may have renewed its certificate for this machine.
-            Verification found = Verification.of(backup, name -> !name.startsWith("secrets/"), clock, log::info);
+            Predicate<String> checked =
+                    name -> !name.startsWith("secrets/") && !(takesOverBucket && name.equals(OriginalBucket.FILE_NAME));
+            Verification found = Verification.of(backup, checked, clock, log::info);
             if (!found.defects().isEmpty()) {
                 throw new BackupException("The backup in " + root + " is corrupt: " + Amounts.names(found.defects())
                         + ". Use another backup. To start with the remaining data, delete "
                         + root.resolve(BackupDirectory.STATE) + ".");
             }
             backup.recover();
+            OriginalBucket.requireOther(root, config.remoteStore()); // It may only have been staged.
             backup.release();
             log.info(
-                    "Starting from the backup in {}, as of {}",
+                    "Starting from the backup in {}, as of {}. From now on it is a data directory, and no longer a backup",
                     root,
                     Instant.ofEpochMilli(found.manifest().timeMs()));
+        }
+    }
+
+    /** Rejects the usual mistakes of a first try while the directory is still a backup. */
+    private static void requireFittingConfig(BackupDirectory backup, BrokerConfig config) throws IOException {
+        Path root = backup.root();
+        if (config.remoteStore().isEmpty()
+                && !config.disablesRemoteStore()
+                && backup.manifest().stream()
+                        .flatMap(manifest -> manifest.files().stream())
+                        .anyMatch(file -> file.name().equals(OriginalBucket.FILE_NAME))) {
+            throw new BackupException(root
+                    + " is the backup of a broker with tiered storage, but no bucket is configured. Start it with the"
+                    + " original's configuration, because only the first start can continue from a bucket. To start with only the"
+                    + " local segments, set remote.log.storage.system.enable=false.");
+        }
+        int nodeId =
+                DirectoryScan.of(root).identity().map(MetaProperties::nodeId).orElse(config.nodeId());
+        if (nodeId != config.nodeId()) {
+            throw new BackupException(root + " is a backup of broker " + nodeId + ". Set node.id=" + nodeId + ".");
+        }
+        for (Listener listener : config.listeners()) {
+            requireFreePort(listener.host(), listener.port(), "listeners=");
+        }
+        requireFreePort(config.http().host(), config.http().port(), "http.port=");
+    }
+
+    private static void requireFreePort(String host, int port, String setting) {
+        if (port > 0) {
+            try (ServerSocket socket = new ServerSocket()) {
+                socket.bind(host.isEmpty() ? new InetSocketAddress(port) : new InetSocketAddress(host, port));
+            } catch (IOException unavailable) {
+                throw new ListenException(host + ":" + port, setting, unavailable);
+            }
         }
     }
 }

@@ -11,9 +11,12 @@ import static io.millrace.feature.backup.Backups.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.millrace.testkit.Await;
+import io.millrace.testkit.ChildProcess;
 import io.millrace.testkit.CommittedReader;
 import io.millrace.testkit.HttpNode;
 import io.millrace.testkit.HttpProbe;
+import io.millrace.testkit.InProcessCommand;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -147,6 +150,9 @@ class BackupCommandTest {
                             Files.createSymbolicLink(home.resolve("link"), data).resolve("backup")))
                     .contains("inside the data directory");
             assertThat(failure(http(node), home.resolve("unmounted/backup"))).contains("disk is mounted");
+            assertThat(run(2, "backup", "s3://bucket/backup", "--http", http(node)))
+                    .contains("local or mounted directory");
+            assertThat(failure(node.bootstrap(), target)).contains("Set --http").doesNotContain("outcome is unknown");
             assertThat(occupied.toFile().list()).containsExactly("notes.txt");
             produce(node.bootstrap(), "orders", values(10, 20, 10));
         }
@@ -176,6 +182,15 @@ class BackupCommandTest {
 
         verify(target);
         assertThat(target.resolve(SEGMENT)).hasBinaryContent(good);
+    }
+
+    @Test
+    void warnsOfATargetThatLooksLikeAnUnmountedDisk() throws Exception {
+        try (HttpNode node = HttpNode.start(data);
+                ChildProcess command = InProcessCommand.run("backup", target.toString(), "--http", http(node))) {
+            assertThat(command.awaitExit(Await.PATIENCE)).isZero();
+            assertThat(command.stderr()).contains("had no earlier backup", "seems to be on a disk of the broker");
+        }
     }
 
     @Test

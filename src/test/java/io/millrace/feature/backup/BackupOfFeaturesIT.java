@@ -5,18 +5,22 @@ import static io.millrace.feature.backup.Backups.produce;
 import static io.millrace.feature.backup.Backups.run;
 import static io.millrace.feature.backup.Backups.values;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.testkit.Await;
 import io.millrace.testkit.CommittedReader;
 import io.millrace.testkit.FatJarNode;
+import io.millrace.testkit.HttpNode;
 import io.millrace.testkit.RequiresFeature;
 import io.millrace.testkit.SmallInternalTopics;
 import io.millrace.testkit.StoreServer;
 import io.millrace.testkit.TableReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,9 +50,24 @@ class BackupOfFeaturesIT {
                         () -> assertThat(tables.rows("rows")).hasSize(10));
             }
             assertThat(run(0, "backup", target.toString(), "--http", node.http()))
-                    .contains("does not contain the remote segments");
+                    .contains("does not contain the remote segments of tiered.");
             upload(node, 10, 20);
+            String[] bucket = StoreServer.settings(store.url()).entrySet().stream()
+                    .flatMap(setting -> Stream.of(setting.getKey(), setting.getValue()))
+                    .toArray(String[]::new);
+            Path marker = target.resolve("millrace.bucket");
+            assertThatThrownBy(() -> HttpNode.start(target, bucket)).hasMessageContaining("delete " + marker);
+            Backups.verify(target);
+            Files.delete(marker);
+            assertThatThrownBy(() -> HttpNode.start(target, bucket))
+                    .hasMessageContaining("A running cluster cannot be restored");
             node.kill();
+            for (String key : store.keys()) {
+                if (key.contains("/p/")) {
+                    Files.setLastModifiedTime(
+                            store.object(key), FileTime.fromMillis(System.currentTimeMillis() - 600_000));
+                }
+            }
 
             node.set("log.dirs", target.toString());
             node.start();

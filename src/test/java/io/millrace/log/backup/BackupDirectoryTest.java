@@ -5,10 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.common.SystemClock;
+import io.millrace.common.config.BrokerConfig;
 import io.millrace.log.LogFixture;
+import io.millrace.log.directory.MetaProperties;
 import io.millrace.testkit.ForwardingPath;
 import io.millrace.testkit.ForwardingProvider;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.CopyOption;
 import java.nio.file.Files;
@@ -134,6 +139,87 @@ class BackupDirectoryTest {
     }
 
     @Test
+    void aBrokerUsesTheOriginalsBucketOnlyAfterTheOperatorHasDeletedItsFile() throws IOException {
+        Path file = backUpTieredBroker();
+
+        assertRejected(withBucket("records"), "delete " + file);
+        Files.delete(file);
+        assertThatThrownBy(() -> prepare(config(root))).hasMessageContaining("no bucket is configured");
+        prepare(withBucket("records"));
+
+        assertThat(BackupDirectory.isBackup(root)).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"true", "false"})
+    void aBrokerThatHasRunWithAnotherBucketOrNoneCannotChangeToTheOriginals(String enabled) throws IOException {
+        backUpTieredBroker();
+        assertRejected(config(root), "no bucket is configured");
+
+        prepare(withBucket("copy").with("remote.log.storage.system.enable", enabled));
+        Files.createFile(root.resolve("millrace.activity"));
+
+        assertThatThrownBy(() -> prepare(withBucket("records"))).hasMessageContaining("start from a new copy");
+    }
+
+    private Path backUpTieredBroker() throws IOException {
+        ByteBuffer bucket =
+                OriginalBucket.encode(withBucket("records").remoteStore().orElseThrow());
+        update(
+                root,
+                Map.of(),
+                Map.of(
+                        "meta.properties",
+                        "same",
+                        OriginalBucket.FILE_NAME,
+                        UTF_8.decode(bucket).toString()));
+        return root.resolve(OriginalBucket.FILE_NAME);
+    }
+
+    private BrokerConfig withBucket(String bucket) {
+        return config(root).with("remote.store.bucket", bucket).with("remote.log.storage.system.enable", "true");
+    }
+
+    @Test
+    void aStartWithAnotherNodeIdOrAPortInUseLeavesTheBackup() throws IOException {
+        update(
+                root,
+                Map.of(),
+                Map.of(
+                        "meta.properties",
+                        UTF_8.decode(new MetaProperties("AAAAAAAAAAAAAAAAAAAABA", 7, "AAAAAAAAAAAAAAAAAAABBA").encode())
+                                .toString()));
+        BrokerConfig config = config(root).with("node.id", "7");
+
+        assertRejected(config(root), "Set node.id=7");
+        try (ServerSocket original = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            assertRejected(
+                    config.with("listeners", "PLAINTEXT://127.0.0.1:" + original.getLocalPort()), "Cannot listen");
+            assertRejected(config.with("http.port", original.getLocalPort() + ""), "Cannot listen");
+        }
+    }
+
+    private void assertRejected(BrokerConfig config, String message) throws IOException {
+        assertThatThrownBy(() -> prepare(config)).hasMessageContaining(message);
+        assertThat(defects(root)).isEmpty();
+    }
+
+    @Test
+    void aDiskThatIgnoresCaseRejectsTopicsThatDifferOnlyInCase() throws IOException {
+        List<String> names = List.of("orders-0" + SEGMENT, "orders-0/partition.metadata", "Orders-0" + SEGMENT);
+
+        try (BackupDirectory backup = BackupDirectory.openToWrite(root)) {
+            // What such a disk shows under the other name.
+            if (Files.notExists(root.resolve("MILLRACE.BACKUP"))) {
+                backup.requireDistinct(names);
+                Files.createSymbolicLink(root.resolve("MILLRACE.BACKUP"), root.resolve(BackupDirectory.STATE));
+            }
+            backup.requireDistinct(names.subList(0, 2));
+            assertThatThrownBy(() -> backup.requireDistinct(names)).hasMessageContaining("both orders-0 and Orders-0");
+        }
+    }
+
+    @Test
     void onlyOneProcessUsesABackup() throws IOException {
         update(root, Map.of(), OLD);
 
@@ -182,9 +268,20 @@ class BackupDirectoryTest {
         }
     }
 
+    private static BrokerConfig config(Path root) {
+        return BrokerConfig.defaults()
+                .with("log.dirs", root.toString())
+                .with("listeners", "PLAINTEXT://127.0.0.1:0")
+                .with("http.port", "0");
+    }
+
+    private static void prepare(BrokerConfig config) throws IOException {
+        BackupStartup.prepare(config, SystemClock.INSTANCE);
+    }
+
     /** Returns the files that a broker would find. */
     private static Map<String, String> start(Path root) throws IOException {
-        BackupStartup.prepare(List.of(root), SystemClock.INSTANCE);
+        prepare(config(root));
         Map<String, String> contents = new TreeMap<>();
         try (Stream<Path> files = Files.walk(root)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {

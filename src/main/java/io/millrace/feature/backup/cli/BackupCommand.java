@@ -74,6 +74,10 @@ public final class BackupCommand implements Callable<Integer> {
             throw CommandFailure.usage(
                     "Specify a directory that is used only for the backup, such as /mnt/backup/millrace.");
         }
+        if (!directory.isAbsolute() && directory.getName(0).toString().endsWith(":")) {
+            throw CommandFailure.usage(
+                    "The target must be a local or mounted directory, not a URL or another host's path. For a backup to object storage, configure tiered storage.");
+        }
         try (BackupDirectory backup = verify ? BackupDirectory.openToRead(root) : BackupDirectory.openToWrite(root)) {
             if (verify) {
                 verify(backup);
@@ -146,6 +150,7 @@ public final class BackupCommand implements Callable<Integer> {
             console.printErr(
                     "The backup is complete, but the broker may not have recorded its time. " + unreachable.message());
         }
+        update.warnings(snapshot.listing()).forEach(warning -> console.printErr("Warning: " + warning));
         json.print(
                 console,
                 new Completed(

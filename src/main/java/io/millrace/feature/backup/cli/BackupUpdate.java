@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /** Copies what a backup lacks of a snapshot. If that snapshot is lost, another continues with what has been copied. Confined to its command. */
@@ -67,6 +68,9 @@ final class BackupUpdate implements AutoCloseable {
                             + listing.source()
                             + ". Choose another directory.");
         }
+        backup.requireDistinct(
+                Stream.concat(copies.keySet().stream(), listing.files().stream().map(SnapshotListing.File::name))
+                        .toList());
         requireSpace(listing, listing.files().stream().mapToLong(this::growthOf).sum());
         Progress progress = new Progress(
                 "Backed up",
@@ -82,17 +86,37 @@ final class BackupUpdate implements AutoCloseable {
         return new Manifest(listing.source(), listing.timeMs(), entries);
     }
 
+    /** Returns what the user should know about the target, because an unmounted disk looks like an empty directory. */
+    List<String> warnings(SnapshotListing listing) throws IOException {
+        List<String> warnings = new ArrayList<>();
+        if (previous.isEmpty()) {
+            warnings.add(
+                    backup.root() + " had no earlier backup. If you expected one, check that its disk is mounted.");
+        }
+        if (!sameDisks(listing).isEmpty()) {
+            warnings.add(backup.root()
+                    + " seems to be on a disk of the broker, so the backup would not survive that disk's failure.");
+        }
+        return warnings;
+    }
+
+    /** A disk with the size of one of the broker's may be that disk, which a path cannot tell across containers. */
+    private List<SnapshotListing.Disk> sameDisks(SnapshotListing listing) throws IOException {
+        long totalBytes = disk.getTotalSpace();
+        return listing.disks().stream()
+                .filter(other -> other.totalBytes() == totalBytes)
+                .toList();
+    }
+
     private long growthOf(SnapshotListing.File file) {
         Copy copy = copies.get(file.name());
         return Math.max(0, file.sizeBytes() - (copy == null ? 0 : copy.entry().sizeBytes()));
     }
 
-    /** A disk with the size of one of the broker's may be that disk, which a path cannot tell across containers. */
     private void requireSpace(SnapshotListing listing, long bytes) throws IOException {
         long totalBytes = disk.getTotalSpace();
         long usableBytes = disk.getUsableSpace();
-        long reservedBytes = listing.disks().stream()
-                .filter(other -> other.totalBytes() == totalBytes)
+        long reservedBytes = sameDisks(listing).stream()
                 .mapToLong(SnapshotListing.Disk::reservedBytes)
                 .sum();
         if (totalBytes > 0 && usableBytes - reservedBytes < bytes) {
@@ -199,7 +223,7 @@ final class BackupUpdate implements AutoCloseable {
         } catch (CorruptChunkException corrupt) {
             throw new BackupException(
                     "The broker has corrupt records: " + corrupt.getMessage()
-                            + ". Restore the previous backup, or delete those records.",
+                            + ". Restore an earlier backup, or remove those records with kafka-delete-records.sh or by purging their topic. To save the rest first, stop the broker and copy its data directories.",
                     corrupt);
         }
     }

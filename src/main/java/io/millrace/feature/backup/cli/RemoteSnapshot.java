@@ -25,7 +25,7 @@ final class RemoteSnapshot {
 
     /** Takes a snapshot. */
     RemoteSnapshot(BrokerHttpClient client) throws InterruptedException {
-        BrokerHttpClient.Response response = client.send("POST", BackupResource.PATH, "");
+        BrokerHttpClient.Response response = client.postHarmless(BackupResource.PATH, "");
         throwIfRetriable(response);
         if (response.errorCode() == ProblemCode.NO_SUCH_ROUTE.code()) {
             throw CommandFailure.failed(
@@ -67,7 +67,7 @@ final class RemoteSnapshot {
     }
 
     void end(boolean complete) throws InterruptedException {
-        client.post(path() + "/end", new BackupResource.End(complete), BackupResource.End.class);
+        client.requireSuccess(client.postHarmless(path() + "/end", ApiJson.text(new BackupResource.End(complete))));
     }
 
     private String path() {

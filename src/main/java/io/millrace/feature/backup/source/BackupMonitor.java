@@ -29,7 +29,10 @@ public final class BackupMonitor implements LastBackup, AlertSource, MetricsSour
 
     /** Records the instant of a complete backup. Blocks on disk I/O. */
     void onCompleted(long timeMs) {
-        last.onCompleted(timeMs);
+        // A slow backup can end after a newer one. A time in the future is from before the clock was set back.
+        if (timeMs > last.completedMs() || last.completedMs() > clock.nowMs()) {
+            last.onCompleted(timeMs);
+        }
     }
 
     /** A broker that has since joined a cluster can no longer be backed up. */

@@ -7,6 +7,7 @@ import io.millrace.feature.BrokerContext;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.log.backup.FrozenLog;
+import io.millrace.log.backup.OriginalBucket;
 import io.millrace.log.directory.KeptLogs;
 import io.millrace.log.directory.MetaProperties;
 import io.millrace.metadata.ClusterState;
@@ -127,6 +128,9 @@ final class SnapshotCapture {
                 MetadataBackupCodec.toLogFile(metadata.apply(only.changesTo(metadata.image()))));
         generate(MetaProperties.FILE_NAME, identity.encode());
         generate(MetadataLogOrigin.RESTORED_FILE, ByteBuffer.allocate(0));
+        broker.config()
+                .remoteStore()
+                .ifPresent(store -> generate(OriginalBucket.FILE_NAME, OriginalBucket.encode(store)));
         generate(BackupMonitor.FILE, LastCompletion.encode(snapshot.timeMs()));
         // The files that can vanish are copied first.
         snapshot.entries().sort(Comparator.comparing(entry -> !(entry.file() instanceof SnapshotFile.Stored)));
@@ -136,8 +140,15 @@ final class SnapshotCapture {
     /** Describes the records that the broker has, and the backup lacks. */
     List<String> omissions() {
         List<String> omissions = new ArrayList<>();
-        if (!metadata.image().tiers().isEmpty()) {
-            omissions.add("the remote segments of tiered topics, which stay in the bucket");
+        List<String> tiered = metadata.image().tiers().keySet().stream()
+                .flatMap(partition -> metadata.image().topic(partition.topicId()).stream())
+                .map(TopicRegistration::name)
+                .distinct()
+                .sorted()
+                .toList();
+        if (!tiered.isEmpty()) {
+            omissions.add("the remote segments of " + Amounts.names(tiered)
+                    + ". A restore needs the bucket, and continues tiered topics from what it has by then");
         }
         if (!broker.resources().logs().setAsideLogs().isEmpty()) {
             omissions.add("the logs that are set aside");

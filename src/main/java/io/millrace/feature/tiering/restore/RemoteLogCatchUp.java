@@ -36,7 +36,7 @@ public final class RemoteLogCatchUp {
 
     private RemoteLogCatchUp() {}
 
-    /** Does nothing unless a standalone broker with tiered topics is the first to use a backup. */
+    /** Does nothing unless a standalone broker with a bucket is the first to use a backup. */
     public static void run(BrokerConfig config, Clock clock) throws IOException {
         Path primary = config.primaryLogDir();
         if (config.remoteStore().isEmpty()
@@ -68,11 +68,9 @@ public final class RemoteLogCatchUp {
                 .forEach(topic -> topic.partitions()
                         .forEach(partition -> tiered.add(new PartitionId(topic.id(), partition.partition()))));
         List<MetadataChange> changes = new ArrayList<>();
-        if (tiered.isEmpty()) {
-            return changes;
-        }
         try (StoredCluster cluster = new StoredCluster(config.remoteStore().orElseThrow(), System.getenv(), clock)) {
             Bucket bucket = cluster.bucket(image.clusterId());
+            new RestorePlanner(bucket).requireNoLiveBrokers();
             Map<String, String> newest = bucket.newest(bucket.names().tiers(), ".manifest");
             for (PartitionId id : tiered) {
                 String folder = bucket.names().folder(id);
@@ -87,9 +85,8 @@ public final class RemoteLogCatchUp {
             return changes;
         } catch (IOException failed) {
             throw new IOException(
-                    "The first start from a backup with tiered topics must read the bucket: "
-                            + FileErrorMessages.describe(failed)
-                            + ". Start the broker again when the object store is available.",
+                    "The first start from a backup must read the bucket, and be the only broker that uses it: "
+                            + FileErrorMessages.describe(failed),
                     failed);
         }
     }

@@ -41,6 +41,7 @@ class BackupMonitorTest {
         assertThat(new BackupMonitor(config.with("backup.max.age.ms", "-1"), clock).current())
                 .isEmpty();
         restarted.onCompleted(clock.nowMs());
+        restarted.onCompleted(clock.nowMs() - Duration.ofDays(2).toMillis());
         assertThat(restarted.current()).isEmpty();
     }
 }
