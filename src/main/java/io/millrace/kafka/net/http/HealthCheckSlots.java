@@ -1,8 +1,10 @@
 package io.millrace.kafka.net.http;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.util.AttributeKey;
@@ -38,6 +40,19 @@ final class HealthCheckSlots extends ChannelInitializer<Channel> {
             channels.remove(channel);
             expiry.cancel(false);
         });
+    }
+
+    /**
+     * Adds "Connection: close" to the request on such a connection. A client would otherwise reuse it for any request,
+     * which the end of its lifetime could cut off.
+     */
+    static ByteBuf withoutKeepAlive(Channel channel, ByteBuf first) {
+        if (!channel.hasAttr(OVER_LIMIT)) {
+            return first;
+        }
+        String request = first.toString(ISO_8859_1).replaceFirst("\n", "\nConnection: close\r\n");
+        first.release();
+        return Unpooled.copiedBuffer(request, ISO_8859_1);
     }
 
     /** Returns whether a connection that begins with these decrypted bytes must be closed. */

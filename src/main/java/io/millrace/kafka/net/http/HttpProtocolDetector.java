@@ -55,7 +55,7 @@ final class HttpProtocolDetector extends ChannelInboundHandlerAdapter {
             String client = Peer.of(channel.channel(), "HTTP").clientAddress();
             channel.pipeline().replace(this, "headerGuard", new HttpHeaderGuard(capacity, client));
         }
-        channel.fireChannelRead(message);
+        channel.fireChannelRead(HealthCheckSlots.withoutKeepAlive(channel.channel(), bytes));
     }
 
     /** A Kafka request begins with its length, whose first byte is 0. */

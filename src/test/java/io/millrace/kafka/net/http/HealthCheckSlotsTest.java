@@ -54,6 +54,17 @@ class HealthCheckSlotsTest {
     }
 
     @Test
+    void aConnectionBeyondTheLimitCannotBeReused() throws IOException {
+        Socket socket = connect();
+
+        socket.getOutputStream().write("GET /health/live HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(US_ASCII));
+
+        assertThat(new String(socket.getInputStream().readAllBytes(), US_ASCII))
+                .containsIgnoringCase("connection: close")
+                .endsWith("welcome");
+    }
+
+    @Test
     void idleConnectionsDoNotKeepAHealthCheckOut() throws IOException {
         for (int i = 0; i < 2 * HealthCheckSlots.SLOTS; i++) {
             connect();
