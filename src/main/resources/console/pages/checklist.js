@@ -10,10 +10,11 @@ import { Loaded } from '../components/states.js';
 /** The broker puts commands in single quotes. */
 const withCommands = (text) => text.split(/(?<=^| )'([^']+)'/).map((part, index) => (index % 2 ? html`<code>${part}</code>` : part));
 
-function Check({ check: { name, summary, findings, muted } }) {
+function Check({ check: { name, summary, complete, findings, muted } }) {
   const title = name[0].toUpperCase() + name.slice(1);
+  const [tone, label] = findings.length ? ['warn', plural(findings.length, 'finding')] : complete ? ['good', 'no findings'] : ['', 'not fully checked'];
   return html`<section>
-    <h2>${title} <${Badge} tone=${findings.length ? 'warn' : 'good'}>${findings.length ? plural(findings.length, 'finding') : 'no findings'}<//></h2>
+    <h2>${title} <${Badge} tone=${tone}>${label}<//></h2>
     <p class="quiet">${summary}${muted.length > 0 && ` Muted: ${muted.join(', ')}.`}</p>
     ${findings.length > 0 && html`<ul class="findings" aria-label=${`${title} findings`}>${findings.map((finding) => html`<li key=${finding.reason}>
       <${Icon} name="warning" />

@@ -137,6 +137,12 @@ class SampleDataIT {
                 assertThat(status.awaitExit(Await.PATIENCE)).isZero();
                 assertThat(status.stdout()).contains("feature level 122", "return to version 0.4", "cluster finalize");
             }
+            Await.untilAsserted("the check to find the unfinished upgrade", () -> {
+                try (ChildProcess check = InProcessCommand.run("cluster", "check", "--http", node.http())) {
+                    assertThat(check.awaitExit(Await.PATIENCE)).isEqualTo(1);
+                    assertThat(check.stdout()).contains("FAIL  upgrade", "upgrade_not_finalized", "cluster finalize");
+                }
+            });
         }
     }
 

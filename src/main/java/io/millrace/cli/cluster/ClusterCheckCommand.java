@@ -1,10 +1,13 @@
 package io.millrace.cli.cluster;
 
+import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.client.NodeOptions;
+import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.JsonOption;
+import io.millrace.http.ProblemCode;
 import io.millrace.http.checklist.Checklist;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -34,7 +37,13 @@ final class ClusterCheckCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        Checklist checklist = node.httpClient().get("/admin/checklist", Checklist.class);
+        BrokerHttpClient client = node.httpClient();
+        BrokerHttpClient.Response response = client.send("GET", "/admin/checklist", "");
+        if (response.errorCode() == ProblemCode.NO_SUCH_ROUTE.code()) {
+            throw CommandFailure.failed(
+                    "The broker does not support this check. Upgrade it, or set --http to a broker that is upgraded.");
+        }
+        Checklist checklist = client.read(response, Checklist.class);
         json.print(console, checklist, this::print);
         return checklist.findingCount() == 0 ? ExitCode.OK : ExitCode.FAILED;
     }
@@ -44,7 +53,7 @@ final class ClusterCheckCommand implements Callable<Integer> {
             console.println(String.format(
                     Locale.ROOT,
                     "%-4s  %-10s  %s%s",
-                    check.findings().isEmpty() ? "ok" : "FAIL",
+                    status(check),
                     check.name(),
                     check.summary(),
                     check.muted().isEmpty() ? "" : " Muted: " + String.join(", ", check.muted()) + "."));
@@ -55,5 +64,12 @@ final class ClusterCheckCommand implements Callable<Integer> {
         }
         int count = checklist.findingCount();
         console.println(count == 0 ? "No findings." : DisplayFormat.count(count, "finding") + ".");
+    }
+
+    private static String status(Checklist.Check check) {
+        if (!check.findings().isEmpty()) {
+            return "FAIL";
+        }
+        return check.complete() ? "ok" : "?";
     }
 }

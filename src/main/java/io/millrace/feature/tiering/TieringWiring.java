@@ -77,7 +77,7 @@ final class TieringWiring implements BrokerFeature {
         opened.start();
         context.extensions().provide(ReadSource.class, opened.reads());
         context.extensions().provide(RemoteRecordsCheck.class, opened::missingRecords);
-        context.extensions().provide(LastBackup.class, opened::lastBackupMs);
+        context.extensions().provide(LastBackup.class, (LastBackup.ToRemoteStorage) opened::lastBackupMs);
         tiering = Optional.of(opened);
     }
 

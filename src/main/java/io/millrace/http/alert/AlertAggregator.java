@@ -105,15 +105,16 @@ public final class AlertAggregator {
     }
 
     /** An alert or a notice. Immutable. */
-    public record Condition(String name, String message) {}
+    public record Condition(String name, String message, boolean muted) {}
 
-    /** Returns the alerts, pending alerts and notices that are neither muted nor about a group. */
+    /** Returns the alerts, pending alerts and notices that are not about a group. */
     public Future<List<Condition>> conditions(Predicate<String> visibleTopic) {
         return findings(visibleTopic)
                 .map(found -> Stream.of(found.alerts(), found.pending(), found.notices())
                         .flatMap(List::stream)
-                        .filter(alert -> !alert.containsKey("group") && !alert.containsKey("muted"))
-                        .map(alert -> new Condition(Alerts.name(alert), alert.getString("message")))
+                        .filter(alert -> !alert.containsKey("group"))
+                        .map(alert -> new Condition(
+                                Alerts.name(alert), alert.getString("message"), alert.containsKey("muted")))
                         .toList());
     }
 

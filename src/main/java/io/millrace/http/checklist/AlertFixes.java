@@ -17,12 +17,13 @@ final class AlertFixes {
             new Fix(
                     "broker_not_active",
                     ReplicaCheck.NAME,
-                    "Run 'systemctl start millrace' on its machine. If that is lost, run 'millrace cluster init --replace"
-                            + " OLD_HOST NEW_HOST'."),
+                    "Run 'millrace cluster status' to see its host, and 'systemctl start millrace' there. If that machine is"
+                            + " lost but the quorum is not, run 'millrace cluster init --replace OLD_HOST NEW_HOST'."),
             new Fix(
-                    "no_quorum|broker_unresponsive|offline_partitions|under_min_isr|under_replicated",
+                    "no_quorum",
                     ReplicaCheck.NAME,
-                    START),
+                    START + " If a majority is lost for good, see 'millrace cluster recover --help'."),
+            new Fix("broker_unresponsive|offline_partitions|under_min_isr|under_replicated", ReplicaCheck.NAME, START),
             new Fix(
                     "open_to_clients",
                     ConfigChecks.SECURITY,

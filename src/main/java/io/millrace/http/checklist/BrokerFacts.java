@@ -10,6 +10,7 @@ import java.util.Map;
  * @param unencryptedPorts those that other hosts can reach
  * @param maxFiles negative if the platform does not report it
  * @param lastBackupMs 0 if there has been none
+ * @param lastRemoteBackupMs the same for the backup to remote storage
  */
 record BrokerFacts(
         int broker,
@@ -20,7 +21,8 @@ record BrokerFacts(
         List<Disk> disks,
         long openFiles,
         long maxFiles,
-        long lastBackupMs) {
+        long lastBackupMs,
+        long lastRemoteBackupMs) {
 
     /**
      * An online log directory.

@@ -73,9 +73,15 @@ public final class BrokerInspector {
                 measured,
                 os instanceof UnixOperatingSystemMXBean unix ? unix.getOpenFileDescriptorCount() : -1,
                 os instanceof UnixOperatingSystemMXBean unix ? unix.getMaxFileDescriptorCount() : -1,
-                backups.stream()
-                        .mapToLong(source -> source.timeMs().orElse(0))
-                        .max()
-                        .orElse(0));
+                lastBackupMs(/* remote= */ false),
+                lastBackupMs(/* remote= */ true));
+    }
+
+    private long lastBackupMs(boolean remote) {
+        return backups.stream()
+                .filter(source -> (source instanceof LastBackup.ToRemoteStorage) == remote)
+                .mapToLong(source -> source.timeMs().orElse(0))
+                .max()
+                .orElse(0);
     }
 }

@@ -8,6 +8,7 @@ public record Checklist(List<Check> checks) {
     public record Check(
             String name,
             @Doc("What was examined or measured") String summary,
+            @Doc("False if something could not be examined") boolean complete,
             @Doc("Empty if the check found nothing") List<Finding> findings,
 
             @Doc("Names of the findings that are left out because they are muted")

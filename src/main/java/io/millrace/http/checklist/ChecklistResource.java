@@ -99,21 +99,31 @@ public final class ChecklistResource {
                                 + " did not report its state, so it was not checked. It is unresponsive, still"
                                 + " starting, or runs an earlier version.",
                         "Run 'millrace cluster status'. Upgrade or start the broker, and check again."));
+        ReplicaCheck replicas = new ReplicaCheck(image, configs.effective(), request.permissions()::canSeeTopic);
         List<Section> sections = List.of(
-                new ReplicaCheck(image, configs.effective(), request.permissions()::canSeeTopic).run(facts),
-                ConfigChecks.security(facts),
+                replicas.run(facts),
+                ConfigChecks.security(facts, image.security().acls()),
                 HostChecks.disks(facts),
                 HostChecks.openFiles(facts, broker -> replicasOn(broker, image, request)),
                 clocks,
                 ConfigChecks.configs(facts, showValues),
-                HostChecks.backup(facts, ReplicaCheck.brokerCount(image) == 1, clock.nowMs()),
+                HostChecks.backup(facts, replicas.isSingleBroker(), replicas.localTopics(), clock.nowMs()),
                 upgrade,
                 new Section(AlertFixes.OTHER, "The other alerts, except those about applications."));
+        if (!responses.unresponsive().isEmpty()) {
+            sections.forEach(Section::markIncomplete);
+        }
         for (AlertAggregator.Condition condition : conditions) {
             AlertFixes.Fix fix = AlertFixes.of(condition.name());
             sections.stream()
                     .filter(section -> section.name().equals(fix.check()) && !OMITTED_ALERTS.contains(condition.name()))
-                    .forEach(section -> section.add(condition.name(), condition.message(), fix.text()));
+                    .forEach(section -> {
+                        if (condition.muted()) {
+                            section.addMuted(condition.name());
+                        } else {
+                            section.add(condition.name(), condition.message(), fix.text());
+                        }
+                    });
         }
         return new Checklist(sections.stream()
                 .map(section -> section.finish(alerts::isMuted))

@@ -2,11 +2,17 @@ package io.millrace.http.checklist;
 
 import io.millrace.common.config.key.AccessKeys;
 import io.millrace.common.text.Amounts;
+import io.millrace.security.access.AclEntry;
+import io.millrace.security.access.AclSet;
+import io.millrace.security.access.Operation;
+import io.millrace.security.access.ResourceKind;
+import io.millrace.security.access.ResourcePattern;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -26,10 +32,13 @@ final class ConfigChecks {
             + "|.*(keystore|truststore)\\..*|.*key\\.password|replica\\.alter\\.log\\.dirs\\..*");
 
     private static final List<String> UNORDERED_LISTS = List.of("cluster", "super.users");
+    private static final String ANONYMOUS = "User:ANONYMOUS";
+    private static final Set<Operation> ADMINISTRATIVE =
+            Set.of(Operation.ALL, Operation.ALTER, Operation.ALTER_CONFIGS, Operation.DELETE);
 
     private ConfigChecks() {}
 
-    static Section security(List<BrokerFacts> brokers) {
+    static Section security(List<BrokerFacts> brokers, AclSet acls) {
         Section section = new Section(SECURITY, "TLS, authentication, ACLs, the audit log and certificates.");
         brokers.stream()
                 .flatMap(broker -> broker.unencryptedPorts().stream())
@@ -55,6 +64,23 @@ final class ConfigChecks {
                 "every user has full access to the resources that have no ACL.",
                 "Give applications their permissions with 'millrace acl grant'. "
                         + Section.setAndRestart("allow.everyone.if.no.acl.found=false"));
+        acls.allWithRoles().stream()
+                .filter(ConfigChecks::letsEveryoneAdminister)
+                .forEach(
+                        acl -> section.add(
+                                "everyone_is_admin",
+                                "An ACL lets every user administer "
+                                        + (acl.pattern().kind() == ResourceKind.CLUSTER ? "the cluster" : "all topics")
+                                        + ": " + acl + ".",
+                                "Give applications only the permissions that they need. Then find the ACL with 'millrace acl list', and remove it with 'millrace acl revoke'."));
+        section.add(
+                brokers,
+                broker -> Stream.of(broker.config("super.users").split(";", -1))
+                        .map(String::strip)
+                        .anyMatch(ANONYMOUS::equals),
+                "everyone_is_admin",
+                "clients that do not authenticate are super users.",
+                Section.setAndRestart("super.users without " + ANONYMOUS));
         section.add(
                 brokers,
                 broker -> broker.config("audit.to").isEmpty()
@@ -69,6 +95,15 @@ final class ConfigChecks {
                 "the testing API is enabled, which can delete all data.",
                 "Run 'millrace start' without --dev.");
         return section;
+    }
+
+    private static boolean letsEveryoneAdminister(AclEntry acl) {
+        ResourcePattern pattern = acl.pattern();
+        return acl.allows()
+                && Set.of(AclEntry.WILDCARD_PRINCIPAL, ANONYMOUS).contains(acl.principal())
+                && ADMINISTRATIVE.contains(acl.operation())
+                && (pattern.kind() == ResourceKind.CLUSTER
+                        || pattern.equals(new ResourcePattern(ResourceKind.TOPIC, ResourcePattern.WILDCARD, false)));
     }
 
     /** @param showValues whether the caller may describe configs */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.IntToLongFunction;
+import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -99,6 +100,9 @@ final class HostChecks {
                         .min(Comparator.naturalOrder())
                         .map(limit -> "The lowest limit is " + Amounts.count(limit) + ".")
                         .orElse("Not checked: the platform reports no limit."));
+        if (known.size() < brokers.size()) {
+            section.markIncomplete();
+        }
         for (BrokerFacts broker : known) {
             // Segments and connections each get half of the limit.
             long needed =
@@ -119,7 +123,7 @@ final class HostChecks {
     /** @param roundTripMs the time within which all clocks were read, which a difference must exceed */
     static Section clocks(List<Time> times, long roundTripMs) {
         if (times.size() < 2) {
-            return new Section("clocks", "Not checked: there is no other broker to compare with.");
+            return new Section("clocks", "Not checked: there is no other broker to compare with.").markIncomplete();
         }
         List<Time> sorted =
                 times.stream().sorted(Comparator.comparingLong(Time::timeMs)).toList();
@@ -141,22 +145,49 @@ final class HostChecks {
         return section;
     }
 
-    /** A cluster may have a mirror or disk snapshots, which cannot be seen from here. A single broker needs a backup. */
-    static Section backup(List<BrokerFacts> brokers, boolean isSingleBroker, long nowMs) {
-        Optional<Long> oldest = brokers.stream()
-                .map(BrokerFacts::lastBackupMs)
-                .filter(timeMs -> timeMs > 0)
-                .min(Comparator.naturalOrder());
+    /**
+     * A cluster may have a mirror or disk snapshots, which cannot be seen from here. A single broker needs a backup.
+     *
+     * @param localTopics those whose records a backup to remote storage lacks
+     */
+    static Section backup(List<BrokerFacts> brokers, boolean isSingleBroker, List<String> localTopics, long nowMs) {
+        Optional<String> full = age(brokers, BrokerFacts::lastBackupMs, nowMs);
+        if (full.isPresent()) {
+            return new Section(BACKUP, "The last backup was " + full.get() + " ago.");
+        }
+        Optional<String> remote = age(brokers, BrokerFacts::lastRemoteBackupMs, nowMs);
         Section section = new Section(
                 BACKUP,
-                oldest.map(timeMs -> "The last backup was " + Amounts.duration(Math.max(0, nowMs - timeMs)) + " ago.")
+                remote.map(age -> "The last backup to remote storage was " + age
+                                + " ago. It has the records of tiered and compacted topics only.")
                         .orElse("No backup is known. Mirrors and disk snapshots cannot be checked from here."));
-        if (oldest.isEmpty() && isSingleBroker) {
+        if (remote.isPresent() && localTopics.isEmpty()) {
+            return section;
+        }
+        if (!isSingleBroker) {
+            section.markIncomplete();
+        } else if (remote.isEmpty()) {
             section.add(
                     "no_backup",
                     "The only broker has no backup, so one failed disk loses everything.",
-                    "Run 'millrace backup DIRECTORY' regularly, or configure remote storage.");
+                    "Run 'millrace backup DIRECTORY' regularly.");
+        } else {
+            section.addTopics(
+                    localTopics,
+                    "topics_not_backed_up",
+                    "the records are in no backup, so one failed disk loses them.",
+                    first -> ReplicaCheck.alter(first, "remote.storage.enable", "true")
+                            + " Or run 'millrace backup DIRECTORY' regularly.");
         }
         return section;
+    }
+
+    /** Returns the age of the oldest of the brokers' last backups. */
+    private static Optional<String> age(List<BrokerFacts> brokers, ToLongFunction<BrokerFacts> timeMs, long nowMs) {
+        return brokers.stream()
+                .map(timeMs::applyAsLong)
+                .filter(time -> time > 0)
+                .min(Comparator.naturalOrder())
+                .map(time -> Amounts.duration(Math.max(0, nowMs - time)));
     }
 }

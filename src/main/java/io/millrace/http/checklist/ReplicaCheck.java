@@ -5,18 +5,21 @@ import io.millrace.common.config.TopicConfig;
 import io.millrace.common.text.Amounts;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.EffectiveConfigs;
+import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.DefaultReplication;
+import io.millrace.metadata.controller.placement.Cordons;
+import io.millrace.security.access.ResourcePattern;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /** Finds the topics and the defaults with which an acknowledged record can be lost. Confined to its request. */
 final class ReplicaCheck {
     static final String NAME = "replicas";
 
     private static final int REPLICAS = DefaultReplication.REPLICATED;
-    private static final int MAX_LISTED_TOPICS = 10;
     private static final String MIN_ISR = "min.insync.replicas";
     private static final String UNCLEAN = "unclean.leader.election.enable";
     private static final String ONE_COPY = "the leader alone can acknowledge a write, which is lost with its disk.";
@@ -27,7 +30,10 @@ final class ReplicaCheck {
     private final ClusterImage image;
     private final BrokerConfig config;
     private final List<TopicRegistration> topics;
+    /** The brokers that can be given replicas. */
     private final long brokerCount;
+
+    private final boolean seesAllTopics;
     private final Section section;
 
     /** @param config this broker's effective config */
@@ -37,28 +43,45 @@ final class ReplicaCheck {
         this.topics = image.topicsByName().values().stream()
                 .filter(topic -> !topic.isView() && visibleTopic.test(topic.name()))
                 .toList();
-        this.brokerCount = brokerCount(image);
+        this.seesAllTopics = visibleTopic.test(ResourcePattern.WILDCARD);
+        this.brokerCount = image.brokers().values().stream()
+                .filter(broker -> !broker.controllerOnly() && !Cordons.isCordoned(image, broker.nodeId()))
+                .count();
         this.section = new Section(
                 NAME,
-                Amounts.count(brokerCount, "broker") + ", " + Amounts.count(topics.size(), "topic")
+                Amounts.count(brokerCount, "broker")
+                        + (brokerCount < image.brokers().size() ? " for replicas, " : ", ")
+                        + Amounts.count(topics.size(), "topic")
                         + (brokerCount == 1 ? ". A single broker has no replicas, and depends on its backup." : "."));
     }
 
-    static long brokerCount(ClusterImage image) {
-        return image.brokers().values().stream()
-                .filter(broker -> !broker.controllerOnly())
-                .count();
+    boolean isSingleBroker() {
+        return brokerCount == 1;
+    }
+
+    /** Returns the users' topics that are neither tiered nor compacted. */
+    List<String> localTopics() {
+        return names(topic -> !InternalTopics.contains(topic.name())
+                && !configOf(topic).cleanupCompact()
+                && !configOf(topic).tier().enabled());
     }
 
     Section run(List<BrokerFacts> brokers) {
+        if (!seesAllTopics) { // It must not reveal whether hidden topics exist.
+            section.add(
+                    "topics_not_checked",
+                    "You may not describe all topics, and only those that you may describe were checked.",
+                    "Check as an administrator, or have one run 'millrace acl grant USER describe topic \"*\"'.");
+        }
         if (image.brokers().size() == 2) {
             section.add(
                     "two_brokers",
                     "The metadata quorum needs both brokers, so the cluster stops when either fails.",
                     "Add a third broker with 'millrace cluster init --add HOST', then run 'millrace cluster grow'.");
         }
-        if (brokerCount >= REPLICAS) {
-            checkReplication(brokers);
+        checkReplicas(brokers, (int) Math.min(REPLICAS, brokerCount));
+        if (brokerCount >= REPLICAS) { // With two replicas, the user chooses between durability and availability.
+            checkMinIsr(brokers);
         }
         addDefault(brokers, "default_without_fsync", "log.flush.before.ack", "false", "true", NO_FSYNC);
         addOverrides("topics_without_fsync", "flush.before.ack", "true", NO_FSYNC, own -> !own.flushBeforeAck());
@@ -68,20 +91,26 @@ final class ReplicaCheck {
         return section;
     }
 
-    private void checkReplication(List<BrokerFacts> brokers) {
+    private void checkReplicas(List<BrokerFacts> brokers, int wanted) {
+        String tooFew = "fewer than " + wanted + " replicas, so one failure stops writes or loses records.";
+        String grow = "'millrace cluster grow" + (wanted == REPLICAS ? "'" : " --replicas " + wanted + "'");
         section.add(
                 brokers,
-                broker -> broker.is(DefaultReplication.KEY, "1") || broker.is(DefaultReplication.KEY, "2"),
+                broker -> IntStream.range(1, wanted)
+                        .anyMatch(few -> broker.is(DefaultReplication.KEY, Integer.toString(few))),
                 "default_few_replicas",
-                "new topics get fewer than three replicas, so one failure stops their writes or loses records.",
-                "Run 'millrace cluster grow'. If millrace.properties has " + DefaultReplication.KEY
-                        + ", set it to 3 and " + Section.RESTART);
+                "new topics get " + tooFew,
+                "Run " + grow + ". If millrace.properties has " + DefaultReplication.KEY + ", set it to " + wanted
+                        + " and " + Section.RESTART);
         addTopics(
                 "topics_few_replicas",
-                topic -> replicas(topic) < REPLICAS,
-                "there are fewer than three replicas, so one failure stops writes or loses records.",
-                first -> "Run 'millrace topic replicate " + first
-                        + " --replicas 3', or 'millrace cluster grow' for all topics.");
+                topic -> replicas(topic) < wanted,
+                "there are " + tooFew,
+                first -> "Run 'millrace topic replicate " + first + " --replicas " + wanted + "', or " + grow
+                        + " for all topics.");
+    }
+
+    private void checkMinIsr(List<BrokerFacts> brokers) {
         addDefault(brokers, "default_min_isr", MIN_ISR, "1", "2", ONE_COPY);
         addOverrides("topics_min_isr", MIN_ISR, "2", ONE_COPY, own -> own.minInsyncReplicas() < 2);
         addTopics(
@@ -110,26 +139,21 @@ final class ReplicaCheck {
                 first -> alter(first, key, good));
     }
 
-    private static String alter(String topic, String key, String value) {
+    static String alter(String topic, String key, String value) {
         return "For each topic, run 'millrace topic alter " + topic + " -c " + key + "=" + value + "'.";
     }
 
     private void addTopics(
             String name, Predicate<TopicRegistration> matches, String reason, UnaryOperator<String> fix) {
-        List<String> names = topics.stream()
+        section.addTopics(names(matches), name, reason, fix);
+    }
+
+    private List<String> names(Predicate<TopicRegistration> matches) {
+        return topics.stream()
                 .filter(matches)
                 .map(TopicRegistration::name)
                 .sorted()
                 .toList();
-        if (!names.isEmpty()) {
-            int listed = Math.min(names.size(), MAX_LISTED_TOPICS);
-            String list = String.join(", ", names.subList(0, listed))
-                    + (listed < names.size() ? " and " + Amounts.count(names.size() - listed) + " more" : "");
-            section.add(
-                    name,
-                    (names.size() == 1 ? "In topic " : "In topics ") + list + ", " + reason,
-                    fix.apply(names.get(0)));
-        }
     }
 
     private TopicConfig configOf(TopicRegistration topic) {

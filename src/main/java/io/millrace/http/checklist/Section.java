@@ -1,19 +1,26 @@
 package io.millrace.http.checklist;
 
+import io.millrace.common.text.Amounts;
 import io.millrace.http.checklist.Checklist.Finding;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Collects the findings of one check. Confined to its request. */
 final class Section {
     static final String RESTART = "run 'systemctl restart millrace' on one broker at a time.";
+    private static final int MAX_LISTED_TOPICS = 10;
 
     private final String name;
     private final String summary;
     private final List<Finding> findings = new ArrayList<>();
+    private final Set<String> muted = new TreeSet<>();
+    private boolean complete = true;
 
     Section(String name, String summary) {
         this.name = name;
@@ -36,6 +43,29 @@ final class Section {
         }
     }
 
+    /** Adds one finding for all these topics, if there are any. The fix is for the first one. */
+    void addTopics(List<String> topics, String finding, String reason, UnaryOperator<String> fix) {
+        if (!topics.isEmpty()) {
+            int listed = Math.min(topics.size(), MAX_LISTED_TOPICS);
+            String list = String.join(", ", topics.subList(0, listed))
+                    + (listed < topics.size() ? " and " + Amounts.count(topics.size() - listed) + " more" : "");
+            add(
+                    finding,
+                    (topics.size() == 1 ? "In topic " : "In topics ") + list + ", " + reason,
+                    fix.apply(topics.get(0)));
+        }
+    }
+
+    void addMuted(String finding) {
+        muted.add(finding);
+    }
+
+    /** Records that something could not be examined, so that the absence of findings proves nothing. */
+    Section markIncomplete() {
+        complete = false;
+        return this;
+    }
+
     /** Returns "broker 1" or "brokers 1, 3". */
     static String names(Collection<BrokerFacts> brokers) {
         return brokers.stream()
@@ -49,10 +79,12 @@ final class Section {
     }
 
     Checklist.Check finish(Predicate<String> isMuted) {
+        findings.stream().map(Finding::name).filter(isMuted).forEach(muted::add);
         return new Checklist.Check(
                 name,
                 summary,
+                complete,
                 findings.stream().filter(found -> !isMuted.test(found.name())).toList(),
-                findings.stream().map(Finding::name).filter(isMuted).distinct().toList());
+                List.copyOf(muted));
     }
 }

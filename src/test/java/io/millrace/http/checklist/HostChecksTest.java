@@ -19,7 +19,7 @@ class HostChecksTest {
 
     private static BrokerFacts broker(List<BrokerFacts.Disk> disks, long maxFiles, long lastBackupMs) {
         return new BrokerFacts(
-                1, "1.0", Map.of("log.dirs", "/data"), List.of(), false, disks, 100, maxFiles, lastBackupMs);
+                1, "1.0", Map.of("log.dirs", "/data"), List.of(), false, disks, 100, maxFiles, lastBackupMs, 0);
     }
 
     private static List<String> names(Section section) {
@@ -67,8 +67,21 @@ class HostChecksTest {
         List<BrokerFacts> without = List.of(broker(List.of(), -1, 0));
         List<BrokerFacts> with = List.of(broker(List.of(), -1, 1));
 
-        assertThat(names(HostChecks.backup(without, true, 2))).containsExactly("no_backup");
-        assertThat(names(HostChecks.backup(without, false, 2))).isEmpty();
-        assertThat(names(HostChecks.backup(with, true, 2))).isEmpty();
+        assertThat(names(HostChecks.backup(without, true, List.of(), 2))).containsExactly("no_backup");
+        assertThat(names(HostChecks.backup(with, true, List.of("orders"), 2))).isEmpty();
+        Checklist.Check ofCluster =
+                HostChecks.backup(without, false, List.of(), 2).finish(name -> false);
+        assertThat(ofCluster.findings()).isEmpty();
+        assertThat(ofCluster.complete()).isFalse();
+    }
+
+    @Test
+    void remoteStorageIsNoBackupOfOrdinaryTopics() {
+        List<BrokerFacts> remote =
+                List.of(new BrokerFacts(1, "1.0", Map.of(), List.of(), false, List.of(), -1, -1, 0, 1));
+
+        assertThat(names(HostChecks.backup(remote, true, List.of("orders"), 2)))
+                .containsExactly("topics_not_backed_up");
+        assertThat(names(HostChecks.backup(remote, true, List.of(), 2))).isEmpty();
     }
 }

@@ -132,18 +132,19 @@ final class Backups {
                 .collect(Collectors.toSet());
         stallTracker.keepOnly(work -> work.equals(this) || led.contains(work));
         return inBundles(led)
-                .compose(done -> metadata())
-                .onSuccess(done -> lastCompleteMs = OptionalLong.of(startMs))
+                .compose(allLogs -> metadata().map(allLogs))
+                .onSuccess(allLogs -> lastCompleteMs = allLogs ? OptionalLong.of(startMs) : lastCompleteMs)
                 .compose(done -> cleanBundles())
                 .compose(done -> sweep());
     }
 
-    private Future<Void> inBundles(Set<HostedPartition> led) {
+    /** Returns whether all logs were backed up. */
+    private Future<Boolean> inBundles(Set<HostedPartition> led) {
         List<CommittedLog> logs =
                 led.stream().flatMap(hosted -> CommittedLog.of(hosted).stream()).toList();
         return bundles.round(logs).map(failures -> {
             logs.forEach(source -> recordResult(source.hosted(), failures.get(source.key())));
-            return null;
+            return failures.isEmpty();
         });
     }
 
@@ -165,7 +166,7 @@ final class Backups {
         }
     }
 
-    /** Returns when the last round that reached its end began. May be called from any thread. */
+    /** Returns when the last round without a failure began. May be called from any thread. */
     OptionalLong lastCompleteMs() {
         return lastCompleteMs;
     }
