@@ -26,6 +26,9 @@ public final class ProfileStore {
 
     public static final String DIRECTORY_VARIABLE = "MILLRACE_PROFILE_DIR";
 
+    public static final String NAME_RULE =
+            "Use up to 64 letters, digits, periods, hyphens and underscores, and start with a letter or digit.";
+
     private static final String SUFFIX = ".properties";
     private static final String CURRENT = "current";
 
@@ -54,11 +57,13 @@ public final class ProfileStore {
                         "There is no directory for profiles. Set HOME or " + DIRECTORY_VARIABLE + "."));
     }
 
+    public static boolean isValidName(String name) {
+        return name.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
+    }
+
     private Path file(String name) {
-        if (!name.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,63}")) {
-            throw CommandFailure.usage("Invalid profile name '" + name
-                    + "'. Use up to 64 letters, digits, periods, hyphens and underscores, and start with a letter"
-                    + " or digit.");
+        if (!isValidName(name)) {
+            throw CommandFailure.usage("Invalid profile name '" + name + "'. " + NAME_RULE);
         }
         return requireDirectory().resolve(name + SUFFIX);
     }

@@ -43,6 +43,7 @@ final class BrokerTemplate {
 
             # Brokers connect to each other on three ports, with mutual TLS. Without a cluster list, a broker is standalone.
             cluster={cluster}
+            cluster.listen={host}:{membership}
             replication.port={replication}
             cluster.messages.port={messages}
             cluster.ca={dir}/{clusterCa}
@@ -68,6 +69,7 @@ final class BrokerTemplate {
                 .replace("{user}", GeneratedSecrets.USER)
                 .replace("{authorizer}", AccessKeys.STANDARD_AUTHORIZER)
                 .replace("{cluster}", hosts.size() == 1 ? "" : addresses(hosts, "", MEMBERSHIP_PORT))
+                .replace("{membership}", Integer.toString(MEMBERSHIP_PORT))
                 .replace("{replication}", Integer.toString(REPLICATION_PORT))
                 .replace("{messages}", Integer.toString(MESSAGES_PORT))
                 .replace("{clusterCa}", CLUSTER_CA_FILE)

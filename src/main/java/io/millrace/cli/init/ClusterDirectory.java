@@ -11,6 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -73,10 +75,34 @@ record ClusterDirectory(Path root) {
         return brokers;
     }
 
+    /** Fails if a broker has lost its directory here, because its ID would be given to another host. */
+    void requireAllDirectories(Collection<Host> known) throws IOException {
+        for (Host host : known) {
+            List<String> listed =
+                    List.of(new EditedProperties(configFile(host)).get(CLUSTER).split(",", -1));
+            if (listed.size() > known.size()) {
+                List<String> missing = listed.stream()
+                        .filter(address -> known.stream()
+                                .noneMatch(each ->
+                                        hostPattern(each).matcher(address).find()))
+                        .toList();
+                throw CommandFailure.failed(configFile(host) + " lists " + String.join(", ", missing) + ", but " + root
+                        + " has no directory for it. Nothing was changed. Copy the directory back from its machine or"
+                        + " from a backup. If the broker has been decommissioned, remove it from the lists.");
+            }
+        }
+    }
+
+    /** Returns the line of a host's config file that lists all brokers. */
+    String clusterLine(Host host) throws IOException {
+        return CLUSTER + "=" + new EditedProperties(configFile(host)).get(CLUSTER);
+    }
+
     /** Generates the secrets and writes all files. The directory must be {@linkplain #isUnused unused}. */
     void create(List<Host> hosts, String dataDirectory, Instant now) throws IOException {
         Host first = hosts.get(0);
         PrivateFiles.emptyDirectory(root);
+        PrivateFiles.write(root.resolve(".gitignore"), "*\n");
         PrivateFiles.emptyDirectory(of(first));
         new GeneratedSecrets(of(first))
                 .createShared(
@@ -92,6 +118,17 @@ record ClusterDirectory(Path root) {
         PrivateFiles.write(configFile(first), BrokerTemplate.of(hosts, dataDirectory));
         for (int index = 1; index < hosts.size(); index++) {
             copy(first, hosts.get(index), index + 1);
+        }
+    }
+
+    /** Deletes what a failed setup has written, so that it can be repeated. */
+    void discard(IOException cause) {
+        try (Stream<Path> written = Files.walk(root)) {
+            for (Path path : written.skip(1).sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(path);
+            }
+        } catch (IOException failed) {
+            cause.addSuppressed(failed);
         }
     }
 

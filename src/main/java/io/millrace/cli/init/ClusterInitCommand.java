@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.SslConfigs;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -80,7 +81,11 @@ public final class ClusterInitCommand implements Callable<Integer> {
         List<Host> hosts = typedHosts.stream().map(Host::parse).toList();
         ClusterDirectory directory = new ClusterDirectory(root);
         String profile = String.valueOf(root.toAbsolutePath().normalize().getFileName());
-        boolean hasProfile = profiles.contains(profile); // Also validates the name, before anything is written.
+        if (!ProfileStore.isValidName(profile)) {
+            throw CommandFailure.usage("Invalid value '" + root + "' for --dir: its last part also names the profile. "
+                    + ProfileStore.NAME_RULE);
+        }
+        boolean hasProfile = profiles.contains(profile);
         if (!add && replaced.isEmpty()) {
             create(directory, hosts, profile, hasProfile);
             return ExitCode.OK;
@@ -93,6 +98,11 @@ public final class ClusterInitCommand implements Callable<Integer> {
             throw CommandFailure.failed(root.toAbsolutePath()
                     + " does not contain a cluster. Set --dir to the directory that 'millrace cluster init' wrote.");
         }
+        directory.requireAllDirectories(existing);
+        Optional<Host> old = replaced.map(Host::parse);
+        if (old.isPresent() && (!existing.contains(old.get()) || hosts.size() != 1)) {
+            throw CommandFailure.usage("Specify --replace with one of " + existing + ", followed by one new host.");
+        }
         for (Host host : hosts) {
             if (Files.exists(directory.of(host))) {
                 throw CommandFailure.failed(directory.of(host) + " already exists. To give a new machine the name of a"
@@ -102,7 +112,7 @@ public final class ClusterInitCommand implements Callable<Integer> {
         if (add) {
             add(directory, existing, hosts);
         } else {
-            replace(directory, existing, Host.parse(replaced.orElseThrow()), hosts);
+            replace(directory, existing, old.orElseThrow(), hosts);
         }
         if (hasProfile) {
             updateProfile(directory, profile);
@@ -114,9 +124,10 @@ public final class ClusterInitCommand implements Callable<Integer> {
             throws IOException {
         validate(List.of(), hosts);
         String dataDirectory = data.orElse(DEFAULT_DATA);
-        if (!dataDirectory.matches("(/|[A-Za-z]:[/\\\\])\\P{Cntrl}*")) {
-            throw CommandFailure.usage(
-                    "Invalid value '" + dataDirectory + "' for --data: it must be an absolute path.");
+        if (!Stream.of(dataDirectory.split(",", -1))
+                .allMatch(path -> path.matches("(/|[A-Za-z]:[/\\\\])\\P{Cntrl}*"))) {
+            throw CommandFailure.usage("Invalid value '" + dataDirectory
+                    + "' for --data: it must be an absolute path, or several with commas.");
         }
         if (!directory.isUnused()) {
             throw CommandFailure.failed(
@@ -129,8 +140,13 @@ public final class ClusterInitCommand implements Callable<Integer> {
                             + " Nothing was changed. Choose another name with --dir, or run 'millrace profile delete "
                             + profile + "'.");
         }
-        directory.create(hosts, dataDirectory, Instant.ofEpochMilli(clock.nowMs()));
-        profiles.save(profile, ClientOptions.load(directory.adminFile()));
+        try {
+            directory.create(hosts, dataDirectory, Instant.ofEpochMilli(clock.nowMs()));
+            profiles.save(profile, ClientOptions.load(directory.adminFile()));
+        } catch (IOException failed) {
+            directory.discard(failed);
+            throw failed;
+        }
         printBrokers(directory, hosts);
         console.println("Open these TCP ports in the firewall:");
         console.println(
@@ -150,7 +166,7 @@ public final class ClusterInitCommand implements Callable<Integer> {
         validate(existing, hosts);
         directory.add(hosts);
         printBrokers(directory, hosts);
-        printRestart();
+        printRestart(directory, hosts.get(0));
         console.println(
                 existing.size() == 1
                         ? "Open the TCP ports in cluster, replication.port and cluster.messages.port between the brokers."
@@ -160,30 +176,36 @@ public final class ClusterInitCommand implements Callable<Integer> {
 
     private void replace(ClusterDirectory directory, Collection<Host> existing, Host old, List<Host> hosts)
             throws IOException {
-        if (!existing.contains(old) || hosts.size() != 1) {
-            throw CommandFailure.usage("Specify --replace with one of " + existing + ", followed by one new host.");
-        }
         validate(existing.stream().filter(host -> !host.equals(old)).toList(), hosts);
         directory.replace(old, hosts.get(0));
         printBrokers(directory, hosts);
         if (existing.size() > 1) {
-            printRestart();
+            printRestart(directory, hosts.get(0));
         } else {
             console.println("A single broker has no replicas, so first restore its data directory from a backup.");
         }
-        console.println("Never start the broker on " + old + " again.");
+        console.println(
+                "Never start the broker on " + old + " again, and erase its disks: they hold the keys of both CAs."
+                        + " If you cannot, follow 'Replacing the keys' in the manual's production reference.");
     }
 
     private static void validate(Collection<Host> existing, List<Host> added) {
         List<Host> all = new ArrayList<>(existing);
         all.addAll(added);
-        Set<Host> distinct = new HashSet<>();
-        all.stream().filter(host -> !distinct.add(host)).findFirst().ifPresent(host -> {
-            throw CommandFailure.usage("Host " + host + " is given twice. Each broker needs its own machine.");
-        });
+        Set<String> distinct = new HashSet<>();
+        all.stream()
+                .filter(host -> !distinct.add(host.canonicalName()))
+                .findFirst()
+                .ifPresent(host -> {
+                    throw CommandFailure.usage("Host " + host + " is given twice. Each broker needs its own machine.");
+                });
         if (all.size() == 2) {
             throw CommandFailure.usage(
                     "A cluster of two brokers stops when either fails. Use one host, or at least three.");
+        }
+        if (all.stream().anyMatch(Host::isIpv4) && all.stream().anyMatch(Host::isIpv6)) {
+            throw CommandFailure.usage(
+                    "Brokers cannot join each other across IPv4 and IPv6. Use only one of them in " + all + ".");
         }
         if (all.stream().map(Host::isLoopback).distinct().count() > 1) {
             throw CommandFailure.usage("Other machines cannot reach a loopback address. Replace it in " + all + ".");
@@ -198,6 +220,11 @@ public final class ClusterInitCommand implements Callable<Integer> {
             }
         });
         table.print(console);
+        Collection<Host> all = directory.brokers().values();
+        if (all.stream().anyMatch(Host::isIpv6) && !all.stream().allMatch(Host::isIpv6)) {
+            console.printErr(
+                    "The host names must resolve to IPv6 addresses only, because brokers cannot join each other across IPv4 and IPv6.");
+        }
         console.println("");
         console.println("Copy each directory to its machine, and start the broker there:");
         console.println("  millrace start --config DIRECTORY/" + ClusterDirectory.CONFIG_FILE);
@@ -206,9 +233,11 @@ public final class ClusterInitCommand implements Callable<Integer> {
                 "  sudo install -o millrace -m 600 DIRECTORY/* /etc/millrace && sudo systemctl restart millrace");
     }
 
-    private void printRestart() {
-        console.println("The list of brokers has changed in every " + ClusterDirectory.CONFIG_FILE
-                + ". Copy it to the other machines too, and restart their brokers one at a time.");
+    /** Copying the whole directory would undo the edits and the key rotations on those machines. */
+    private void printRestart(ClusterDirectory directory, Host added) throws IOException {
+        console.println("On the other machines, change this line of " + ClusterDirectory.CONFIG_FILE
+                + ", and restart their brokers one at a time:");
+        console.println("  " + directory.clusterLine(added));
     }
 
     /** Changes only the addresses, because the user may have saved a newer password. */

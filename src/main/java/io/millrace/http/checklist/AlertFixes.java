@@ -22,7 +22,7 @@ final class AlertFixes {
             new Fix(
                     "no_quorum",
                     ReplicaCheck.NAME,
-                    START + " If a majority is lost for good, see 'millrace cluster recover --help'."),
+                    START + " If a majority is permanently lost, see 'millrace cluster recover --help'."),
             new Fix("broker_unresponsive|offline_partitions|under_min_isr|under_replicated", ReplicaCheck.NAME, START),
             new Fix(
                     "open_to_clients",

@@ -12,6 +12,7 @@ import io.millrace.security.login.PasswordGenerator;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -83,6 +84,13 @@ public record GeneratedSecrets(Path directory) {
                 .get(0);
     }
 
+    /** Returns whether every user of the machine can read the key of the CA. */
+    public boolean isExposed() throws IOException {
+        return directory.getFileSystem().supportedFileAttributeViews().contains("posix")
+                && Files.getPosixFilePermissions(directory).contains(PosixFilePermission.OTHERS_EXECUTE)
+                && Files.getPosixFilePermissions(directory.resolve(CA_FILE)).contains(PosixFilePermission.OTHERS_READ);
+    }
+
     private void create(List<String> names, String bootstrap, Instant now) throws IOException {
         Path making = directory.resolveSibling(directory.getFileName() + ".new");
         PrivateFiles.emptyDirectory(making);
@@ -108,7 +116,8 @@ public record GeneratedSecrets(Path directory) {
         Secret password = PasswordGenerator.generate();
         PrivateFiles.write(passwordFile.resolveSibling(CA_FILE), authority.secretPem());
         PrivateFiles.write(passwordFile, password.reveal());
-        PrivateFiles.write(clients.resolve(TRUSTED), trusted);
+        // It is public, and its copies should be readable by the users that run clients.
+        FileReplacement.write(clients.resolve(TRUSTED), UTF_8.encode(trusted), FileReplacement.Durability.FULL);
         PrivateFiles.write(clients.resolve(CLIENT_CONFIG), settings(bootstrap, password, trusted));
         return authority;
     }

@@ -5,6 +5,7 @@ import io.millrace.common.Clock;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.ClusterConfig;
 import java.io.IOException;
+import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,6 +85,7 @@ public final class ClusterAddressSelector {
             Optional<ClusterAddress> own =
                     looks.stream().flatMap(look -> look.own().stream()).findFirst();
             if (own.isPresent()) {
+                warnOfOtherIpVersion(own.get(), seeds);
                 return own.get();
             }
             if (!patient || looks.stream().noneMatch(Candidate::open)) {
@@ -96,6 +98,21 @@ public final class ClusterAddressSelector {
                 told = true;
             }
             LockSupport.parkNanos(POLL_NANOS);
+        }
+    }
+
+    /** A broker connects from its own address, so it cannot join one that has only the other IP version. */
+    private void warnOfOtherIpVersion(ClusterAddress own, List<SeedAddress> seeds) {
+        boolean isIpv4 = !own.host().contains(":");
+        for (SeedAddress seed : seeds) {
+            List<InetAddress> known = resolver.apply(seed);
+            if (!known.isEmpty() && known.stream().noneMatch(machine -> (machine instanceof Inet4Address) == isIpv4)) {
+                log.warn(
+                        "This broker uses {}, but {} in the cluster config has only {} addresses. Brokers cannot join each other across IPv4 and IPv6, so use one of them for all",
+                        own.host(),
+                        seed.host(),
+                        isIpv4 ? "IPv6" : "IPv4");
+            }
         }
     }
 
@@ -183,7 +200,8 @@ public final class ClusterAddressSelector {
         return new IOException(
                 cluster.listen().isPresent()
                         ? "Cannot use the address in cluster.listen: " + describeFailures(looks)
-                                + ". It must be a local address with a free port."
+                                + ". It must be a local address with a free port. If 'millrace cluster init' wrote this"
+                                + " configuration, check that it is the directory for this machine."
                         : "No address in the cluster config is local and free: " + describeFailures(looks)
                                 + ". Add this broker's address to the list, or set cluster.listen.");
     }

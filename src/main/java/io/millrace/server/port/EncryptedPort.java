@@ -45,7 +45,7 @@ final class EncryptedPort {
             throws IOException {
         this.name = name;
         try {
-            this.settings = withGeneratedKeys(startup, settings, clock);
+            this.settings = withGeneratedKeys(name, startup, settings, clock);
             TlsSettings initial = this.settings.apply(startup);
             this.keys = new KeyReloader(name, initial, clock);
             this.tls = new TlsPort(name, initial, keys.current());
@@ -63,14 +63,21 @@ final class EncryptedPort {
 
     /** A port without a keystore gets its certificate from the CA in {@code security.secrets.dir}. */
     private static Function<BrokerConfig, TlsSettings> withGeneratedKeys(
-            BrokerConfig startup, Function<BrokerConfig, TlsSettings> configured, Clock clock)
+            String name, BrokerConfig startup, Function<BrokerConfig, TlsSettings> configured, Clock clock)
             throws IOException, UnusableKeysException {
         if (startup.secretsDir().isEmpty() || !configured.apply(startup).keys().isEmpty()) {
             return configured;
         }
         CertificateAuthority authority;
         try {
-            authority = new GeneratedSecrets(startup.secretsDir().get()).authority();
+            GeneratedSecrets secrets = new GeneratedSecrets(startup.secretsDir().get());
+            authority = secrets.authority();
+            if (secrets.isExposed()) {
+                log.warn(
+                        "{}: every user of this machine can read the key of the CA. Run 'chmod o-r {}/*'",
+                        name,
+                        secrets.directory());
+            }
         } catch (IOException unreadable) {
             throw new UnusableKeysException(
                     "Cannot read the CA in security.secrets.dir: " + FileErrorMessages.describe(unreadable)

@@ -76,20 +76,24 @@ class ClusterInitCommandTest {
 
     @Test
     void writesAPrivateDirectoryForEachHost() throws Exception {
-        assertThat(init("a.example 10.0.0.2 [fd00::3]")).isZero();
+        assertThat(init("A.example. fd00::2 [fd00::3]")).isZero();
 
         BrokerConfig third = config("fd00::3");
         assertThat(third.nodeId()).isEqualTo(3);
         assertThat(third.advertisedListeners().get(0).host()).isEqualTo("fd00::3");
-        assertThat(third.cluster().nodes()).containsExactly("a.example:5701", "10.0.0.2:5701", "[fd00::3]:5701");
+        assertThat(third.cluster().nodes()).containsExactly("a.example:5701", "[fd00::2]:5701", "[fd00::3]:5701");
+        assertThat(third.cluster().listen()).contains("[fd00::3]:5701");
+        assertThat(root.resolve(".gitignore")).hasContent("*");
         assertThat(third.cluster().caFile()).contains(root.resolve("fd00::3/cluster-ca.pem"));
         assertThat(root.resolve("fd00::3/authority.pem"))
                 .hasSameTextualContentAs(root.resolve("a.example/authority.pem"));
         assertThat(profile()).isEqualTo(PropertiesFile.read(root.resolve("admin.properties")));
         assertThat(output.toString(UTF_8))
-                .contains("9092", "8080", "5701", "5702", "5703")
+                .contains("9092", "8080", "5701", "5702", "5703", "must resolve to IPv6")
                 .doesNotContain(Files.readString(root.resolve("a.example/initial-password")));
-        for (Path file : files().keySet()) {
+        Map<Path, String> secrets = files();
+        secrets.remove(root.resolve("ca.pem"));
+        for (Path file : secrets.keySet()) {
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                     .isEqualTo("rw-------");
         }
@@ -117,6 +121,40 @@ class ClusterInitCommandTest {
     }
 
     @Test
+    void canBeRepeatedAfterAFailure() throws Exception {
+        assertThat(init("ca.pem b c")).isEqualTo(1);
+        assertThat(root).isEmptyDirectory();
+
+        Path obstacle = Files.createFile(home.resolve("profiles"));
+        assertThat(init("a b c")).isEqualTo(1);
+        assertThat(root).isEmptyDirectory();
+
+        Files.delete(obstacle);
+        assertThat(init("a b c")).isZero();
+    }
+
+    @Test
+    void doesNotReuseTheIdOfABrokerWhoseDirectoryWasMovedAway() throws Exception {
+        init("a b c");
+        Files.move(root.resolve("c"), home.resolve("c"));
+        Map<Path, String> before = files();
+
+        assertThat(init("--add d")).isEqualTo(1);
+
+        assertThat(output.toString(UTF_8)).contains("lists c:5701");
+        assertThat(files()).isEqualTo(before);
+    }
+
+    @Test
+    void namesTheHostsIfTheArgumentsOfReplaceAreSwapped() {
+        init("a b c");
+
+        assertThat(init("--replace d a")).isEqualTo(2);
+
+        assertThat(output.toString(UTF_8)).contains("[a, b, c]");
+    }
+
+    @Test
     void keepsTheProfileOfAnotherCluster() throws Exception {
         new ProfileStore(environment).save("prod", Map.of("bootstrap.servers", "other:9092"));
 
@@ -140,6 +178,9 @@ class ClusterInitCommandTest {
                 "10.0.1",
                 "7",
                 "a_b",
+                "a 10.0.0.2 fd00::3",
+                "fd00::2 fd00:0:0::2 fd00::3",
+                "--data /a,b a",
                 "localhost a b",
                 "--data data a"
             })
@@ -179,6 +220,8 @@ class ClusterInitCommandTest {
 
         assertThat(init("--replace 10.0.0.1 new")).isZero();
 
+        assertThat(output.toString(UTF_8)).contains("cluster=10.0.0.11:5701,new:5701,110.0.0.1:5701", "both CAs");
+        assertThat(config("new").cluster().listen()).contains("new:5701");
         assertThat(config("new").nodeId()).isEqualTo(2);
         assertThat(config("new").advertisedListeners().get(0).host()).isEqualTo("new");
         assertThat(config("10.0.0.11").cluster().nodes())

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.millrace.cluster.hazelcast.SeedAddress;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.testkit.FreePorts;
+import io.millrace.testkit.LogCapture;
 import io.millrace.testkit.ManualClock;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -62,6 +63,17 @@ class ClusterAddressSelectorTest {
         assertThat(find(cluster("[::1]:" + free)))
                 .isEqualTo(new ClusterAddress("0:0:0:0:0:0:0:1", "0:0:0:0:0:0:0:1", free));
         assertThat(find(cluster("::1:" + free)).host()).isEqualTo("0:0:0:0:0:0:0:1");
+    }
+
+    @Test
+    void warnsOfABrokerWithOnlyTheOtherIpVersion() throws IOException {
+        names("six", "2001:db8::1");
+        names("both", "2001:db8::2 " + ELSEWHERE);
+        try (LogCapture log = new LogCapture(ClusterAddressSelector.class)) {
+            find(cluster("127.0.0.1:" + free, "six:1", "both:1"));
+
+            assertThat(log.messages()).singleElement().asString().contains("six", "only IPv6");
+        }
     }
 
     @Test

@@ -6,9 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.security.own.GeneratedSecrets;
 import io.millrace.security.tls.TlsSettings;
+import io.millrace.testkit.LogCapture;
 import io.millrace.testkit.ManualClock;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,6 +51,22 @@ class EncryptedPortTest {
             assertThat(presented.getNotAfter().toInstant())
                     .isAfter(Instant.ofEpochMilli(clock.nowMs()).plus(Duration.ofDays(365)));
             assertThat(presented.getSubjectAlternativeNames()).contains(List.of(2, "mr1.example"));
+        }
+    }
+
+    @Test
+    void warnsIfEveryoneCanReadTheCa() throws Exception {
+        secrets.createShared(secrets, "mr1.example:9092", Instant.ofEpochMilli(clock.nowMs()));
+        Files.setPosixFilePermissions(secrets.directory(), PosixFilePermissions.fromString("rwxr-xr-x"));
+        try (LogCapture log = new LogCapture(EncryptedPort.class)) {
+            open();
+            assertThat(log.messages()).isEmpty();
+
+            Files.setPosixFilePermissions(
+                    secrets.directory().resolve("authority.pem"), PosixFilePermissions.fromString("rw-r--r--"));
+            open();
+
+            assertThat(log.messages()).singleElement().asString().contains("chmod");
         }
     }
 
