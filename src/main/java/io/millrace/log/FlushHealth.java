@@ -1,16 +1,13 @@
 package io.millrace.log;
 
 /**
- * Tracks what is known about the durability of one log's data and directory entries.
+ * Tracks what is known about the durability of one log's data.
  *
- * <p>Thread-safe because each field is a single volatile flag. Flush tickets set them on their own threads, and a race
- * causes at worst one redundant fsync.
+ * <p>Thread-safe because its field is volatile. Flush tickets set it on their own threads.
  */
 final class FlushHealth {
     /** An fsync failed. The kernel may have dropped the dirty pages and may report success for the next fsync. */
     private volatile boolean fsyncFailed;
-    /** Whether the entry of the log's directory in its parent has been fsynced. */
-    private volatile boolean dirEntryDurable;
 
     boolean hasFsyncFailed() {
         return fsyncFailed;
@@ -18,13 +15,5 @@ final class FlushHealth {
 
     void fsyncFailed(boolean fsyncFailed) {
         this.fsyncFailed = fsyncFailed;
-    }
-
-    boolean isDirEntryDurable() {
-        return dirEntryDurable;
-    }
-
-    void markDirEntryDurable() {
-        dirEntryDurable = true;
     }
 }

@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.slf4j.Logger;
@@ -43,6 +42,9 @@ public final class LeaderEpochCache {
     /** Whether the segment files still hold records of removed epochs. Recovery needs the old file to validate them. */
     private boolean truncating;
 
+    /** Whether the log is new and has never had this file. */
+    private boolean unwritten;
+
     private final FsyncFailureGuard fsyncGuard = new FsyncFailureGuard();
 
     private LeaderEpochCache(Path file, Entry[] entries) {
@@ -63,6 +65,13 @@ public final class LeaderEpochCache {
             }
         }
         return new LeaderEpochCache(file, entries);
+    }
+
+    /** As {@link #load}, for a log that has just been created. */
+    public static LeaderEpochCache create(Path file) throws IOException {
+        LeaderEpochCache cache = load(file);
+        cache.unwritten = Files.notExists(file);
+        return cache;
     }
 
     private static Entry parse(Path file, String line) throws CheckpointFile.MalformedException {
@@ -188,29 +197,40 @@ public final class LeaderEpochCache {
         }
         // A broker that becomes leader of thousands of partitions cannot fsync each file here. A flush does so before
         // the entry is relied on.
+        // The first version needs none: no older one can come back, and a lost one is rebuilt from the records.
+        boolean rebuildable = unwritten && next.length == 1 && next[0].startOffset == 0;
+        unwritten = false;
         CheckpointFile.writeLines(file, lines, FileReplacement.Durability.LATER);
         entries = next;
         writeDeferred = false;
-        synced = false; // Set after the write, or a concurrent fsync of the old file would count for this one.
+        synced = rebuildable; // Set after the write, or a concurrent fsync of the old file would count for this one.
+    }
+
+    /** Has the next flush fsync the first version too, because compaction or tiering may remove the records that would rebuild it. */
+    void onFirstSegmentSealed() {
+        if (Files.exists(file)) {
+            synced = false;
+        }
     }
 
     boolean isSynced() {
         return synced;
     }
 
-    /** Fsyncs the file if it has changed since the last fsync. Any thread. */
-    void fsync(FileOpener opener) throws IOException {
-        if (!synced) {
-            synced = true;
-            try {
-                fsyncGuard.fsync(opener, file);
-                FileReplacement.fsync(
-                        Objects.requireNonNull(file.toAbsolutePath().getParent()));
-            } catch (IOException notOnDisk) {
-                synced = false;
-                throw notOnDisk;
-            }
+    /** Fsyncs the file and its directory if the file has changed since the last fsync, and returns whether it did. Any thread. */
+    boolean fsync(FileOpener opener) throws IOException {
+        if (synced) {
+            return false;
         }
+        synced = true;
+        try {
+            fsyncGuard.fsync(opener, file);
+            FileReplacement.fsync(FileReplacement.directoryOf(file));
+        } catch (IOException notOnDisk) {
+            synced = false;
+            throw notOnDisk;
+        }
+        return true;
     }
 
     /** Fsyncs the file that a killed process has left. If a power failure brought back an older one, recovered records would look corrupt. */

@@ -10,6 +10,7 @@ import io.millrace.common.memory.HeapUse;
 import io.millrace.log.checkpoint.Checkpoints;
 import io.millrace.log.checkpoint.RecoveryBacklog;
 import io.millrace.log.file.DeletionQueue;
+import io.millrace.log.file.DirectoryFsyncs;
 import io.millrace.log.file.FileOpener;
 import io.millrace.log.file.OpenFiles;
 import io.millrace.log.file.SetAsideLogs;
@@ -39,6 +40,7 @@ public record LogEnvironment(
         RecoveryBacklog backlog,
         Checkpoints checkpoints,
         WriteAheadLogs writeAheadLogs,
+        DirectoryFsyncs directoryFsyncs,
         Mounts mounts,
         BackgroundBudget background,
         int producerIdExpirationMs) {
@@ -55,6 +57,7 @@ public record LogEnvironment(
                 new RecoveryBacklog(),
                 new Checkpoints(),
                 new WriteAheadLogs(),
+                new DirectoryFsyncs(),
                 new Mounts(),
                 new BackgroundBudget(clock),
                 producerIdExpirationMs);

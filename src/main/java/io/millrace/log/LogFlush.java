@@ -10,9 +10,7 @@ import io.millrace.log.wal.WalTarget;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -99,8 +97,7 @@ final class LogFlush implements FlushTicket {
             for (LogSegment segment : dirty) {
                 fsync(segment, again);
             }
-            state.epochs().fsync(state.environment().opener());
-            fsyncDirectories();
+            state.fsyncNames(dirty, state.epochs().fsync(state.environment().opener()));
         } catch (IOException failed) {
             health.fsyncFailed(true);
             if (walTarget != null) {
@@ -164,23 +161,6 @@ final class LogFlush implements FlushTicket {
             } catch (NoSuchFileException removed) {
                 LOG.debug("{}: snapshot {} was already deleted", state.topicPartition(), next.baseOffset(), removed);
             }
-        }
-    }
-
-    private void fsyncDirectories() throws IOException {
-        Path directory = state.directory();
-        boolean fresh = false;
-        for (LogSegment segment : dirty) {
-            fresh |= !segment.isDirEntryDurable();
-        }
-        if (fresh) {
-            FileReplacement.fsync(directory);
-            dirty.forEach(LogSegment::markDirEntryDurable);
-        }
-        if (!health.isDirEntryDurable()) {
-            FileReplacement.fsync(
-                    Objects.requireNonNull(directory.toAbsolutePath().getParent()));
-            health.markDirEntryDurable();
         }
     }
 

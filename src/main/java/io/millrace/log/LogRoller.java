@@ -44,6 +44,9 @@ public final class LogRoller {
             throw failed;
         }
         next.indexes().createOffsetFile();
+        if (old.baseOffset() == 0) {
+            state.epochs().onFirstSegmentSealed();
+        }
         state.segments().append(next);
         state.advanceLogEnd(new LogPosition(end.offset(), baseOffset, 0));
     }

@@ -15,6 +15,7 @@ import io.millrace.log.segment.SegmentFile;
 import io.millrace.log.segment.TransactionIndex;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.slf4j.Logger;
@@ -40,6 +41,10 @@ public final class LogState {
     private final LeaderEpochCache epochs;
     private final ProducerStateManager producers;
     private volatile Path directory;
+
+    /** The {@link io.millrace.log.file.DirectoryFsyncs#mark} that includes the current name of {@link #directory}. */
+    private volatile long directoryMark;
+
     private volatile BackgroundBudget.Disk diskBudget;
     private volatile OffsetGapMarker gaps;
     private volatile TopicConfig config;
@@ -77,6 +82,7 @@ public final class LogState {
         this.epochs = loaded.epochs();
         this.producers = loaded.producers();
         this.directory = loaded.directory();
+        this.directoryMark = environment.directoryFsyncs().mark();
         this.diskBudget = environment.background().disk(FileReplacement.directoryOf(directory));
         this.gaps = new OffsetGapMarker(directory);
         this.config = config;
@@ -121,11 +127,25 @@ public final class LogState {
 
     /** Updates the path after the directory was renamed. The file names are unchanged. */
     public void directory(Path directory) {
+        directoryMark = environment.directoryFsyncs().mark();
         this.directory = directory;
         gaps = new OffsetGapMarker(directory);
         diskBudget = environment.background().disk(FileReplacement.directoryOf(directory));
         producers.directory(directory);
         segments.list().forEach(segment -> segment.records().movedTo(directory));
+    }
+
+    /**
+     * Makes the names of these segments and of the log's directory durable. Any thread.
+     *
+     * @param fsynced whether the caller has just fsynced the log's directory
+     */
+    void fsyncNames(List<LogSegment> named, boolean fsynced) throws IOException {
+        if (!fsynced && !named.stream().allMatch(LogSegment::isDirEntryDurable)) {
+            FileReplacement.fsync(directory);
+        }
+        named.forEach(LogSegment::markDirEntryDurable);
+        environment.directoryFsyncs().fsync(FileReplacement.directoryOf(directory), directoryMark);
     }
 
     public BackgroundBudget.Disk diskBudget() {

@@ -137,6 +137,7 @@ final class LogTruncation {
         if (!Files.exists(state.directory().resolve(PartitionMetadataFile.FILE_NAME))) {
             state.environment().mounts().requireMounted(FileReplacement.directoryOf(state.directory()));
             Directories.createWithoutParent(state.directory());
+            FileReplacement.fsync(FileReplacement.directoryOf(state.directory()));
             PartitionMetadataFile.write(state.directory(), state.topicId());
         }
     }

@@ -8,6 +8,7 @@ import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.config.TopicConfig;
+import io.millrace.common.file.FileReplacement;
 import io.millrace.log.file.DestructionReason;
 import io.millrace.log.file.LogFiles;
 import io.millrace.log.file.PartitionMetadataFile;
@@ -15,6 +16,7 @@ import io.millrace.log.producer.AppendOrigin;
 import io.millrace.log.producer.ProducerStateManager;
 import io.millrace.log.producer.RestorePoint;
 import io.millrace.log.record.RecordSlice;
+import io.millrace.log.segment.LogSegment;
 import io.millrace.log.segment.Retention;
 import io.millrace.log.segment.RollPolicy;
 import java.io.IOException;
@@ -210,6 +212,15 @@ public final class PartitionLog {
      */
     public FlushTicket prepareFlush() {
         return components.flusher().prepare();
+    }
+
+    /** Makes a new log's directory and files outlast a power failure, so that its first flush fsyncs only records. Any thread. */
+    public void fsyncNames() throws IOException {
+        LogState state = components.state();
+        LogSegment active = state.segments().active();
+        boolean exists = state.truncations() == 0; // A truncation lists its new segment before it creates the file.
+        FileReplacement.fsync(state.directory());
+        state.fsyncNames(exists ? List.of(active) : List.of(), true);
     }
 
     /** Advances {@link #flushedEnd} after {@link FlushTicket#fsync} has returned. */

@@ -141,6 +141,7 @@ class DiskFaultTest {
         }
         log.append(TransactionTwin.records(7, (short) 0, 0, 3), 0, AppendOrigin.VERIFIED_CLIENT);
         log.append(TransactionTwin.marker(7, (short) 0, ControlRecord.Type.ABORT, 0), 0, AppendOrigin.COORDINATOR);
+        log.beginLeaderEpoch(1); // The first epoch of a log needs no fsync.
         disk.forceFailsOf = name;
         assertThatThrownBy(fixture::flush).isInstanceOf(IOException.class);
         disk.forceFailsOf = "none";

@@ -19,6 +19,7 @@ import io.millrace.log.checkpoint.RecoveryBacklog;
 import io.millrace.log.compaction.CleaningPolicy;
 import io.millrace.log.compaction.LogCleaner;
 import io.millrace.log.file.DeletionQueue;
+import io.millrace.log.file.DirectoryFsyncs;
 import io.millrace.log.file.FileOpener;
 import io.millrace.log.file.LogFiles;
 import io.millrace.log.file.OpenFiles;
@@ -104,6 +105,7 @@ final class RacingLog {
                 new RecoveryBacklog(),
                 new Checkpoints(),
                 new WriteAheadLogs(),
+                new DirectoryFsyncs(),
                 new Mounts(),
                 new BackgroundBudget(clock),
                 Integer.MAX_VALUE);

@@ -1,5 +1,6 @@
 package io.millrace.testkit;
 
+import java.io.File;
 import java.nio.file.FileStore;
 import java.nio.file.FileSystem;
 import java.nio.file.Path;
@@ -12,13 +13,18 @@ import java.util.List;
 import java.util.Set;
 
 /** The file system of {@link ForwardingProvider}. Immutable. */
-final class ForwardingFileSystem extends FileSystem {
+final class ForwardingFileSystem extends FileSystem implements ForwardingPath.FileFactory {
     private final ForwardingProvider provider;
     private final FileSystem real;
 
     ForwardingFileSystem(ForwardingProvider provider, FileSystem real) {
         this.provider = provider;
         this.real = real;
+    }
+
+    @Override
+    public File toFile(Path path) {
+        return new File(path.toString());
     }
 
     @Override

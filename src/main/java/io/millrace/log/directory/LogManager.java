@@ -277,7 +277,13 @@ public final class LogManager implements AutoCloseable {
             }
             PartitionLog created = kept.isPresent()
                     ? disposal.kept().restore(kept.get(), topicPartition, config)
-                    : LogLoader.create(environment, topicPartition, topicId, path, config);
+                    : LogLoader.create(
+                            environment,
+                            topicPartition,
+                            topicId,
+                            path,
+                            config,
+                            siblingOf(topicPartition, topicId, directory));
             logs.add(created);
             environment.checkpoints().markStale();
             return created;
@@ -285,6 +291,20 @@ public final class LogManager implements AutoCloseable {
             directory.partitionCount().decrementAndGet();
             throw failed;
         }
+    }
+
+    /**
+     * Finds a log whose topic ID file a new log can share. Only internal topics do that, because a client's first request waits for
+     * their many partitions. Elsewhere, one corrupt file must not take a whole topic offline.
+     */
+    private Optional<Path> siblingOf(TopicPartition name, TopicId topicId, LogDirectory directory) {
+        for (int other = name.partition() - 1; other >= 0 && name.topic().startsWith("__"); other--) {
+            PartitionLog sibling = logs.open(new TopicPartition(name.topic(), other));
+            if (sibling != null && sibling.topicId().equals(topicId) && directory.contains(sibling)) {
+                return Optional.of(sibling.directory());
+            }
+        }
+        return Optional.empty();
     }
 
     /** Checkpoints the logs that {@link #create} has restored, all at once. */

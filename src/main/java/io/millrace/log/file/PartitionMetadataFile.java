@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -53,6 +54,23 @@ public final class PartitionMetadataFile {
         } catch (IOException unreadable) {
             LOG.warn("The topic ID of {} is unknown: {}", directory, unreadable.toString());
             return TopicId.ZERO;
+        }
+    }
+
+    /**
+     * Hard-links the file of another log of the topic. That needs no fsync, because the content is already durable. Sharing is safe
+     * because the file is only ever replaced by a rename. Returns false if the other file is not intact, or the file system has no links.
+     */
+    public static boolean link(Path directory, TopicId topicId, Path sibling) throws IOException {
+        if (!readIfValid(sibling).equals(topicId)) {
+            return false;
+        }
+        try {
+            Files.createLink(directory.resolve(FILE_NAME), sibling.resolve(FILE_NAME));
+            return true;
+        } catch (FileSystemException | UnsupportedOperationException noLink) {
+            LOG.debug("Cannot link the topic ID of {} into {}", sibling, directory, noLink);
+            return false;
         }
     }
 

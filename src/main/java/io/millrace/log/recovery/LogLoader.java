@@ -32,6 +32,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.LongStream;
@@ -187,10 +188,24 @@ public final class LogLoader {
             Path directory,
             TopicConfig config)
             throws IOException {
+        return create(environment, topicPartition, topicId, directory, config, Optional.empty());
+    }
+
+    /** Creates a log that shares the topic ID file of {@code sibling}, the directory of another log of the topic. */
+    public static PartitionLog create(
+            LogEnvironment environment,
+            TopicPartition topicPartition,
+            TopicId topicId,
+            Path directory,
+            TopicConfig config,
+            Optional<Path> sibling)
+            throws IOException {
         boolean existed = !LogFiles.claimDirectory(directory);
         LogSegment active;
         try {
-            PartitionMetadataFile.write(directory, topicId);
+            if (sibling.isEmpty() || !PartitionMetadataFile.link(directory, topicId, sibling.get())) {
+                PartitionMetadataFile.write(directory, topicId);
+            }
             active = LogRoller.create(
                     environment, directory, 0, config, environment.clock().nowMs());
         } catch (IOException failed) {
@@ -199,7 +214,7 @@ public final class LogLoader {
             }
             throw failed;
         }
-        LeaderEpochCache epochs = LeaderEpochCache.load(directory.resolve(LeaderEpochCache.FILE_NAME));
+        LeaderEpochCache epochs = LeaderEpochCache.create(directory.resolve(LeaderEpochCache.FILE_NAME));
         return new PartitionLog(
                 empty(environment, topicPartition, topicId, directory, active, epochs), config, environment);
     }

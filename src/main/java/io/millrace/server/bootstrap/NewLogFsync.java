@@ -1,7 +1,7 @@
 package io.millrace.server.bootstrap;
 
 import io.millrace.common.TopicPartition;
-import io.millrace.common.file.FileReplacement;
+import io.millrace.log.PartitionLog;
 import io.millrace.log.directory.LogManager;
 import io.millrace.metadata.MetadataDelta;
 import io.millrace.metadata.PartitionRegistration;
@@ -10,9 +10,8 @@ import io.millrace.metadata.runtime.ImageListener;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.LinkedHashSet;
-import java.util.Set;
+import java.util.ArrayList;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +34,7 @@ public final class NewLogFsync implements ImageListener {
 
     @Override
     public Future<Void> onImage(MetadataDelta delta) {
-        Set<Path> directories = new LinkedHashSet<>();
+        List<PartitionLog> created = new ArrayList<>();
         for (TopicDelta topic : delta.changedTopics()) {
             for (PartitionRegistration partition : topic.changedPartitions()) {
                 if (isLocal(partition)
@@ -44,19 +43,16 @@ public final class NewLogFsync implements ImageListener {
                                 .filter(this::isLocal)
                                 .isEmpty()) {
                     logs.log(new TopicPartition(topic.current().name(), partition.partition()))
-                            .filter(created -> created.flushedEnd().offset() == 0)
-                            .ifPresent(created -> {
-                                directories.add(created.directory());
-                                directories.add(FileReplacement.directoryOf(created.directory()));
-                            });
+                            .filter(found -> found.flushedEnd().offset() == 0)
+                            .ifPresent(created::add);
                 }
             }
         }
-        return directories.isEmpty()
+        return created.isEmpty()
                 ? Future.succeededFuture()
                 : vertx.executeBlocking(
                         () -> {
-                            directories.forEach(NewLogFsync::fsync);
+                            created.forEach(NewLogFsync::fsync);
                             return null;
                         },
                         false);
@@ -66,11 +62,11 @@ public final class NewLogFsync implements ImageListener {
         return partition.replicas().contains(nodeId);
     }
 
-    private static void fsync(Path directory) {
+    private static void fsync(PartitionLog created) {
         try {
-            FileReplacement.fsync(directory);
+            created.fsyncNames();
         } catch (IOException failed) {
-            log.warn("Cannot fsync {}. The first flush will try again: {}", directory, failed.toString());
+            log.warn("Cannot fsync {}. The first flush will try again: {}", created.directory(), failed.toString());
         }
     }
 }

@@ -144,6 +144,18 @@ public final class DiaryProvider extends ForwardingProvider {
     }
 
     @Override
+    public void createLink(Path link, Path existing) throws IOException {
+        Path own = absolute(link);
+        Path source = absolute(existing);
+        DiskDiary kept = diaryOf(link);
+        if (kept == null) {
+            real.createLink(own, source);
+            return;
+        }
+        kept.change(new DiskDiary.Made(own, number(source)), () -> real.createLink(own, source));
+    }
+
+    @Override
     public void delete(Path path) throws IOException {
         Path own = absolute(path);
         DiskDiary kept = diaryOf(path);
