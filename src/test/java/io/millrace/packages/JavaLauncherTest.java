@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +36,40 @@ class JavaLauncherTest {
         script(home.resolve("usr/bin/java"), "exit 1");
 
         assertThat(errorsOfFirstStart(home)).contains("Java 17 or later was not found");
+    }
+
+    @Test
+    void warnsThatItIgnoresJavaHome(@TempDir Path home) throws Exception {
+        String errors = runInstalled(home, "installed", "PATH=\"$JAVA_HOME/bin:$PATH\" JAVA_HOME=/missing");
+
+        assertThat(errors).contains("JAVA_HOME is /missing, which has no Java 17 or later");
+    }
+
+    @Test
+    void findsItsJarUnderAPathThatIsNotAsciiInTheCLocale(@TempDir Path home) throws Exception {
+        assertThat(runInstalled(home, "caf\\303\\251", "LC_ALL=C")).contains("no main manifest attribute");
+    }
+
+    /** Runs an installation whose jar has no classes. The shell names and removes it, because this JVM may be in the C locale too. */
+    private static String runInstalled(Path home, String name, String variables) throws Exception {
+        Manifest manifest = new Manifest();
+        manifest.getMainAttributes().putValue("Manifest-Version", "1.0");
+        new JarOutputStream(Files.newOutputStream(home.resolve("millrace.jar")), manifest).close();
+        String script = """
+                dir=$(printf "$1"); mkdir -p "$dir/bin" "$dir/lib"; cp "$2" "$dir/bin"; cp millrace.jar "$dir/lib"
+                %s "$dir/bin/millrace" --version; rm -r "$dir"
+                """.formatted(variables);
+        List<String> command = List.of(
+                "bash",
+                "-c",
+                script,
+                "bash",
+                name,
+                Path.of("bin/millrace").toAbsolutePath().toString());
+        try (ChildProcess run = ChildProcess.start("millrace", command, home, Map.of("JAVA_HOME", JDK))) {
+            assertThat(run.awaitExit(Await.PATIENCE)).isZero();
+            return run.stderr();
+        }
     }
 
     private static String errorsOfFirstStart(Path home) throws Exception {
