@@ -20,12 +20,15 @@ import io.millrace.server.config.ProcessEnvironment;
 import io.millrace.server.config.StartupConfig;
 import io.millrace.server.memory.EmergencyExit;
 import java.io.IOException;
+import java.util.Locale;
 
 /** The entry point of the fat jar. Passes the command line and a broker factory to the command runner. */
 public final class Main {
     private Main() {}
 
     public static void main(String[] args) {
+        Locale.setDefault(
+                Locale.ROOT); // for libraries: in Turkish, Vert.x turns the I of a header name into a dotless one
         System.exit(CommandWiring.runner(Console.system(), Main::startNode, SystemClock.INSTANCE)
                 .withProfiles(System.getenv())
                 .withOutageWarnings()

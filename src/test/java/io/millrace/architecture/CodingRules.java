@@ -110,11 +110,11 @@ final class CodingRules {
             .orShould()
             .callMethod(Thread.class, "sleep", long.class);
 
-    /** Error Prone finds the implicit uses. The listed classes show a time to the user, or read one that the user typed. */
+    /** Error Prone finds the implicit uses. Main sets the locale for libraries, and the other listed classes show a time to the user, or read one that the user typed. */
     @ArchTest
     static final ArchRule nothingDependsOnTheLocaleOrTheTimeZone = noClasses()
             .that()
-            .haveNameNotMatching(".*\\.(LogLine|StartPosition)")
+            .haveNameNotMatching(".*\\.(Main|LogLine|StartPosition)")
             .should()
             .accessTargetWhere(DescribedPredicate.<JavaAccess<?>>describe(
                     "it reads or sets a default of the JVM",

@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -164,7 +165,8 @@ public final class BrokerHttpClient {
                                 ? HttpRequest.BodyPublishers.noBody()
                                 : HttpRequest.BodyPublishers.ofString(body));
         request.header("User-Agent", ClientSettings.CLIENT_ID + "/" + BuildVersion.text());
-        request.header(ClientKey.HTTP_HEADER, ClientSettings.CLIENT_ID);
+        // In lower case, because an embedded or older broker in a Turkish locale cannot convert a capital I for HTTP/2.
+        request.header(ClientKey.HTTP_HEADER.toLowerCase(Locale.ROOT), ClientSettings.CLIENT_ID);
         if (!body.isEmpty()) {
             request.header("Content-Type", "application/json");
         }

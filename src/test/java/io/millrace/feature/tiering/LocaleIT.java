@@ -6,6 +6,10 @@ import io.millrace.testkit.Await;
 import io.millrace.testkit.Clients;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.StoreServer;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,6 +57,7 @@ class LocaleIT {
             node.start();
 
             assertThat(consume(node)).containsExactly(0L, 1L, 2L, 3L, 4L, 5L, 6L, 7L);
+            assertThat(statusOverHttp2(node)).isEqualTo(200);
             try (Admin admin = Clients.admin(node.bootstrap())) {
                 admin.deleteRecords(Map.of(ORDERS, RecordsToDelete.beforeOffset(RECORDS)))
                         .all()
@@ -60,6 +65,18 @@ class LocaleIT {
             }
             Await.until("the segments are deleted", () -> store.keys().stream().noneMatch(segments::contains));
         }
+    }
+
+    /** The upgrade from HTTP/1.1 converts header names to lower case. */
+    private static int statusOverHttp2(FatJarNode node) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(node.http() + "/health/live"))
+                .version(HttpClient.Version.HTTP_2)
+                .header("X-Client-Id", "orders")
+                .timeout(Await.PATIENCE)
+                .build();
+        return HttpClient.newHttpClient()
+                .send(request, HttpResponse.BodyHandlers.discarding())
+                .statusCode();
     }
 
     private static String inPersian(String key) {
