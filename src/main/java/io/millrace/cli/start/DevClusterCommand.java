@@ -137,7 +137,7 @@ public final class DevClusterCommand implements Callable<Integer> {
     }
 
     private List<String> commandLine(int node) {
-        String java = ProcessHandle.current().info().command().orElse("java");
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         String addresses = IntStream.range(0, nodes)
                 .mapToObj(index -> "127.0.0.1:" + (clusterPort + index))
                 .collect(Collectors.joining(","));
