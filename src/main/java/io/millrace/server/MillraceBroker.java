@@ -119,6 +119,7 @@ public final class MillraceBroker implements RunningNode {
         config.ignoredConfigsWarning().ifPresent(log::warn);
         config.trailingCommentsWarning().ifPresent(log::warn);
         UnauthenticatedPorts.warning(config).ifPresent(log::warn);
+        ForeignFiles.check(config.logDirs());
         for (Feature feature : Features.all()) {
             feature.prepareDirectories(config, clock);
         }
@@ -138,7 +139,6 @@ public final class MillraceBroker implements RunningNode {
 
     private static MillraceBroker start(
             BrokerConfig config, Clock clock, Consumer<String> exit, Bootstrapper bootstrapper) throws IOException {
-        ForeignFiles.check(config.logDirs());
         while (true) {
             MillraceBroker broker = new MillraceBroker(config, clock, exit);
             broker.heapMonitor.start();

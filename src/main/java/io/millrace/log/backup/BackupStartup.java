@@ -11,9 +11,11 @@ import io.millrace.log.directory.MetaProperties;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Iterator;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +33,6 @@ public final class BackupStartup {
      */
     public static void prepare(BrokerConfig config, Clock clock) throws IOException {
         for (Path root : config.logDirs()) {
-            OriginalBucket.requireOther(root, config.remoteStore());
             if (BackupDirectory.isBackup(root)) {
                 if (!DirectoryContents.scan(config.logDirs().stream()
                                 .filter(other -> !other.equals(root))
@@ -42,12 +43,28 @@ public final class BackupStartup {
                                     + " have data too. Remove either it or them from log.dirs, or replace them with empty directories.");
                 }
                 open(root, config, clock);
+            } else if (Files.exists(root.resolve(MetaProperties.FILE_NAME))) {
+                OriginalBucket.requireOther(root, config.remoteStore());
+            } else if (Files.isReadable(root) && Files.isDirectory(root)) {
+                rejectNestedBackup(root);
+            }
+        }
+    }
+
+    /** {@code cp} copies into a directory that exists, and the broker would start without data. */
+    private static void rejectNestedBackup(Path root) throws IOException {
+        try (DirectoryStream<Path> nested = Files.newDirectoryStream(root, BackupDirectory::isBackup)) {
+            Iterator<Path> backups = nested.iterator();
+            if (backups.hasNext()) {
+                throw new BackupException(root + " has no data, but its subdirectory " + backups.next()
+                        + " is a backup. Use that as the data directory, or move its files up.");
             }
         }
     }
 
     private static void open(Path root, BrokerConfig config, Clock clock) throws IOException {
         try (BackupDirectory backup = BackupDirectory.openToWrite(root)) {
+            OriginalBucket.requireOther(root, config.remoteStore());
             requireFittingConfig(backup, config);
             boolean takesOverBucket = Files.notExists(root.resolve(OriginalBucket.FILE_NAME));
             // By now, --listen may have renewed its certificate for this machine.

@@ -9,6 +9,7 @@ import io.millrace.common.memory.HeapBudget;
 import io.millrace.feature.BrokerResources;
 import io.millrace.feature.StartupSteps;
 import io.millrace.kafka.net.memory.NetworkMemory;
+import io.millrace.log.backup.LastLoss;
 import io.millrace.log.directory.DirectoryScan;
 import io.millrace.log.directory.LogManager;
 import io.millrace.log.directory.StorageException;
@@ -135,6 +136,9 @@ public final class BrokerBootstrap {
 
         List<TopicPartition> withLoss =
                 incomplete.continuingWithLoss(store.state().image());
+        if (config.cluster().isStandalone() && !withLoss.isEmpty()) {
+            LastLoss.record(config.primaryLogDir(), clock.nowMs());
+        }
         incomplete.prepareRepair(store.state().image());
         if (config.cluster().isStandalone()
                 && plan.own().directories().stream().anyMatch(DirectoryScan::metadataLossAccepted)) {

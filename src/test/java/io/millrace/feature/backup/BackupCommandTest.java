@@ -23,10 +23,19 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -185,6 +194,54 @@ class BackupCommandTest {
     }
 
     @Test
+    void aBrokerThatHasLostRecordsOrWasRestoredDoesNotReplaceALaterBackup() throws Exception {
+        Path earlier = home.resolve("earlier");
+        long earlierBytes;
+        try (HttpNode node = HttpNode.start(data)) {
+            createTopic(node.bootstrap(), "orders", 1, Map.of());
+            produce(node.bootstrap(), "orders", values(0, 10, 10));
+            backUp(http(node), earlier);
+            earlierBytes = Files.size(earlier.resolve(SEGMENT));
+            produce(node.bootstrap(), "orders", values(10, 20, 10));
+            backUp(http(node), target);
+        }
+        byte[] good = Files.readAllBytes(target.resolve(SEGMENT));
+
+        Files.write(data.resolve(SEGMENT), Arrays.copyOf(good, (int) earlierBytes));
+        try (HttpNode node = HttpNode.start(data)) {
+            assertThat(failure(http(node), target)).contains("has lost records of orders-0");
+            produce(node.bootstrap(), "orders", values(20, 50, 10));
+            assertThat(failure(http(node), target)).contains("started with records missing");
+            backUp(http(node), home.resolve("new"));
+            backUp(http(node), home.resolve("new"));
+        }
+        try (HttpNode restored = HttpNode.start(earlier)) {
+            produce(restored.bootstrap(), "orders", values(20, 50, 10));
+            assertThat(failure(http(restored), target)).contains("replaced, restored or moved");
+        }
+
+        assertThat(target.resolve(SEGMENT)).hasBinaryContent(good);
+    }
+
+    @Test
+    void doesNotAppendToAFileWithAnotherHardLink() throws Exception {
+        try (HttpNode node = HttpNode.start(data)) {
+            createTopic(node.bootstrap(), "orders", 1, Map.of());
+            produce(node.bootstrap(), "orders", values(0, 10, 10));
+            backUp(http(node), target);
+            Path link = Files.createLink(home.resolve("monday.log"), target.resolve(SEGMENT));
+            byte[] monday = Files.readAllBytes(link);
+            produce(node.bootstrap(), "orders", values(10, 20, 10));
+
+            backUp(http(node), target);
+
+            assertThat(link).hasBinaryContent(monday);
+            assertThat(Files.size(target.resolve(SEGMENT))).isGreaterThan(monday.length);
+        }
+        verify(target);
+    }
+
+    @Test
     void warnsOfATargetThatLooksLikeAnUnmountedDisk() throws Exception {
         try (HttpNode node = HttpNode.start(data);
                 ChildProcess command = InProcessCommand.run("backup", target.toString(), "--http", http(node))) {
@@ -194,7 +251,8 @@ class BackupCommandTest {
     }
 
     @Test
-    void needsAnAdministrator() throws Exception {
+    void needsAnAdministratorAndForTheSecretsASuperUser() throws Exception {
+        Files.writeString(Files.createDirectories(data.resolve("secrets")).resolve("authority.pem"), "key");
         try (HttpNode node = HttpNode.start(
                 data,
                 "listeners",
@@ -203,13 +261,36 @@ class BackupCommandTest {
                 "org.apache.kafka.common.security.plain.PlainLoginModule required user_ann=\"a\" user_bob=\"b\";",
                 "authorizer.class.name",
                 "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+                "sasl.enabled.mechanisms",
+                "PLAIN",
                 "http.login",
                 "true",
                 "super.users",
                 "User:ann")) {
             assertThat(failure("bob:b@" + http(node), target)).contains("not authorized to ALTER");
 
+            try (Admin admin = Admin.create(
+                    Map.of(
+                            "bootstrap.servers",
+                            node.bootstrap().split(" ", 2)[0],
+                            "security.protocol",
+                            "SASL_PLAINTEXT",
+                            "sasl.mechanism",
+                            "PLAIN",
+                            "sasl.jaas.config",
+                            "org.apache.kafka.common.security.plain.PlainLoginModule required username=\"ann\" password=\"a\";"))) {
+                admin.createAcls(List.of(new AclBinding(
+                                new ResourcePattern(ResourceType.CLUSTER, "kafka-cluster", PatternType.LITERAL),
+                                new AccessControlEntry("User:bob", "*", AclOperation.ALTER, AclPermissionType.ALLOW))))
+                        .all()
+                        .get();
+            }
+            assertThat(run(0, "backup", target.toString(), "--http", "bob:b@" + http(node)))
+                    .contains("only a super user");
+            assertThat(target.resolve("secrets")).doesNotExist();
+
             backUp("ann:a@" + http(node), target);
+            assertThat(target.resolve("secrets/authority.pem")).hasContent("key");
         }
         verify(target);
     }

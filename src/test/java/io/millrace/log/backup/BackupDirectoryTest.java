@@ -199,6 +199,13 @@ class BackupDirectoryTest {
         }
     }
 
+    @Test
+    void aNewBrokerDoesNotStartInTheParentOfABackup() throws IOException {
+        update(root, Map.of(), OLD);
+
+        assertRejected(config(home), root + " is a backup");
+    }
+
     private void assertRejected(BrokerConfig config, String message) throws IOException {
         assertThatThrownBy(() -> prepare(config)).hasMessageContaining(message);
         assertThat(defects(root)).isEmpty();
@@ -257,7 +264,8 @@ class BackupDirectoryTest {
                 crc.update(file.getValue().getBytes(UTF_8));
                 entries.add(new Manifest.Entry(file.getKey(), file.getValue().length(), (int) crc.getValue(), "v"));
             }
-            backup.commit(new Manifest("source", 1, entries));
+            backup.commit(
+                    new Manifest("source", 1, List.of(new Manifest.LogProgress("id/0", "grown-0", 3, -1)), entries));
         }
     }
 

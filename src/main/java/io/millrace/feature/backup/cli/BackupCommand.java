@@ -14,6 +14,7 @@ import io.millrace.log.backup.BackupException;
 import io.millrace.log.backup.Manifest;
 import io.millrace.log.backup.Verification;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -91,7 +92,9 @@ public final class BackupCommand implements Callable<Integer> {
             throw CommandFailure.failed(
                     "Cannot " + (verify ? "read" : "write") + " the backup in " + root + ": "
                             + FileErrorMessages.describe(failed)
-                            + ". Check the disk, its free space and the permissions.",
+                            + (failed instanceof AccessDeniedException
+                                    ? ". Only the user who took a backup can use it. Run the command as that user, or change the directory's owner with 'chown -R'."
+                                    : ". Check the disk and its free space."),
                     failed);
         }
     }

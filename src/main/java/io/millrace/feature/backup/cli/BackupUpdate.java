@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -61,12 +62,8 @@ final class BackupUpdate implements AutoCloseable {
     Manifest copy(RemoteSnapshot snapshot, Clock clock, Consumer<String> report)
             throws IOException, InterruptedException {
         SnapshotListing listing = snapshot.listing();
-        if (previous.isPresent() && !previous.get().source().equals(listing.source())) {
-            throw new BackupException(
-                    backup.root() + " has a backup of another broker, or of this one before its data was replaced. Its"
-                            + " cluster and directory IDs are " + previous.get().source() + ", and the broker's are "
-                            + listing.source()
-                            + ". Choose another directory.");
+        if (previous.isPresent()) {
+            requireContinuation(previous.get(), listing);
         }
         backup.requireDistinct(
                 Stream.concat(copies.keySet().stream(), listing.files().stream().map(SnapshotListing.File::name))
@@ -83,7 +80,28 @@ final class BackupUpdate implements AutoCloseable {
         for (int index = 0; index < listing.files().size(); index++) {
             entries.add(update(snapshot, index, progress));
         }
-        return new Manifest(listing.source(), listing.timeMs(), entries);
+        return new Manifest(listing.source(), listing.timeMs(), listing.logs(), entries);
+    }
+
+    /** An update repeats deletions, so it must not follow those that nobody has asked for. */
+    private void requireContinuation(Manifest manifest, SnapshotListing listing) throws BackupException {
+        String remedy = " The backup as of " + Instant.ofEpochMilli(manifest.timeMs())
+                + " may have the only copy of some records, and is unchanged. Choose another directory, or empty this one.";
+        if (!manifest.source().equals(listing.source())) {
+            throw new BackupException(backup.root()
+                    + " has a backup of another broker, or of this one before its data was replaced, restored or moved."
+                    + remedy);
+        }
+        List<String> withLoss = manifest.logsWithLoss(listing.logs());
+        if (withLoss.isEmpty() && listing.lastLossMs() > manifest.timeMs()) {
+            throw new BackupException(
+                    "The broker has started with records missing at " + Instant.ofEpochMilli(listing.lastLossMs())
+                            + ", after the backup in " + backup.root() + ". Its log names them." + remedy);
+        }
+        if (!withLoss.isEmpty()) {
+            throw new BackupException("The broker has lost records of " + Amounts.names(withLoss)
+                    + " since the backup in " + backup.root() + "." + remedy);
+        }
     }
 
     /** Returns what the user should know about the target, because an unmounted disk looks like an empty directory. */
@@ -139,7 +157,9 @@ final class BackupUpdate implements AutoCloseable {
             progress.add(wanted.sizeBytes());
             return copy.entry();
         }
-        Optional<CRC32C> prefix = copy == null ? Optional.empty() : prefixChecksum(snapshot, index, copy);
+        Optional<CRC32C> prefix = copy == null || wouldChangeOtherLinks(copy, wanted)
+                ? Optional.empty()
+                : prefixChecksum(snapshot, index, copy);
         Path file;
         long start = 0;
         if (copy != null && prefix.isPresent()) {
@@ -161,6 +181,13 @@ final class BackupUpdate implements AutoCloseable {
         return copy.entry().version().equals(wanted.version())
                 && copy.entry().sizeBytes() == wanted.sizeBytes()
                 && Files.size(copy.file()) == wanted.sizeBytes();
+    }
+
+    /** Older states may be kept as hard links, as by {@code cp -al}. */
+    private static boolean wouldChangeOtherLinks(Copy copy, SnapshotListing.File wanted) throws IOException {
+        return (wanted.sizeBytes() != copy.entry().sizeBytes() || Files.size(copy.file()) != wanted.sizeBytes())
+                && copy.file().getFileSystem().supportedFileAttributeViews().contains("unix")
+                && (int) Files.getAttribute(copy.file(), "unix:nlink") > 1;
     }
 
     /** Returns the checksum of a copy if it is intact, and the broker's file begins with it. */

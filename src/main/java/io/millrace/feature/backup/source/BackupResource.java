@@ -14,11 +14,13 @@ import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.json.Doc;
 import io.millrace.http.spec.Param;
+import io.millrace.log.backup.LastLoss;
 import io.millrace.log.directory.DirectoryScan;
 import io.millrace.log.directory.MetaProperties;
 import io.millrace.metadata.controller.Decision;
 import io.millrace.partition.disk.DiskSpaceMonitor;
 import io.millrace.partition.waiting.BlockingPool;
+import io.millrace.security.access.Caller;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
@@ -93,7 +95,7 @@ public final class BackupResource {
                         PATH,
                         onCluster(ALTER),
                         "Begins a backup of a standalone broker, and lists its files as of this instant")
-                .handle(SnapshotListing.class, request -> begin());
+                .handle(SnapshotListing.class, request -> begin(mayReadSecrets(request)));
         routes.get(
                         PATH + "/{backup}/files/{file}",
                         onCluster(ALTER),
@@ -125,7 +127,15 @@ public final class BackupResource {
                 .handle(End.class, End.class, (request, end) -> lane.run(() -> end(request, end)));
     }
 
-    private Future<SnapshotListing> begin() {
+    /** They are the super user's password and the CA's key, which would outlast any revoked permission. */
+    private boolean mayReadSecrets(ApiRequest request) {
+        Caller caller = request.permissions().caller();
+        List<String> superUsers = broker.config().superUsers();
+        return superUsers.isEmpty()
+                || (superUsers.contains(caller.principal()) && caller.scope().isEmpty());
+    }
+
+    private Future<SnapshotListing> begin(boolean withSecrets) {
         if (!broker.config().cluster().isStandalone()) {
             throw new RequestRejectedException(
                     ProblemCode.ILLEGAL_STATE,
@@ -140,7 +150,7 @@ public final class BackupResource {
                 .map(Problems::valueOf)
                 .onFailure(captured::tryFail);
         return captured.future()
-                .compose(capture -> lane.run(() -> open(capture)).onFailure(failed -> capture.abort()))
+                .compose(capture -> lane.run(() -> open(capture, withSecrets)).onFailure(failed -> capture.abort()))
                 .recover(failed -> Future.failedFuture(
                         failed instanceof IOException unreadable
                                 ? Snapshot.readError("the files", unreadable)
@@ -159,13 +169,13 @@ public final class BackupResource {
         }
     }
 
-    private SnapshotListing open(SnapshotCapture capture) throws IOException {
+    private SnapshotListing open(SnapshotCapture capture, boolean withSecrets) throws IOException {
         MetaProperties identity = DirectoryScan.of(primary)
                 .identity()
                 .orElseThrow(() -> new RequestRejectedException(
                         ProblemCode.BROKER_ERROR,
                         "Cannot read meta.properties in " + primary + ". Check the broker's disk."));
-        Snapshot snapshot = capture.finish(identity);
+        Snapshot snapshot = capture.finish(identity, withSecrets);
         if (snapshots.size() == MAX_SNAPSHOTS) {
             snapshots.remove(snapshots.keySet().iterator().next()).close();
         }
@@ -175,8 +185,10 @@ public final class BackupResource {
         checkDue = true;
         return new SnapshotListing(
                 id,
-                identity.clusterId() + "/" + identity.directoryId(),
+                capture.source(identity),
                 snapshot.timeMs(),
+                LastLoss.timeMs(primary),
+                capture.ends(),
                 snapshot.entries().stream()
                         .map(entry -> new SnapshotListing.File(
                                 entry.name(), entry.file().sizeBytes(), versionOf(entry.file())))
@@ -209,6 +221,10 @@ public final class BackupResource {
                     "The backup is no longer in progress: the broker has restarted, " + MAX_SNAPSHOTS
                             + " others have begun, or it was idle for " + Amounts.duration(MAX_IDLE_MS)
                             + ". Run it again.");
+        }
+        if (snapshot.hasSecrets() && !mayReadSecrets(request)) {
+            throw new RequestRejectedException(
+                    ProblemCode.NOT_ALLOWED, "Only a super user can read this backup. Begin another.");
         }
         snapshot.onUsed(broker.clock().monotonicMs());
         return snapshot;

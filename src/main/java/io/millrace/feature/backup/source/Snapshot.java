@@ -30,6 +30,7 @@ final class Snapshot {
 
     private final long timeMs;
     private final List<Entry> entries = new ArrayList<>();
+    private boolean hasSecrets;
     private long lastUsedMs;
 
     Snapshot(long timeMs) {
@@ -42,6 +43,14 @@ final class Snapshot {
 
     List<Entry> entries() {
         return entries;
+    }
+
+    boolean hasSecrets() {
+        return hasSecrets;
+    }
+
+    void onSecretAdded() {
+        hasSecrets = true;
     }
 
     long lastUsedMs() {

@@ -7,6 +7,7 @@ import io.millrace.feature.BrokerContext;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.log.backup.FrozenLog;
+import io.millrace.log.backup.Manifest;
 import io.millrace.log.backup.OriginalBucket;
 import io.millrace.log.directory.KeptLogs;
 import io.millrace.log.directory.MetaProperties;
@@ -14,6 +15,7 @@ import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.RegisteredDirectories;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.controller.rollback.RollbackGaps;
 import io.millrace.metadata.log.MetadataBackupCodec;
 import io.millrace.metadata.log.MetadataLogOrigin;
 import io.millrace.partition.HostedPartition;
@@ -43,6 +45,8 @@ final class SnapshotCapture {
     private final ClusterState metadata;
     private final Snapshot snapshot;
     private final List<FrozenLog> logs = new ArrayList<>();
+    private final List<Manifest.LogProgress> ends = new ArrayList<>();
+    private final List<String> omissions = new ArrayList<>();
 
     private SnapshotCapture(BrokerContext broker, Path primary, ClusterState metadata) {
         this.broker = broker;
@@ -93,6 +97,17 @@ final class SnapshotCapture {
     private void freeze(HostedPartition hosted) {
         FrozenLog log = FrozenLog.of(hosted.log());
         logs.add(log);
+        int partition = log.name().partition();
+        int uncleanEpoch = metadata.image()
+                .topic(log.topicId())
+                .flatMap(topic -> topic.partition(partition))
+                .orElseThrow()
+                .uncleanEpoch();
+        ends.add(new Manifest.LogProgress(
+                log.topicId() + "/" + partition,
+                log.name().toString(),
+                hosted.log().logEnd().offset(),
+                uncleanEpoch));
         log.segments()
                 .forEach(segment ->
                         add(segment.name(), hosted.log().directory(), new SnapshotFile.Segment(hosted, segment)));
@@ -111,14 +126,19 @@ final class SnapshotCapture {
     }
 
     /** Adds the remaining files, and returns the snapshot. Table files are listed after the instant, so none that it refers to is missed. */
-    Snapshot finish(MetaProperties identity) throws IOException {
+    Snapshot finish(MetaProperties identity, boolean withSecrets) throws IOException {
         for (Path table : list(primary.resolve(TABLES))) {
             for (Path file : list(table)) {
                 addStored(TABLES + "/" + table.getFileName() + "/" + file.getFileName(), file, true);
             }
         }
-        for (Path file : list(primary.resolve(SECRETS))) {
-            addStored(SECRETS + "/" + file.getFileName(), file, false);
+        if (withSecrets) {
+            for (Path file : list(primary.resolve(SECRETS))) {
+                addStored(SECRETS + "/" + file.getFileName(), file, false);
+                snapshot.onSecretAdded();
+            }
+        } else if (Files.exists(primary.resolve(SECRETS))) {
+            omissions.add("the keys and the password of --listen, which only a super user can back up");
         }
         FrozenLog.otherFiles(logs).forEach(this::generate);
         // The backup has the logs of all directories, so its startup must not miss the others.
@@ -132,14 +152,27 @@ final class SnapshotCapture {
                 .remoteStore()
                 .ifPresent(store -> generate(OriginalBucket.FILE_NAME, OriginalBucket.encode(store)));
         generate(BackupMonitor.FILE, LastCompletion.encode(snapshot.timeMs()));
+        noteOmittedRecords();
         // The files that can vanish are copied first.
         snapshot.entries().sort(Comparator.comparing(entry -> !(entry.file() instanceof SnapshotFile.Stored)));
         return snapshot;
     }
 
-    /** Describes the records that the broker has, and the backup lacks. */
+    /** A restored broker keeps its IDs, but may lack what the original has backed up since. */
+    String source(MetaProperties identity) {
+        return identity.clusterId() + "/" + identity.directoryId() + "/" + RollbackGaps.lastGap(metadata);
+    }
+
+    List<Manifest.LogProgress> ends() {
+        return ends;
+    }
+
+    /** Describes what the broker has, and the backup lacks. */
     List<String> omissions() {
-        List<String> omissions = new ArrayList<>();
+        return omissions;
+    }
+
+    private void noteOmittedRecords() {
         List<String> tiered = metadata.image().tiers().keySet().stream()
                 .flatMap(partition -> metadata.image().topic(partition.topicId()).stream())
                 .map(TopicRegistration::name)
@@ -153,7 +186,6 @@ final class SnapshotCapture {
         if (!broker.resources().logs().setAsideLogs().isEmpty()) {
             omissions.add("the logs that are set aside");
         }
-        return omissions;
     }
 
     void abort() {

@@ -1,16 +1,22 @@
 package io.millrace.feature.backup.source;
 
 import io.millrace.http.json.Doc;
+import io.millrace.log.backup.Manifest;
 import java.util.List;
 
 /** The files of a data directory as of one instant, which the broker serves until the backup ends. Immutable. */
 public record SnapshotListing(
         String id,
 
-        @Doc("The cluster ID and the ID of the primary log directory")
+        @Doc("Identifies the broker, and changes when its data is replaced or restored")
         String source,
 
         long timeMs,
+
+        @Doc("When the broker last started with records missing, or 0")
+        long lastLossMs,
+
+        List<Manifest.LogProgress> logs,
         List<File> files,
         List<Disk> disks,
         @Doc("What the backup does not contain") List<String> omissions) {

@@ -61,6 +61,11 @@ public final class RollbackGaps {
                 && brokers.stream().noneMatch(broker -> broker.incarnation().equals(members.get(broker.nodeId())));
     }
 
+    /** Returns a random number that each gap of a standalone broker changes, or 0 if there has been none. */
+    public static int lastGap(ClusterState state) {
+        return state.highestSchemaIds().getOrDefault(ALL_SCHEMA_CONTEXTS, 0);
+    }
+
     private static boolean isUnusedSinceGap(ClusterState state) {
         return state.controllerEpoch() > 0
                 && state.controllerEpoch() % CONTROLLER_EPOCHS == 0
