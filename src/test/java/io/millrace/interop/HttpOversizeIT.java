@@ -98,6 +98,36 @@ class HttpOversizeIT {
 
     @Test
     @RequiresFeature("queues")
+    void dlqListsARecordWithTooManyHeadersAndThoseAfterIt() {
+        String origin =
+                "{\"key\":\"__dlq.errors.topic\",\"value\":\"dA==\"},{\"key\":\"__dlq.errors.partition\",\"value\":\"MA==\"},"
+                        + "{\"key\":\"__dlq.errors.offset\",\"value\":\"Nw==\"}]}";
+        String many = repeated("{\"key\":\"a\"}", 140_000);
+        http.post(
+                "/admin/topics",
+                "{\"topic_name\":\"dlq.foreign\",\"partitions_count\":1,\"configs\":{\"errors.deadletterqueue.group.enable\":\"true\"}}");
+        for (String record : List.of(
+                "{\"value\":\"first\",\"headers\":" + many.replace("]", "," + origin),
+                "{\"value\":\"other\",\"headers\":" + many + "}",
+                "{\"value\":\"last\",\"headers\":[" + origin)) {
+            assertThat(http.postKafka("/topics/dlq.foreign", "json", "{\"records\":[" + record + "]}")
+                            .status())
+                    .isEqualTo(200);
+        }
+
+        Answer listed = Await.until(
+                "the DLQ is listed",
+                Await.PATIENCE,
+                () -> http.get("/admin/dead-letters/dlq.foreign/records"),
+                answer -> answer.status() < 500);
+
+        assertThat(listed.status()).as(listed.body()).isEqualTo(200);
+        assertThat(listed.json().getJsonArray("records")).hasSize(2);
+        assertThat(listed.body()).contains("last").doesNotContain("first");
+    }
+
+    @Test
+    @RequiresFeature("queues")
     void queueContinuesAfterARecordWithTooManyHeaders() {
         String queue = "/api/v1/topics/headers/queues/headers/";
         http.createTopic("headers", 1);

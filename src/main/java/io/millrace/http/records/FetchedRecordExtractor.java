@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,11 +21,14 @@ import org.jspecify.annotations.Nullable;
  * and, for read_committed, records of aborted transactions. Confined to its caller.
  */
 public final class FetchedRecordExtractor {
+    private static final int MAX_ABRIDGED_HEADERS = 100;
+
     private final String topic;
     private final int partition;
     private final LogCursor cursor;
     private @Nullable RecordBudget budget;
     private LongConsumer onTooManyHeaders = this::rejectAsTooLarge;
+    private @Nullable UnaryOperator<List<RecordHeader>> abridge;
 
     /**
      * Starts at {@code offset}.
@@ -60,6 +64,12 @@ public final class FetchedRecordExtractor {
         return this;
     }
 
+    /** Makes {@link #forEach} pass a record with too many headers without its key and value, and with a selection of its last headers. */
+    public FetchedRecordExtractor abridging(UnaryOperator<List<RecordHeader>> selection) {
+        abridge = selection;
+        return this;
+    }
+
     private void rejectAsTooLarge(long offset) {
         throw new RequestRejectedException(RecordBudget.tooLargeError(partition, offset));
     }
@@ -74,18 +84,15 @@ public final class FetchedRecordExtractor {
         try (cursor) {
             while (cursor.next()) {
                 RecordReader record = cursor.record();
-                if (record.headerCount() > RecordReader.MAX_DECODED_HEADERS) {
+                OutgoingRecord copy;
+                if (record.headerCount() <= RecordReader.MAX_DECODED_HEADERS) {
+                    copy = copy(record, record.key(), record.value(), record.headers());
+                } else if (abridge != null) {
+                    copy = copy(record, null, null, abridge.apply(record.lastHeaders(MAX_ABRIDGED_HEADERS)));
+                } else {
                     onTooManyHeaders.accept(record.offset());
                     continue;
                 }
-                OutgoingRecord copy = new OutgoingRecord(
-                        topic,
-                        partition,
-                        record.offset(),
-                        record.timestampMs(),
-                        copy(record.key()),
-                        copy(record.value()),
-                        copy(record.headers()));
                 if (budget != null && !budget.tryWrite(copy)) {
                     throw new RequestRejectedException(HttpMemory.exhaustedError());
                 }
@@ -99,6 +106,12 @@ public final class FetchedRecordExtractor {
                     "Failed to read the batch at offset " + nextOffset() + " of " + topic + "-" + partition + ": "
                             + corrupt.getMessage());
         }
+    }
+
+    private OutgoingRecord copy(
+            RecordReader record, @Nullable ByteBuffer key, @Nullable ByteBuffer value, List<RecordHeader> headers) {
+        return new OutgoingRecord(
+                topic, partition, record.offset(), record.timestampMs(), copy(key), copy(value), copy(headers));
     }
 
     private static List<RecordHeader> copy(List<RecordHeader> views) {

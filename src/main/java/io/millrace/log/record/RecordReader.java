@@ -316,7 +316,16 @@ public final class RecordReader implements AutoCloseable {
 
     /** Decodes the headers. */
     public List<RecordHeader> headers() throws CorruptRecordException {
+        return lastHeaders(Integer.MAX_VALUE);
+    }
+
+    /** Decodes at most this many headers, from the end. */
+    public List<RecordHeader> lastHeaders(int max) throws CorruptRecordException {
         int count = headerCount();
+        for (; count > max; count--) {
+            skipField(0);
+            skipField(-1);
+        }
         List<RecordHeader> headers = new ArrayList<>(Math.min(count, 16));
         for (int index = 0; index < count; index++) {
             int length = skipField(0);

@@ -94,10 +94,7 @@ public final class DeadLetterHeaders {
      * than once, the latest headers apply.
      */
     public static Optional<Parsed> read(List<RecordHeader> headers) {
-        int begin = headers.size() - 1;
-        while (begin >= 0 && !headers.get(begin).key().equals(TOPIC)) {
-            begin--;
-        }
+        int begin = lastStart(headers);
         if (begin < 0) {
             return Optional.empty();
         }
@@ -128,6 +125,20 @@ public final class DeadLetterHeaders {
                 values.getOrDefault(MEMBER, ""),
                 number(values, TIMESTAMP, -1),
                 (int) number(values, REDRIVES, 0)));
+    }
+
+    /** Returns the headers without those of the source record. */
+    public static List<RecordHeader> withoutOriginal(List<RecordHeader> headers) {
+        int begin = lastStart(headers);
+        return begin < 0 ? List.of() : headers.subList(begin, headers.size());
+    }
+
+    private static int lastStart(List<RecordHeader> headers) {
+        int begin = headers.size() - 1;
+        while (begin >= 0 && !headers.get(begin).key().equals(TOPIC)) {
+            begin--;
+        }
+        return begin;
     }
 
     private static long number(Map<String, String> values, String key, long otherwise) {

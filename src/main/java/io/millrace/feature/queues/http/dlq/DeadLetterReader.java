@@ -187,7 +187,7 @@ final class DeadLetterReader {
 
     private static Set<Long> offsetsIn(FetchedRecordExtractor records, NavigableSet<Long> wanted) {
         Set<Long> found = new HashSet<>();
-        records.forEach(record -> {
+        records.abridging(headers -> List.of()).forEach(record -> {
             if (wanted.contains(record.offset())) {
                 found.add(record.offset());
             }
@@ -238,13 +238,14 @@ final class DeadLetterReader {
                 }));
     }
 
-    /** A large record is a chunk of its own. The result is empty if the first record is denied. */
+    /** A large record is a chunk of its own, and one with too many headers becomes a pointer. The result is empty if the first record is denied. */
     private static Optional<Chunk> decode(FetchedRecordExtractor records, long from, Turn turn) {
         List<DeadLetterRecord> letters = new ArrayList<>();
         long[] bytes = {0};
         List<Long> gaps = new ArrayList<>();
         long[] expected = {from};
-        records.admitting(size -> expected[0] == from ? turn.admits(size) : bytes[0] + size <= CHUNK_BYTES)
+        records.abridging(DeadLetterHeaders::withoutOriginal)
+                .admitting(size -> expected[0] == from ? turn.admits(size) : bytes[0] + size <= CHUNK_BYTES)
                 .forEach(record -> {
                     addGap(gaps, expected[0], record.offset());
                     expected[0] = record.offset() + 1;
