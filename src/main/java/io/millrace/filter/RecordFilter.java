@@ -46,13 +46,19 @@ public interface RecordFilter {
     }
 
     /**
-     * A field in a negated presence test.
+     * A field whose absence need not make the filter fail.
      *
      * @param intendedName a similar name that a record has had so far, if none has had the field
      */
-    record Exclusion(List<String> field, Optional<String> intendedName) {}
+    record OptionalField(List<String> field, Optional<String> intendedName) {}
 
-    default List<Exclusion> exclusions() {
+    /** Returns the fields in negated presence tests. */
+    default List<OptionalField> exclusions() {
+        return List.of();
+    }
+
+    /** Returns the fields that no record has had so far, also those in presence tests. The operator {@code in} exempts a field. */
+    default List<OptionalField> unseenFields() {
         return List.of();
     }
 

@@ -30,7 +30,7 @@ record UnknownFields(String topic, List<ScannedRecord> sample, List<String> keyF
                         .findFirst());
     }
 
-    private Optional<String> errorFor(RecordFilter.Exclusion exclusion) {
+    private Optional<String> errorFor(RecordFilter.OptionalField exclusion) {
         List<String> field = exclusion.field();
         String parent = String.join(".", field.subList(0, field.size() - 1));
         String name = field.get(field.size() - 1);

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A compiled CEL expression. Not thread-safe. */
@@ -100,9 +101,17 @@ final class CelFilter implements RecordFilter {
     }
 
     @Override
-    public List<Exclusion> exclusions() {
-        return fields.excluded().stream()
-                .map(field -> new Exclusion(field.path(), field.intendedName()))
+    public List<OptionalField> exclusions() {
+        return describe(fields.excluded());
+    }
+
+    @Override
+    public List<OptionalField> unseenFields() {
+        return describe(fields.unseen());
+    }
+
+    private static List<OptionalField> describe(Stream<TestedField> fields) {
+        return fields.map(field -> new OptionalField(field.path(), field.intendedName()))
                 .toList();
     }
 }

@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A field in a negated presence test, such as {@code !has(headers.internal)}. If it is misspelled, the filter passes the
- * records that it should exclude, and never fails. Confined to its filter.
+ * A field whose absence need not make an expression fail, as in {@code has(value.total)} or on one side of {@code ||}. If it is
+ * misspelled, only a similar name in the records shows that. Confined to its filter.
  */
-final class ExcludedField {
+final class TestedField {
     /** Shorter names are too often one edit apart by chance. */
     private static final int MIN_MISSPELLED_CHARS = 4;
 
@@ -22,7 +22,7 @@ final class ExcludedField {
     private int searched;
     private boolean seen;
 
-    ExcludedField(List<String> path) {
+    TestedField(List<String> path) {
         this.path = path;
         this.name = path.get(path.size() - 1);
     }
@@ -32,7 +32,7 @@ final class ExcludedField {
     }
 
     void observe(RecordVariables variables) {
-        if (seen || name.length() < MIN_MISSPELLED_CHARS) {
+        if (seen) {
             return;
         }
         Object parent = variables.computed(path.get(0)).orElse(null);
@@ -52,7 +52,12 @@ final class ExcludedField {
     }
 
     private boolean resembles(String other) {
-        return UsedFields.isNear(name.toLowerCase(Locale.ROOT), other.toLowerCase(Locale.ROOT));
+        return Math.max(name.length(), other.length()) >= MIN_MISSPELLED_CHARS
+                && UsedFields.isNear(name.toLowerCase(Locale.ROOT), other.toLowerCase(Locale.ROOT));
+    }
+
+    boolean isSeen() {
+        return seen;
     }
 
     /** Returns a similar name that a record had, if none had the field itself. */

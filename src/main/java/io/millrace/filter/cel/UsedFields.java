@@ -42,7 +42,10 @@ final class UsedFields {
 
     private final List<Field> fields;
 
-    private final List<ExcludedField> excluded;
+    private final List<TestedField> tested;
+
+    private final Set<List<String>> negated;
+    private final Set<List<String>> declaredOptional;
     private final Set<Input> inputs;
     private final Set<String> names;
 
@@ -53,14 +56,23 @@ final class UsedFields {
                 .collect(Collectors.toUnmodifiableSet());
         this.names = nodes.stream().flatMap(UsedFields::nameIn).collect(Collectors.toUnmodifiableSet());
         this.fields = paths.stream().map(Field::new).toList();
-        this.excluded = nodes.stream()
-                .filter(node -> node.getKind() == ExprKind.Kind.CALL
-                        && node.call().function().equals("!_"))
-                .flatMap(UsedFields::presenceTests)
+        this.negated = calls(nodes, "!_").flatMap(UsedFields::presenceTests).collect(Collectors.toUnmodifiableSet());
+        this.declaredOptional = calls(nodes, "@in")
+                .map(node -> node.call().args())
+                .filter(args -> args.get(0).getKind() == ExprKind.Kind.CONSTANT)
+                .flatMap(args -> nameIn(args.get(0)).map(name -> below(args.get(1), name)))
+                .collect(Collectors.toUnmodifiableSet());
+        this.tested = Stream.concat(nodes.stream().flatMap(UsedFields::presenceTests), paths.stream())
                 .filter(path -> !path.isEmpty())
                 .distinct()
-                .map(ExcludedField::new)
+                .map(TestedField::new)
                 .toList();
+    }
+
+    private static Stream<CelExpr> calls(List<CelExpr> nodes, String function) {
+        return nodes.stream()
+                .filter(node -> node.getKind() == ExprKind.Kind.CALL
+                        && node.call().function().equals(function));
     }
 
     private static Stream<List<String>> presenceTests(CelExpr node) {
@@ -72,8 +84,14 @@ final class UsedFields {
                 : Stream.empty();
     }
 
-    List<ExcludedField> excluded() {
-        return excluded;
+    /** Returns the fields in negated presence tests. */
+    Stream<TestedField> excluded() {
+        return tested.stream().filter(field -> negated.contains(field.path()));
+    }
+
+    /** Returns the fields that no record has had, except those that the expression tests with the operator {@code in}. */
+    Stream<TestedField> unseen() {
+        return tested.stream().filter(field -> !field.isSeen() && !declaredOptional.contains(field.path()));
     }
 
     /** Collects the fields that an expression requires, excluding those that it only tests with {@code has}. */
@@ -161,7 +179,7 @@ final class UsedFields {
      * Checks a record for the fields not seen so far. Inspects only the variables that the expression has evaluated.
      */
     void observe(RecordVariables variables, boolean failed) {
-        for (ExcludedField field : excluded) {
+        for (TestedField field : tested) {
             field.observe(variables);
         }
         for (Field field : fields) {

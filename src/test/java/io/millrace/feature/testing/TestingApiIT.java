@@ -407,6 +407,14 @@ class TestingApiIT {
                 "'count':0,'filter':'value.totl > 7'",
                 "'filter':'!has(value.totl)'",
                 "'filter':'value.totl > 7 || value.total > 7','count':0",
+                "'filter':'value.totl > 7 || value.total == 7'",
+                "'filter':'value.total > 7 && value.totl > 7','count':0",
+                "'filter':'has(value.totl)','count':0",
+                "'filter':'has(value.totl) && value.totl > 7','count':0",
+                "'filter':'has(value.totl) || value.total == 7'",
+                "'filter':'has(value.totl) == false'",
+                "'filter':'has(value.totl)','timeout_ms':1",
+                "'filter':'has(value.the_totl)','timeout_ms':1",
                 "'totl':1"
             })
     void aWaitWithAMisspelledFieldFails(String fields) {
@@ -414,8 +422,19 @@ class TestingApiIT {
 
         HttpProbe.Answer answer = api.attempt("/topics/orders/await-records", "{" + fields + "}");
 
-        assertThat(answer.status()).isBetween(400, 422);
+        assertThat(answer.status()).isIn(400, 422, 504);
         assertThat(answer.body()).contains("totl");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"has(value.error)", "'totals' in value && value.totals > 7"})
+    void aWaitMayTestAnOptionalField(String filter) {
+        api.http.post("/api/v1/topics/orders/records", "{\"total\":7}");
+
+        HttpProbe.Answer answer =
+                api.http.post("/testing/topics/orders/await-records", "{\"count\":0,\"filter\":\"" + filter + "\"}");
+
+        assertThat(answer.status()).as(answer.body()).isEqualTo(200);
     }
 
     @ParameterizedTest

@@ -96,15 +96,22 @@ public final class RecordScan implements AutoCloseable {
         Optional<String> error = filter.missingField()
                 .map(missing ->
                         EmbeddedMessage.asSentence(missing) + " If the field is optional, test it first with has().")
-                .or(() -> filter.exclusions().stream()
-                        .flatMap(exclusion -> exclusion.intendedName().stream()
-                                .map(intended -> "No record had the field " + String.join(".", exclusion.field())
-                                        + ". Did you mean " + intended
-                                        + "? If the name is correct, use the operator 'in' instead of has()."))
-                        .findFirst());
+                .or(this::misspelledField);
         if (error.isPresent()) {
             throw new RequestRejectedException(ProblemCode.BAD_FILTER, error.get());
         }
+    }
+
+    private Optional<String> misspelledField() {
+        return filter.unseenFields().stream()
+                .flatMap(unseen -> unseen.intendedName().stream()
+                        .map(intended -> noRecordHad(unseen) + " Did you mean " + intended
+                                + "? If the name is correct, test it with the operator 'in' instead of has()."))
+                .findFirst();
+    }
+
+    private static String noRecordHad(RecordFilter.OptionalField unseen) {
+        return "No record had the field " + String.join(".", unseen.field()) + ".";
     }
 
     /** Returns the matches by partition and offset. */
@@ -200,7 +207,12 @@ public final class RecordScan implements AutoCloseable {
                 + " matched." + lastMismatch
                 + (hasOpenTransaction ? " An open transaction hides further records." : "")
                 + filter.missingField()
+                        .or(this::misspelledField)
                         .or(filter::firstFailure)
+                        .or(() -> filter.unseenFields().stream()
+                                .filter(unseen -> examined > 0)
+                                .map(RecordScan::noRecordHad)
+                                .findFirst())
                         .map(problem -> " Filter: " + EmbeddedMessage.asSentence(problem))
                         .orElse("");
     }
