@@ -28,6 +28,9 @@ final class BackwardScan extends PartitionScan {
     private long lowest;
     private long upper;
     private long windowFrom;
+    /** The offset after the last match of the window that was dropped for the limit. A resumed search must find it again. */
+    private long droppedEnd;
+
     private long windowOffsets = FIRST_WINDOW_OFFSETS;
     private boolean halved;
     private long windowMatchBytes;
@@ -55,6 +58,7 @@ final class BackwardScan extends PartitionScan {
     private void restartWindow() {
         next = windowFrom;
         windowMatches.clear();
+        droppedEnd = 0;
         windowMatchBytes = 0;
         scannedBytes = 0;
         oldestMs = Long.MAX_VALUE;
@@ -84,7 +88,9 @@ final class BackwardScan extends PartitionScan {
             windowMatches.add(match);
             windowMatchBytes += match.heldBytes();
             if (windowMatches.size() > wantedMatches) {
-                windowMatchBytes -= windowMatches.remove().heldBytes();
+                Match dropped = windowMatches.remove();
+                windowMatchBytes -= dropped.heldBytes();
+                droppedEnd = dropped.offset() + 1;
             }
         }
         scannedBytes += step.bytes();
@@ -111,7 +117,7 @@ final class BackwardScan extends PartitionScan {
         if (oldestMs != Long.MAX_VALUE) {
             advanceFrontier(oldestMs);
         }
-        upper = windowFrom;
+        upper = Math.max(windowFrom, droppedEnd);
         long cost = Math.max(scannedBytes, windowMatchBytes / MATCHES_TO_READ);
         long fitting = cost == 0 ? MAX_WINDOW_OFFSETS : Math.max(1, offsets * TARGET_BYTES / cost);
         long most = halved ? windowOffsets : windowOffsets * MAX_GROWTH;
