@@ -328,7 +328,10 @@ final class GroupRouter implements GroupCommandHandler {
                                         + group.protocolType() + " group.")));
         boolean joins = heartbeat.memberEpoch() == ConsumerValidation.JOIN_EPOCH;
         if (refusal.isEmpty() && joins) {
-            refusal = conversion.toConsumer(heartbeat.groupId(), decisionBuilder);
+            refusal = groups.byId(heartbeat.groupId())
+                    .filter(group -> heartbeat.client().isStream(heartbeat.memberId()) && group.hasKafkaMembers())
+                    .map(group -> GroupErrors.notForStreams(group.groupId()))
+                    .or(() -> conversion.toConsumer(heartbeat.groupId(), decisionBuilder));
         }
         Optional<ConsumerGroup> group = joins && refusal.isEmpty()
                 ? Optional.of(groups.consumerToJoin(heartbeat.groupId()))

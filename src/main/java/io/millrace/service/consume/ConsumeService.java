@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
@@ -67,11 +66,14 @@ public record ConsumeService(ClusterView cluster, GroupService groups, OffsetFin
 
     /** Returns a group's committed offsets by partition. */
     public Future<Outcome<Map<Integer, Long>>> committed(String groupId, TopicRegistration topic) {
+        return fetch(groupId, topic).map(outcome -> outcome.flatMap(ConsumeService::byPartition));
+    }
+
+    private Future<Outcome<OffsetFetch.Reply>> fetch(String groupId, TopicRegistration topic) {
         List<TopicPartition> partitions = topic.partitions().stream()
                 .map(each -> new TopicPartition(topic.name(), each.partition()))
                 .toList();
-        return groups.submit(groupId, new OffsetFetch(groupId, Optional.empty(), -1, false, Optional.of(partitions)))
-                .map(outcome -> outcome.flatMap(ConsumeService::byPartition));
+        return groups.submit(groupId, new OffsetFetch(groupId, Optional.empty(), -1, false, Optional.of(partitions)));
     }
 
     private static Outcome<Map<Integer, Long>> byPartition(OffsetFetch.Reply reply) {
@@ -89,31 +91,46 @@ public record ConsumeService(ClusterView cluster, GroupService groups, OffsetFin
 
     /**
      * Returns the offsets at which a group's streams start in all partitions. Missing ones are committed first, so that no later
-     * member starts after unacknowledged records.
+     * member starts after unacknowledged records. Those of other consumers are claimed.
      *
      * @param fromLatest applies only if the group has no offset in the topic, and therefore not to added partitions
      */
     public Future<Outcome<Map<Integer, Long>>> start(String groupId, TopicRegistration topic, boolean fromLatest) {
-        return withCommitted(groupId, topic, committed -> {
-            OffsetQuery query = fromLatest && committed.isEmpty()
-                    ? new OffsetQuery.Latest(FetchIsolation.LAST_STABLE_OFFSET)
-                    : new OffsetQuery.Earliest();
-            List<Integer> missing = IntStream.range(0, topic.partitions().size())
-                    .filter(partition -> !committed.containsKey(partition))
-                    .boxed()
-                    .toList();
-            return offsets.find(topic, missing, query)
-                    // Storing an existing offset changes nothing, but fails if the group has other kinds of members.
-                    .map(found -> found.isEmpty() ? Map.of(0, committed.getOrDefault(0, 0L)) : found)
-                    .compose(found ->
-                            store(groupId, topic, found.entrySet().iterator(), SkipRecords.Cause.STREAM_START));
-        });
+        return fetch(groupId, topic)
+                .compose(Steps.ifDone(stored -> byPartition(stored)
+                        .fold(
+                                committed -> {
+                                    OffsetQuery query = fromLatest && committed.isEmpty()
+                                            ? new OffsetQuery.Latest(FetchIsolation.LAST_STABLE_OFFSET)
+                                            : new OffsetQuery.Earliest();
+                                    List<Integer> missing = IntStream.range(
+                                                    0, topic.partitions().size())
+                                            .filter(partition -> !committed.containsKey(partition))
+                                            .boxed()
+                                            .toList();
+                                    return offsets.find(topic, missing, query).compose(found -> {
+                                        Map<Integer, Long> claims = new TreeMap<>(found);
+                                        // One offset is always claimed, because that fails if the group has other kinds
+                                        // of members.
+                                        stored.offsets().stream()
+                                                .filter(each -> each.partition().partition() == 0
+                                                        || !each.metadata().equals(SkipRecords.STREAM_METADATA))
+                                                .forEach(each -> claims.putIfAbsent(
+                                                        each.partition().partition(), each.offset()));
+                                        return store(
+                                                groupId,
+                                                topic,
+                                                claims.entrySet().iterator(),
+                                                SkipRecords.Cause.STREAM_START);
+                                    });
+                                },
+                                error -> Future.succeededFuture(new Outcome.Refused<>(error)))));
     }
 
     /** Moves a group's offsets forward to the positions of an event, and returns all of them. */
     public Future<Outcome<Map<Integer, Long>>> commit(
             String groupId, TopicRegistration topic, Map<Integer, Long> positions) {
-        return withCommitted(groupId, topic, committed -> {
+        return committed(groupId, topic).compose(Steps.ifDone(committed -> {
             if (!committed.keySet().containsAll(positions.keySet())) {
                 return conflict("Group '" + groupId + "' has not streamed these partitions of topic '" + topic.name()
                         + "'. Open the stream with the group parameter.");
@@ -131,18 +148,11 @@ public record ConsumeService(ClusterView cluster, GroupService groups, OffsetFin
                         }
                         return store(groupId, topic, advanced.entrySet().iterator(), SkipRecords.Cause.STREAM_COMMIT);
                     });
-        });
+        }));
     }
 
     private static Future<Outcome<Map<Integer, Long>>> conflict(String cause) {
         return Future.succeededFuture(Outcome.refused(Reason.ILLEGAL_GENERATION, cause + " Nothing was committed."));
-    }
-
-    private Future<Outcome<Map<Integer, Long>>> withCommitted(
-            String groupId,
-            TopicRegistration topic,
-            Function<Map<Integer, Long>, Future<Outcome<Map<Integer, Long>>>> next) {
-        return committed(groupId, topic).compose(Steps.ifDone(next));
     }
 
     private Future<Outcome<Map<Integer, Long>>> store(

@@ -14,10 +14,16 @@ import io.millrace.coordinator.group.event.GroupEvent;
  */
 public record SkipRecords(String groupId, TopicId topicId, TopicPartition partition, long offset, Cause cause)
         implements GroupCommand<SkipRecords.Reply> {
+    /**
+     * The metadata of an offset that belongs to streams. Any other commit replaces it, which reveals the Kafka consumers that are not
+     * members: those that assign their partitions, and those that have stopped.
+     */
+    public static final String STREAM_METADATA = "http-stream";
+
     /** Why the offset advances. A stream must not move a group of other consumers, which would then skip records. */
     public enum Cause {
         OPERATOR,
-        /** A stream sets its first position. An existing committed offset stays as it is. */
+        /** A stream sets its first position. An existing committed offset is claimed, but not moved. */
         STREAM_START,
         STREAM_COMMIT
     }

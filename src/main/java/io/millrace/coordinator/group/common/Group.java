@@ -56,6 +56,11 @@ public interface Group {
         return !isAbandoned();
     }
 
+    /** Returns whether any member uses the Kafka protocol. No stream may then join or commit. */
+    default boolean hasKafkaMembers() {
+        return hasMembers();
+    }
+
     /** Returns whether streams may commit without being members, because no other consumer would skip records. */
     default boolean acceptsStreamCommits() {
         return false;

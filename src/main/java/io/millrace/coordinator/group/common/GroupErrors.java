@@ -26,4 +26,11 @@ public final class GroupErrors {
     public static OperationError groupNotFound(String groupId) {
         return new OperationError(Reason.GROUP_ID_NOT_FOUND, "Group " + groupId + " not found.");
     }
+
+    public static OperationError notForStreams(String groupId) {
+        return new OperationError(
+                Reason.INVALID_REQUEST,
+                "Group '" + groupId
+                        + "' is used by Kafka consumers or REST proxy consumers, so a stream cannot move its offsets. Give the stream a group of its own.");
+    }
 }

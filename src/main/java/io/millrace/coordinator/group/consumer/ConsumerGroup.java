@@ -8,6 +8,7 @@ import io.millrace.coordinator.group.classic.ConsumerSubscription;
 import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.command.OffsetFetch;
 import io.millrace.coordinator.group.common.Group;
+import io.millrace.coordinator.group.common.GroupErrors;
 import io.millrace.coordinator.group.common.GroupSizes;
 import io.millrace.coordinator.group.common.MemberTable;
 import io.millrace.coordinator.group.common.PollTimeoutDetector;
@@ -272,6 +273,12 @@ public final class ConsumerGroup implements Group {
         if (unfenced || (stranger && commit.transaction().isPresent())) {
             return Optional.empty(); // Old versions of TxnOffsetCommit carry no member ID.
         }
+        if (member(commit.memberId())
+                        .filter(member -> member.spec().client().isStream(member.memberId()))
+                        .isPresent()
+                && hasKafkaMembers()) {
+            return Optional.of(GroupErrors.notForStreams(groupId));
+        }
         boolean needsEpochs = member(commit.memberId())
                 .map(member -> member.spec().classic().isEmpty())
                 .orElse(false);
@@ -321,6 +328,12 @@ public final class ConsumerGroup implements Group {
         // The target assignment of an empty group was written when its last member left.
         long emptySinceMs = members.isEmpty() ? targetComputedMs : 0;
         return Optional.of(Math.max(emptySinceMs, committed.commitTimestampMs()));
+    }
+
+    @Override
+    public boolean hasKafkaMembers() {
+        return members.values().stream()
+                .anyMatch(member -> !member.spec().client().isHttp());
     }
 
     @Override

@@ -24,8 +24,11 @@ public record ClientIdentity(String clientId, String clientHost) {
         return "consumer-" + memberId;
     }
 
+    public boolean isHttp() {
+        return clientHost.equals(HTTP_HOST) || clientHost.contains(HTTP_SUFFIX);
+    }
+
     public boolean isStream(String memberId) {
-        return (clientHost.equals(HTTP_HOST) || clientHost.contains(HTTP_SUFFIX))
-                && clientId.equals(nameOfStream(memberId));
+        return isHttp() && clientId.equals(nameOfStream(memberId));
     }
 }

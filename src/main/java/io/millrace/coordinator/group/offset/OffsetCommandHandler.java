@@ -128,32 +128,33 @@ public final class OffsetCommandHandler {
 
     public void skip(
             SkipRecords skip, ReplyToken<SkipRecords.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
-        long now = ParkedOffsets.find(offsets, topics, skip.groupId(), skip.partition())
-                .map(CommittedOffset::offset)
-                .orElse(OffsetFetch.NO_OFFSET);
-        boolean advances = skip.offset() > now && (now < 0 || skip.cause() != SkipRecords.Cause.STREAM_START);
+        Optional<CommittedOffset> current = ParkedOffsets.find(offsets, topics, skip.groupId(), skip.partition());
+        long now = current.map(CommittedOffset::offset).orElse(OffsetFetch.NO_OFFSET);
+        boolean ofStreams = current.filter(stored -> stored.metadata().equals(SkipRecords.STREAM_METADATA))
+                .isPresent();
+        boolean starts = skip.cause() == SkipRecords.Cause.STREAM_START;
+        boolean advances = skip.offset() > now && (now < 0 || !starts);
         boolean foreign = groups.byId(skip.groupId())
                 .filter(group -> switch (skip.cause()) {
                     case OPERATOR -> false;
                     case STREAM_START -> !group.acceptsStreams();
-                    case STREAM_COMMIT -> advances && !group.acceptsStreamCommits();
+                    // The streams of earlier versions have claimed no offsets.
+                    case STREAM_COMMIT ->
+                        advances && !(group.acceptsStreamCommits() && (ofStreams || group.hasMembers()));
                 })
                 .isPresent();
         if (foreign) {
-            decisionBuilder.reject(
-                    replyTo,
-                    new OperationError(
-                            Reason.INVALID_REQUEST,
-                            "Group '" + skip.groupId()
-                                    + "' is used by Kafka consumers or REST proxy consumers, so a stream cannot move its offsets. Give the stream a group of its own."));
+            decisionBuilder.reject(replyTo, GroupErrors.notForStreams(skip.groupId()));
             return;
         }
-        if (advances) {
+        long offset = advances ? skip.offset() : now;
+        if (advances || (starts && !ofStreams)) {
+            String metadata = skip.cause() == SkipRecords.Cause.OPERATOR ? "" : SkipRecords.STREAM_METADATA;
             CommittedOffset committed = new CommittedOffset(
-                    skip.topicId(), skip.offset(), -1, "", decisionBuilder.nowMs(), Optional.empty());
+                    skip.topicId(), offset, -1, metadata, decisionBuilder.nowMs(), Optional.empty());
             decisionBuilder.emit(new GroupEvent.OffsetCommitted(skip.groupId(), skip.partition(), committed));
         }
-        decisionBuilder.respond(replyTo, new SkipRecords.Reply(advances ? skip.offset() : now));
+        decisionBuilder.respond(replyTo, new SkipRecords.Reply(offset));
     }
 
     public void fetch(
