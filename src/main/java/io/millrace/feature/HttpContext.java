@@ -8,6 +8,7 @@ import io.millrace.http.cluster.RoutedReads;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.dependents.TopicDependents;
 import io.millrace.http.records.RecordProducer;
+import io.millrace.http.stream.CheckpointStore;
 import io.millrace.metadata.service.ReadOnlyMetadata;
 import io.millrace.monitoring.BrokerDiagnostics;
 import io.millrace.service.consume.ConsumeService;
@@ -35,6 +36,7 @@ public record HttpContext(
         RoutedReads reads,
         RoutedOffsets offsets,
         ConsumeService consume,
+        CheckpointStore checkpoints,
         RecordProducer producer,
         HttpMemory memory,
         WorkerExecutor scanWorkers) {

@@ -45,6 +45,7 @@ public enum ProblemCode {
     NO_ACCESS_CONTROL(40906, "No authorizer configured"),
     ROLE_EXISTS(40907, "Role already exists"),
     IDEMPOTENCY_KEY_IN_USE(40920, "Idempotency key in use"),
+    EVENT_ID_EXPIRED(40921, "Event ID expired"),
     BODY_TOO_LARGE(41301, "Request body too large"),
     RECORD_TOO_LARGE(41302, "Record too large"),
     TARGET_TOO_LONG(41401, "URI too long"),

@@ -157,6 +157,14 @@ final class RouteWiring {
                 reads,
                 offsets,
                 consume,
+                new StreamCheckpoints(
+                        vertx,
+                        clock,
+                        services.cluster(),
+                        services.internalTopics(),
+                        services.internalAppends(),
+                        reads,
+                        offsets),
                 producer,
                 memory,
                 scanWorkers);
@@ -257,8 +265,7 @@ final class RouteWiring {
                 offsets,
                 new StreamConsumers(hub, http.consume(), services.coordinators(), forwarded),
                 joined,
-                new StreamCheckpoints(
-                        vertx, clock, services.cluster(), services.internalTopics(), services.internalAppends(), reads),
+                http.checkpoints(),
                 memory);
         new TopicStreamResource(streams, codec).addTo(routes);
         new AppStreamResource(streams, new StreamOffsets(streams, services.coordinators(), forwarded), codec)

@@ -120,39 +120,91 @@ class AppStreamsTest {
             assertThat(committed.status()).isBetween(400, 499);
             assertThat(committed.body()).contains("Kafka consumers");
             assertThat(consumer.committed(Set.of(partition))).containsEntry(partition, new OffsetAndMetadata(1));
-            try (EventStream stream = open("shared", "group=shared", "")) {
-                assertThat(stream.next().fields().encode()).contains("Kafka consumers");
+            for (String api : List.of("/api/v1", "")) {
+                try (EventStream stream =
+                        new EventStream(http().uri() + api + "/topics/shared/stream?group=shared", "")) {
+                    assertThat(stream.next().fields().encode()).contains("Kafka consumers");
+                }
             }
             assertThat(http().get("/admin/groups/shared").json().getJsonArray("members"))
                     .hasSize(1);
         }
     }
 
-    @Test
-    void doesNotMoveTheGroupOfAStoppedKafkaConsumer() {
-        nodes.createTopic("nightly", 1, 1);
-        http().produceNumbers("nightly", 0, 5);
+    @ParameterizedTest
+    @ValueSource(strings = {"classic", "consumer", "assigned"})
+    void movesTheOffsetsOfAKafkaConsumerThatIsNoMemberOnlyAfterAStreamHasTakenThemOver(String kind) {
+        String name = "nightly-" + kind;
+        TopicPartition partition = new TopicPartition(name, 0);
+        nodes.createTopic(name, 1, 1);
+        http().produceNumbers(name, 0, 5);
         try (KafkaConsumer<String, String> consumer = Clients.consumer(
                 nodes.bootstrap(),
                 Map.of(
                         "group.id",
-                        "nightly",
+                        name,
                         "group.protocol",
-                        "classic",
+                        kind.equals("consumer") ? kind : "classic",
                         "enable.auto.commit",
                         false,
                         "auto.offset.reset",
                         "earliest"))) {
-            consumer.subscribe(List.of("nightly"));
+            if (kind.equals("assigned")) {
+                consumer.assign(List.of(partition));
+            } else {
+                consumer.subscribe(List.of(name));
+            }
             ClientSession.poll(consumer, 5);
-            consumer.commitSync(Map.of(new TopicPartition("nightly", 0), new OffsetAndMetadata(1)));
+            consumer.commitSync(Map.of(partition, new OffsetAndMetadata(1)));
         }
+        String end = startId(name, "from=latest");
 
-        assertThat(commit("nightly", "nightly", startId("nightly", "from=latest"))
-                        .body())
-                .contains("Kafka consumers");
-        try (EventStream successor = open("nightly", "group=nightly", "")) {
-            assertReceives(successor, 1, 5);
+        assertThat(commit(name, name, end).body()).contains("Kafka consumers");
+
+        try (EventStream stream = open(name, "group=" + name, "")) {
+            assertReceives(stream, 1, 5);
+        }
+        Await.until(
+                "the stream has left",
+                () -> http().get("/admin/groups/" + name)
+                        .json()
+                        .getJsonArray("members")
+                        .isEmpty());
+        assertThat(commit(name, name, end).status()).isEqualTo(200);
+    }
+
+    @Test
+    void aRestProxyStreamCommitsNothingOnceAKafkaConsumerHasJoined() {
+        nodes.createTopic("joined", 1, 1);
+        nodes.createTopic("joined-other", 1, 1);
+        http().produceNumbers("joined", 0, 1);
+        http().produceNumbers("joined-other", 0, 1);
+        TopicPartition partition = new TopicPartition("joined", 0);
+        try (EventStream stream =
+                        new EventStream(http().uri() + "/topics/joined/stream?group=joined&from=earliest", "");
+                KafkaConsumer<String, String> consumer = Clients.consumer(
+                        nodes.bootstrap(),
+                        Map.of(
+                                "group.id",
+                                "joined",
+                                "group.protocol",
+                                "consumer",
+                                "enable.auto.commit",
+                                false,
+                                "auto.offset.reset",
+                                "earliest"))) {
+            stream.take("message", 1);
+            Await.until(
+                    "the stream has committed",
+                    () -> consumer.committed(Set.of(partition)).get(partition).offset() == 1);
+            consumer.subscribe(List.of("joined-other"));
+            ClientSession.poll(consumer, 1);
+
+            http().produceNumbers("joined", 1, 3);
+
+            assertThat(stream.take("error", 1).get(0).fields().encode()).contains("Kafka consumers");
+            assertThat(consumer.committed(Set.of(partition)).get(partition).offset())
+                    .isEqualTo(1);
         }
     }
 
@@ -193,6 +245,17 @@ class AppStreamsTest {
 
             assertThat(values(events)).hasSize(400).doesNotHaveDuplicates();
             assertThat(events).allSatisfy(event -> assertThat(event.id()).hasSizeLessThan(400));
+        }
+    }
+
+    @Test
+    void rejectsACheckpointAtTheLogEndInsteadOfWaitingForIt() {
+        nodes.createTopic("restored", 101, 1);
+        String id = startId("restored", "");
+        long offset = Long.parseLong(id.substring(id.indexOf('~') + 1, id.lastIndexOf('-')));
+
+        try (EventStream stream = open("restored", "", id.replace("~" + offset, "~" + (offset + 1)))) {
+            assertThat(stream.next().toString()).contains("error", "expired");
         }
     }
 
@@ -299,9 +362,12 @@ class AppStreamsTest {
         assertThat(commit("strict", "strict", id + "9").body()).contains("40903", "beyond the end");
         assertThat(commit("strict", "misspelled", id).status()).isEqualTo(409);
         String expired = id.replace(".", ".~999999-0,");
-        assertThat(commit("strict", "strict", expired).body()).contains("40903", "expired");
+        assertThat(commit("strict", "strict", expired).body()).contains("40921", "expired");
         try (EventStream stream = open("strict", "", expired)) {
-            assertThat(stream.next().name()).isEqualTo("gap");
+            assertThat(stream.next().toString()).contains("error", "expired");
+        }
+        try (EventStream stream = new EventStream(http().uri() + "/topics/strict/stream", "~999999-0")) {
+            assertThat(stream.next().toString()).contains("error", "expired");
         }
         try (EventStream stream = open("strict", "", id + "9")) {
             assertThat(stream.take("error", 1).get(0).fields().encode()).contains("out of range");

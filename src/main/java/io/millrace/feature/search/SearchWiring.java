@@ -37,6 +37,7 @@ final class SearchWiring implements BrokerFeature {
                         internalRecords,
                         http.reads(),
                         http.offsets(),
+                        http.checkpoints(),
                         http.producer(),
                         codec,
                         http.memory(),

@@ -11,16 +11,16 @@ import java.util.regex.Pattern;
  * The offset of the next record in each partition of a stream, as an event ID has them: {@code 0:42,1:7}. With many partitions,
  * the ID names a checkpoint and lists only what has changed since: {@code ~815-5f3a9c01,1:7}. Immutable by convention.
  */
-record EventPositions(Optional<Checkpoint> checkpoint, Map<Integer, Long> offsets) {
+public record EventPositions(Optional<Checkpoint> checkpoint, Map<Integer, Long> offsets) {
     static final EventPositions NONE = new EventPositions(Optional.empty(), Map.of());
 
     private static final Pattern POSITION = Pattern.compile("([0-9]{1,9}):([0-9]{1,18})");
     private static final Pattern CHECKPOINT = Pattern.compile("~([0-9]{1,18})-([0-9a-f]{1,8})");
 
     /** A record of {@link StreamCheckpoints}. The checksum shows that the record at the offset is still the same. */
-    record Checkpoint(long offset, int checksum) {}
+    public record Checkpoint(long offset, int checksum) {}
 
-    static Optional<EventPositions> parse(String text) {
+    public static Optional<EventPositions> parse(String text) {
         List<String> parts = text.isEmpty() ? List.of() : List.of(text.split(",", -1));
         Matcher first = CHECKPOINT.matcher(parts.isEmpty() ? "" : parts.get(0));
         Optional<Checkpoint> checkpoint = first.matches()
@@ -38,7 +38,7 @@ record EventPositions(Optional<Checkpoint> checkpoint, Map<Integer, Long> offset
         return Optional.of(new EventPositions(checkpoint, offsets));
     }
 
-    String text() {
+    public String text() {
         StringBuilder text = new StringBuilder();
         checkpoint.ifPresent(base ->
                 text.append('~').append(base.offset()).append('-').append(Integer.toHexString(base.checksum())));

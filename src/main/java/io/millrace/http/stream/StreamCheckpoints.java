@@ -11,6 +11,7 @@ import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.InMemoryFetchResult;
 import io.millrace.http.cluster.RoutedAppends;
+import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
 import io.millrace.http.records.FetchedRecordExtractor;
 import io.millrace.http.records.OutgoingRecord;
@@ -25,6 +26,8 @@ import io.millrace.partition.service.AppendCommand;
 import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
 import io.millrace.partition.service.FetchIsolation;
+import io.millrace.partition.service.OffsetService.OffsetQuery;
+import io.millrace.partition.service.PartitionRef;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.ByteBuffer;
@@ -57,6 +60,7 @@ public final class StreamCheckpoints implements CheckpointStore {
     private final InternalTopicService topics;
     private final RoutedAppends appends;
     private final RoutedReads reads;
+    private final RoutedOffsets offsets;
     private volatile long suspendedUntilMs = Long.MIN_VALUE;
 
     public StreamCheckpoints(
@@ -65,13 +69,15 @@ public final class StreamCheckpoints implements CheckpointStore {
             ClusterView cluster,
             InternalTopicService topics,
             RoutedAppends appends,
-            RoutedReads reads) {
+            RoutedReads reads,
+            RoutedOffsets offsets) {
         this.vertx = vertx;
         this.clock = clock;
         this.cluster = cluster;
         this.topics = topics;
         this.appends = appends;
         this.reads = reads;
+        this.offsets = offsets;
     }
 
     @Override
@@ -119,29 +125,42 @@ public final class StreamCheckpoints implements CheckpointStore {
             return Future.succeededFuture(Optional.empty());
         }
         PartitionRead read = new PartitionRead(topic.id(), topic.name(), 0, checkpoint.offset(), READ_BYTES, -1, -1);
-        return reads.read(new FetchCommand(FetchIsolation.HIGH_WATERMARK, 1, READ_BYTES, 0, List.of(read)))
-                .map(outcomes -> valueAt(read, outcomes.get(0))
-                        .filter(value -> checksum(value) == checkpoint.checksum())
+        Future<Optional<ByteBuffer>> stored = reads.read(
+                        new FetchCommand(FetchIsolation.HIGH_WATERMARK, 1, READ_BYTES, 0, List.of(read)))
+                .compose(outcomes -> valueAt(read, outcomes.get(0)));
+        return StreamConnections.onCallersContext(vertx, stored)
+                .map(found -> found.filter(value -> checksum(value) == checkpoint.checksum())
                         .map(value -> EventId.parse(
                                 "A checkpoint", US_ASCII.decode(value).toString()))
                         .filter(id -> id.topicId().equals(topicId))
                         .map(EventId::positions));
     }
 
-    private static Optional<ByteBuffer> valueAt(PartitionRead read, Outcome<InMemoryFetchResult> outcome) {
+    private Future<Optional<ByteBuffer>> valueAt(PartitionRead read, Outcome<InMemoryFetchResult> outcome) {
         if (outcome instanceof Outcome.Refused<?> refused
                 && refused.error().reason() == OperationError.Reason.OFFSET_OUT_OF_RANGE) {
-            return Optional.empty();
+            return Future.succeededFuture(Optional.empty());
         }
         List<OutgoingRecord> first = new ArrayList<>();
         new FetchedRecordExtractor(read.topic(), 0, read.offset(), Problems.valueOf(outcome))
                 .forEach(record -> first.isEmpty() && first.add(record));
-        if (first.isEmpty()) {
-            throw new RequestRejectedException(
-                    ProblemCode.RETRIABLE,
-                    "The high watermark of " + read.topic() + " has not reached this event ID yet. Retry shortly.");
+        if (!first.isEmpty()) {
+            return Future.succeededFuture(Optional.ofNullable(first.get(0).value()));
         }
-        return Optional.ofNullable(first.get(0).value());
+        // The lookup fails while a new leader's high watermark is behind. Otherwise the log has lost the record, as
+        // after a restore.
+        return offsets.find(
+                        new PartitionRef(read.topicId(), read.topic(), 0, -1),
+                        new OffsetQuery.Latest(FetchIsolation.HIGH_WATERMARK))
+                .map(end -> {
+                    if (Problems.valueOf(end) > read.offset()) {
+                        throw new RequestRejectedException(
+                                ProblemCode.RETRIABLE,
+                                "The high watermark of " + read.topic()
+                                        + " has only just reached this event ID. Retry.");
+                    }
+                    return Optional.empty();
+                });
     }
 
     private static int checksum(ByteBuffer value) {

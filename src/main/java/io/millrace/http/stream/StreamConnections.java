@@ -29,7 +29,7 @@ public record StreamConnections(
         RoutedOffsets offsets,
         StreamConsumers consumers,
         JoinedStreams joined,
-        StreamCheckpoints checkpoints,
+        CheckpointStore checkpoints,
         HttpMemory memory) {
     private static final long PAUSE_MS = 500;
 

@@ -132,8 +132,7 @@ public final class StreamOffsets {
         }
         return streams.checkpoints()
                 .resolve(topic.id(), id.positions())
-                .compose(positions -> consume.commit(
-                        groupId, topic, positions.orElseThrow(() -> conflict("The event ID has expired."))))
+                .compose(positions -> consume.commit(groupId, topic, positions))
                 .map(Problems::valueOf)
                 .map(GroupOffsets::of);
     }

@@ -15,9 +15,9 @@ import java.util.TreeMap;
  * The offset of the next record in each partition of a stream, and the event ID for them. An ID lists a bounded number of partitions,
  * because proxies limit the header that returns it. Owned by the stream, which changes nothing while it waits for an ID.
  */
-final class StreamPositions {
+public final class StreamPositions {
     /** A stream with at most this many partitions needs no checkpoints. */
-    static final int MAX_LISTED = 100;
+    public static final int MAX_LISTED = 100;
 
     /** The most partitions that an ID lists after a checkpoint. */
     static final int MAX_CHANGES = 50;
@@ -39,7 +39,7 @@ final class StreamPositions {
     private int depth;
     private long completeCheckpointMs;
 
-    StreamPositions(TopicId topicId, CheckpointStore checkpoints, Clock clock) {
+    public StreamPositions(TopicId topicId, CheckpointStore checkpoints, Clock clock) {
         this.topicId = topicId;
         this.checkpoints = checkpoints;
         this.clock = clock;
@@ -63,14 +63,14 @@ final class StreamPositions {
         checkpoint = Optional.empty();
     }
 
-    void move(int partition, long offset) {
+    public void move(int partition, long offset) {
         if (!Objects.equals(offsets.put(partition, offset), offset) && checkpoint.isPresent()) {
             changes.put(partition, offset);
         }
     }
 
     /** Returns the current positions for an ID, which must be formatted before they move. Without checkpoints, it lists all partitions. */
-    Future<EventPositions> forEventId() {
+    public Future<EventPositions> forEventId() {
         EventPositions complete = new EventPositions(Optional.empty(), offsets);
         EventPositions relative = new EventPositions(checkpoint, changes);
         boolean fresh = checkpoint.isPresent() && clock.monotonicMs() - completeCheckpointMs < MAX_AGE_MS;

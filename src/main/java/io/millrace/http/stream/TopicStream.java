@@ -156,27 +156,27 @@ final class TopicStream {
     }
 
     private Future<?> resume(EventId last) {
-        boolean sameTopic = last.topicId().equals(topic.id());
-        Future<Optional<Map<Integer, Long>>> resolved = sameTopic
-                ? broker.checkpoints().resolve(topic.id(), last.positions())
-                : Future.succeededFuture(Optional.empty());
-        return resolved.map(offsets -> {
-            if (offsets.isEmpty() && format.hasNotices() && !ended) {
+        if (!last.topicId().equals(topic.id())) {
+            if (format.hasNotices()) {
                 sink.notice(
                         "",
                         StreamNotice.GAP,
-                        sameTopic
-                                ? "The event ID has expired. The stream continues at the beginning of topic '"
-                                        + topic.name() + "'."
-                                : "Topic '" + topic.name()
-                                        + "' was recreated after the last event. The stream continues with the new topic.");
+                        "Topic '" + topic.name()
+                                + "' was recreated after the last event. The stream continues with the new topic.");
             }
-            offsets.ifPresent(known -> known.keySet()
-                    .removeIf(partition -> topic.partition(partition).isEmpty()));
-            source.resume(offsets.orElse(Map.of()));
-            lastEvent = Optional.empty();
+            resumeAt(Map.of());
+            return Future.succeededFuture();
+        }
+        return broker.checkpoints().resolve(topic.id(), last.positions()).map(offsets -> {
+            offsets.keySet().removeIf(partition -> topic.partition(partition).isEmpty());
+            resumeAt(offsets);
             return offsets;
         });
+    }
+
+    private void resumeAt(Map<Integer, Long> offsets) {
+        source.resume(offsets);
+        lastEvent = Optional.empty();
     }
 
     private Future<Boolean> retry(Throwable failure) {

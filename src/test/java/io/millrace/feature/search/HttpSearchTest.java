@@ -196,6 +196,36 @@ class HttpSearchTest {
     }
 
     @Test
+    void resumesASearchOfManyPartitionsFromAShortId() {
+        http.createTopic("wide", 120);
+        http.produceNumbers("wide", 0, 400);
+        for (String order : List.of("oldest", "newest")) {
+            List<Event> matches = new ArrayList<>();
+            String id = "";
+            for (int limit : List.of(1, 250, 500)) {
+                try (EventStream stream =
+                        new EventStream(http.uri() + "/topics/wide/search?limit=" + limit + "&order=" + order, id)) {
+                    List<Event> events = stream.toEnd();
+                    assertThat(events)
+                            .allSatisfy(event -> assertThat(event.id()).hasSizeLessThan(400));
+                    events.stream()
+                            .filter(event -> event.name().equals("match"))
+                            .forEach(matches::add);
+                    id = events.get(events.size() - 1).id();
+                }
+            }
+
+            assertThat(matches)
+                    .extracting(match -> match.fields().encode())
+                    .hasSize(400)
+                    .doesNotHaveDuplicates();
+        }
+        assertThat(http.send("GET", "/topics/wide/search", "", "", "Last-Event-ID", "newest;1;~999999-0")
+                        .body())
+                .contains("40921", "expired");
+    }
+
+    @Test
     void followsWhatComes() {
         http.createTopic("followed", PARTITIONS);
         fill("followed", 0, 30, "none");

@@ -58,7 +58,8 @@ class StreamPositionsTest {
 
     private Optional<Map<Integer, Long>> resolve(String id) {
         store.reads = 0;
-        return store.resolve(TOPIC, EventPositions.parse(id).orElseThrow()).result();
+        return Optional.ofNullable(
+                store.resolve(TOPIC, EventPositions.parse(id).orElseThrow()).result());
     }
 
     private Map<Integer, Long> assign(int partitions) {

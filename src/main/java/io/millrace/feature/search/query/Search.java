@@ -15,7 +15,10 @@ import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
 import io.millrace.http.decoding.PayloadDecoder;
 import io.millrace.http.records.RecordBudget;
+import io.millrace.http.stream.CheckpointStore;
+import io.millrace.http.stream.StreamPositions;
 import io.millrace.log.record.SchemaTag;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import java.util.LinkedHashMap;
@@ -50,7 +53,13 @@ final class Search {
     private static final int MAX_PARTITIONS_IN_IDS = 32;
 
     /** The dependencies of a search. */
-    record Dependencies(Vertx vertx, WorkerExecutor workers, Clock clock, RoutedReads reads, RoutedOffsets offsets) {}
+    record Dependencies(
+            Vertx vertx,
+            WorkerExecutor workers,
+            Clock clock,
+            RoutedReads reads,
+            RoutedOffsets offsets,
+            CheckpointStore checkpoints) {}
 
     private final Dependencies dependencies;
     private final SearchRequest request;
@@ -67,6 +76,11 @@ final class Search {
 
     /** The heap for the large records of the current read, in addition to {@link #RESERVED_BYTES}. */
     private final HttpMemory.Reservation largeRecords;
+
+    private final StreamPositions positions;
+
+    /** The latest report of progress. While its ID waits for a checkpoint, no later match is sent. */
+    private Future<?> reported = Future.succeededFuture();
 
     private RecordBudget budget;
     private long emittedMatches;
@@ -101,6 +115,7 @@ final class Search {
         this.decoding = decoding;
         this.sink = sink;
         this.progress = new SearchProgress(plans, request.skippedPartitions());
+        this.positions = new StreamPositions(request.topic().id(), dependencies.checkpoints(), dependencies.clock());
         this.startNanos = dependencies.clock().nowNanos();
         this.emittedMatches = request.resumed().map(SearchPosition::matches).orElse(0L);
         long wanted = Math.max(0, request.limit() - emittedMatches);
@@ -138,7 +153,7 @@ final class Search {
             largeRecords.close();
             return;
         }
-        if (!emitMatches()) {
+        if (!reported.isComplete() || !emitMatches()) {
             return;
         }
         Optional<BufferedRead> next = readBuffer.next();
@@ -181,13 +196,17 @@ final class Search {
     }
 
     private String matchId() {
-        return request.isExport() || scans.size() > MAX_PARTITIONS_IN_IDS ? "" : id();
+        return request.isExport() || scans.size() > MAX_PARTITIONS_IN_IDS ? "" : id().result();
     }
 
-    private String id() {
-        Map<Integer, Long> offsets = new LinkedHashMap<>();
-        scans.forEach((partition, walk) -> offsets.put(partition, walk.resumeOffset()));
-        return new SearchPosition(request.order(), emittedMatches, offsets).format();
+    /** The future is complete unless there are too many partitions to list. */
+    private Future<String> id() {
+        if (!sink.isResumable() && scans.size() > StreamPositions.MAX_LISTED) {
+            return Future.succeededFuture("");
+        }
+        scans.forEach((partition, scan) -> positions.move(partition, scan.resumeOffset()));
+        long matches = emittedMatches;
+        return positions.forEventId().map(current -> SearchPosition.eventId(request.order(), matches, current));
     }
 
     private void scan(BufferedRead turn) {
@@ -335,7 +354,7 @@ final class Search {
     }
 
     private void reportIfChanged() {
-        if ((changed || ++idleTicks >= MAX_IDLE_TICKS) && !sink.isFull()) {
+        if ((changed || ++idleTicks >= MAX_IDLE_TICKS) && !sink.isFull() && reported.isComplete()) {
             idleTicks = 0;
             reportProgress();
         }
@@ -343,7 +362,14 @@ final class Search {
 
     private void reportProgress() {
         changed = false;
-        sink.progress(new SearchStatus(counters(), null, null), id());
+        SearchStatus status = new SearchStatus(counters(), null, null);
+        reported = id().map(id -> {
+            sink.progress(status, id);
+            return id;
+        });
+        if (!reported.isComplete()) {
+            reported.onComplete(sent -> advance());
+        }
     }
 
     private SearchStatus.Counters counters() {
@@ -360,7 +386,8 @@ final class Search {
         if (ended) {
             return;
         }
-        sink.done(new SearchStatus(counters(), reason, message), id());
+        SearchStatus status = new SearchStatus(counters(), reason, message);
+        reported.transform(sent -> id()).onSuccess(id -> sink.done(status, id));
         end();
     }
 }

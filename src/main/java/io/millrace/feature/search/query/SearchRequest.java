@@ -103,7 +103,7 @@ record SearchRequest(
         fields = List.copyOf(fields);
     }
 
-    static SearchRequest of(MultiMap query, @Nullable String lastEventId, TopicRegistration topic) {
+    static SearchRequest of(MultiMap query, Optional<SearchPosition> resumed, TopicRegistration topic) {
         QueryParameters parameters = new QueryParameters(query::get);
         boolean follow = parameters.flag("follow");
         boolean export = parameters.flag("export");
@@ -124,7 +124,7 @@ record SearchRequest(
         if (order == SearchOrder.NEWEST && from instanceof OffsetSelector.Latest) {
             from = new OffsetSelector.Earliest(); // A newest-first search from the end can only end at the beginning.
         }
-        Optional<SearchPosition> resumed = Optional.ofNullable(lastEventId).map(SearchPosition::parse);
+
         if (resumed.isPresent() && resumed.get().order() != order) {
             throw new RequestRejectedException(
                     ProblemCode.BAD_PARAMETER, "Last-Event-ID belongs to a search in the opposite order.");

@@ -32,6 +32,7 @@ import io.millrace.http.decoding.PayloadDecoder;
 import io.millrace.http.masking.RecordMask;
 import io.millrace.http.records.FilterExpressions;
 import io.millrace.http.records.RecordProducer;
+import io.millrace.http.stream.CheckpointStore;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.security.access.Operation;
@@ -43,6 +44,7 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -82,13 +84,14 @@ public final class SearchResource {
             InternalRecordDecoder internalRecords,
             RoutedReads reads,
             RoutedOffsets offsets,
+            CheckpointStore checkpoints,
             RecordProducer producer,
             PayloadCodec codec,
             HttpMemory memory,
             int maxSearches) {
         this.cluster = cluster;
         this.internalRecords = internalRecords;
-        this.dependencies = new Search.Dependencies(vertx, workers, clock, reads, offsets);
+        this.dependencies = new Search.Dependencies(vertx, workers, clock, reads, offsets, checkpoints);
         this.producer = producer;
         this.codec = codec;
         this.memory = memory;
@@ -152,8 +155,23 @@ public final class SearchResource {
 
     private void search(RoutingContext context) {
         TopicRegistration topic = topic(context.pathParam("topic"), StreamRoute.permissions(context));
-        SearchRequest request =
-                SearchRequest.of(context.queryParams(), context.request().getHeader("Last-Event-ID"), topic);
+        String lastEventId = context.request().getHeader("Last-Event-ID");
+        if (lastEventId == null) {
+            search(context, topic, Optional.empty());
+            return;
+        }
+        SearchPosition.resolve(lastEventId, topic.id(), dependencies.checkpoints())
+                .map(resumed -> {
+                    if (!context.response().closed()) {
+                        search(context, topic, Optional.of(resumed));
+                    }
+                    return resumed;
+                })
+                .onFailure(context::fail);
+    }
+
+    private void search(RoutingContext context, TopicRegistration topic, Optional<SearchPosition> resumed) {
+        SearchRequest request = SearchRequest.of(context.queryParams(), resumed, topic);
         HttpServerResponse response = context.response();
         open(
                 request,
@@ -168,7 +186,9 @@ public final class SearchResource {
     private void analyze(RoutingContext context) {
         context.queryParams().set("order", "oldest").remove("follow").remove("export");
         SearchRequest request = SearchRequest.of(
-                context.queryParams(), null, topic(context.pathParam("topic"), StreamRoute.permissions(context)));
+                context.queryParams(),
+                Optional.empty(),
+                topic(context.pathParam("topic"), StreamRoute.permissions(context)));
         RecordTally tally = new RecordTally();
         open(
                 request,
@@ -178,7 +198,7 @@ public final class SearchResource {
                 context,
                 () -> new Output(
                         new RecordBytes(),
-                        new SseSearchSink(context.response(), status -> AnalysisStatus.of(status, tally)),
+                        new SseSearchSink(context.response(), false, status -> AnalysisStatus.of(status, tally)),
                         true));
     }
 
@@ -201,7 +221,7 @@ public final class SearchResource {
                         RecordView.truncatedTo(request.maxPayloadBytes())
                                 .forTopic(name, internalRecords)
                                 .withFields(request.fields()),
-                        new SseSearchSink(response, status -> status),
+                        new SseSearchSink(response, true, status -> status),
                         true);
     }
 

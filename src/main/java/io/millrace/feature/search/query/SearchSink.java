@@ -9,6 +9,11 @@ interface SearchSink {
      */
     void match(Match match, String id);
 
+    /** Whether the route accepts an event ID to resume from. */
+    default boolean isResumable() {
+        return false;
+    }
+
     /** Sends the buffered matches. */
     void flush();
 

@@ -7,6 +7,7 @@ import io.millrace.http.spec.Param;
 import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.MultiMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -43,6 +44,6 @@ record SendRequest(SearchRequest search, RecordSelection selection, SendSink.Cop
                 parameters.flag("keep_partition"),
                 parameters.flag("keep_time"),
                 !parameters.flag("dry_run"));
-        return new SendRequest(SearchRequest.of(query, null, source), chosen, wish);
+        return new SendRequest(SearchRequest.of(query, Optional.empty(), source), chosen, wish);
     }
 }

@@ -60,7 +60,7 @@ final class SendSink implements SearchSink {
         this.clock = clock;
         this.producer = producer;
         this.options = options;
-        this.responseSink = new SseSearchSink(response, status -> new CopyStatus(status, sent, sentBytes));
+        this.responseSink = new SseSearchSink(response, false, status -> new CopyStatus(status, sent, sentBytes));
         this.startNanos = clock.nowNanos();
     }
 

@@ -9,12 +9,19 @@ import java.util.function.Function;
 
 /** Sends matches and progress as Server-Sent Events. Owned by the connection's event loop. */
 final class SseSearchSink extends ResponseSink {
+    private final boolean isResumable;
     private final Function<SearchStatus, Record> eventData;
 
     /** @param eventData adds what the route reports besides the status */
-    SseSearchSink(HttpServerResponse response, Function<SearchStatus, Record> eventData) {
+    SseSearchSink(HttpServerResponse response, boolean isResumable, Function<SearchStatus, Record> eventData) {
         super(response, MediaTypes.EVENT_STREAM);
+        this.isResumable = isResumable;
         this.eventData = eventData;
+    }
+
+    @Override
+    public boolean isResumable() {
+        return isResumable;
     }
 
     @Override
