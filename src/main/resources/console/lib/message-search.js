@@ -9,7 +9,9 @@ import { Store } from './store.js';
 export const KEPT = 10_000;
 const PREVIEW_BYTES = 512;
 const RETRY_MS = [300, 1_000, 3_000];
-const STARTING = 503;
+
+/** The statuses of a starting broker, and of a proxy that cannot reach one. */
+const UNAVAILABLE = [502, 503, 504];
 
 const EMPTY = { status: 'idle', matches: [], total: 0, progress: null, places: new Map(), error: null, limit: 0 };
 
@@ -72,7 +74,7 @@ export class MessageSearch {
       } catch (error) {
         if (abort.signal.aborted) return;
         // A rejected request is not retried. A dropped connection resumes after the last event. A live tail waits for a restarting broker.
-        const waits = query.follow && (!error.status || error.status === STARTING);
+        const waits = query.follow && (!error.status || UNAVAILABLE.includes(error.status));
         if (!waits && (error.status || attempt >= RETRY_MS.length)) {
           this.#end(abort, 'failed', error);
           return;

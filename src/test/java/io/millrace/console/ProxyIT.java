@@ -11,6 +11,7 @@ import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.RequiresFeature;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
@@ -19,6 +20,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -37,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ProxyIT {
     private static final String PASSWORD = "behind-the-proxy";
 
-    /** Opens the streams of the manual in the current page. Each keeps the values that it receives. */
+    /** Opens streams in the current page, with no code to reopen an EventSource. Each keeps the values that it receives. */
     private static final String OPEN_STREAMS = """
             const topic = '/millrace/api/v1/topics/orders';
             window.seen = { plain: [], group: [], socket: [] };
@@ -83,6 +85,54 @@ class ProxyIT {
                             .allMatch(link -> link.getDomAttribute("href").startsWith(prefix + "/"));
                 }
                 assertThat(browser.complaints()).isEmpty();
+            }
+        }
+    }
+
+    @Test
+    void consoleAndTheManualsExampleSurviveA502(@TempDir Path home) throws Exception {
+        String example = Pattern.compile("(?s)## Streams.*?```js\n(.*?)```")
+                .matcher(Files.readString(Path.of("docs/guides/api.md")))
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
+        try (FatJarNode node = new FatJarNode(home, Map.of())) {
+            node.start();
+            String location = Nginx.recipe(0).replace("http://127.0.0.1:8080", node.http());
+            try (Nginx nginx = Nginx.start(home, "server { listen 80; " + location + "}");
+                    BrowserSession browser = new BrowserSession(nginx.site(), home.resolve("browser"))) {
+                HttpProbe http = HttpProbe.unvalidated(nginx.address() + "/millrace");
+                http.createTopic("orders", 1);
+                browser.open("/millrace/console/messages/orders?mode=live");
+                browser.await(".state", "Waiting for messages");
+                browser.script("""
+                        window.seen = { plain: [], group: [], sources: [] };
+                        const handle = (record) => seen.group.push(record.value);
+                        const EventSource = class extends window.EventSource {
+                          constructor(url) { super(url); seen.sources.push(this); }
+                        };
+                        """ + example.replace("'/api/v1", "'/millrace/api/v1")
+                        + "listen('from=earliest', (record) => seen.plain.push(record.value)); return true;");
+                produce(http, 0, "X-Client-Id", "shop");
+                Await.until(
+                        "the stream has a record", () -> !seen(browser, "plain").isEmpty());
+
+                node.process().terminate(Await.PATIENCE);
+                Await.until(
+                        "the browser has given up both streams",
+                        () -> browser.script(
+                                        "return seen.sources.slice(0, 2).every((source) => source.readyState === 2)")
+                                .equals(true));
+                node.start();
+                produce(http, 1, "X-Client-Id", "shop");
+
+                Await.untilAsserted("the streams have all records", () -> {
+                    assertThat(seen(browser, "plain")).containsExactly("order-0", "order-1");
+                    assertThat(seen(browser, "group")).containsOnly("order-0", "order-1");
+                });
+                browser.await(".connection.live");
+                browser.await("tbody td", "order-1");
             }
         }
     }
