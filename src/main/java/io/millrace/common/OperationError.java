@@ -122,6 +122,14 @@ public record OperationError(Reason reason, String message, List<RecordError> re
         SHARE_SESSION_LIMIT_REACHED,
         FENCED_STATE_EPOCH,
         STREAMS_INVALID_TOPOLOGY,
+        /** The errors of consumers that a broker hosts. Kafka's consumer raises their equivalents in the client. */
+        CONSUMER_EXISTS,
+        TOO_MANY_CONSUMERS,
+        INVALID_CONSUMER_CONFIG,
+        ALREADY_SUBSCRIBED,
+        NOT_SUBSCRIBED,
+        NO_OFFSET_FOR_PARTITION,
+        OUT_OF_MEMORY,
         UNSUPPORTED_VERSION,
         SHUTTING_DOWN,
         UNKNOWN_SERVER_ERROR;

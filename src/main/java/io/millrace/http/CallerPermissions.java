@@ -7,7 +7,6 @@ import io.millrace.security.access.Caller;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
 import io.millrace.service.Permissions;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -35,7 +34,7 @@ public final class CallerPermissions implements Permissions {
         return new CallerPermissions(control.liveAccess(caller), caller);
     }
 
-    /** Returns the caller, whose name is empty for internal requests. */
+    @Override
     public Caller caller() {
         return caller;
     }
@@ -74,35 +73,13 @@ public final class CallerPermissions implements Permissions {
         }
     }
 
+    @Override
     public boolean mayRead(String topic) {
         return has(RoutePermission.onTopic(Operation.READ, topic));
     }
 
     public boolean mayWrite(String topic) {
         return has(RoutePermission.onTopic(Operation.WRITE, topic));
-    }
-
-    /** Rejects a caller who may read none of these topics, which a principal named in an earlier request. */
-    public void requireAnyToRead(Collection<String> topics, String namedBy) {
-        if (topics.stream().noneMatch(this::mayRead)) {
-            requireAllToRead(topics, namedBy);
-        }
-    }
-
-    /**
-     * Rejects a caller who may not read all of these topics. The names of hidden topics are revealed only to the
-     * principal who named them.
-     */
-    public void requireAllToRead(Collection<String> topics, String namedBy) {
-        for (String topic : topics) {
-            if (!mayRead(topic) && !canSeeTopic(topic) && !caller.principal().equals(namedBy)) {
-                throw new RequestRejectedException(
-                        ProblemCode.NOT_ALLOWED,
-                        caller.principal()
-                                + " is not authorized to READ a topic to which another user subscribed this consumer.");
-            }
-            rejectIfMissing(RoutePermission.onTopic(Operation.READ, topic));
-        }
     }
 
     /** Returns the permissions that were checked and granted. */

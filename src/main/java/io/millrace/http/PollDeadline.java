@@ -1,12 +1,13 @@
 package io.millrace.http;
 
 import io.millrace.common.Clock;
+import io.millrace.service.hosted.Deadline;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.concurrent.TimeUnit;
 
-/** The deadline of one poll. Confined to the poll. */
-public final class PollDeadline {
+/** A deadline on the broker's clock and timers. Confined to its poll. */
+public final class PollDeadline implements Deadline {
     private static final long MAX_FETCH_WAIT_MS = 500;
     private static final long PAUSE_MS = 50;
 
@@ -20,21 +21,22 @@ public final class PollDeadline {
         this.deadlineNanos = clock.nowNanos() + timeoutMs * 1_000_000;
     }
 
-    /** Ends the poll early because its client is no longer waiting. */
+    @Override
     public void expire() {
         deadlineNanos = Math.min(deadlineNanos, clock.nowNanos());
     }
 
+    @Override
     public long remainingMs() {
         return (deadlineNanos - clock.nowNanos()) / 1_000_000;
     }
 
-    /** Returns the maximum wait of one fetch, which is bounded so that revoked partitions are noticed. */
+    @Override
     public long fetchWaitMs() {
         return Math.max(0, Math.min(remainingMs(), MAX_FETCH_WAIT_MS));
     }
 
-    /** Waits briefly. Fails if the broker shuts down in the meantime, which cancels all timers. */
+    @Override
     public Future<Void> pause() {
         return vertx.timer(Math.max(1, Math.min(remainingMs(), PAUSE_MS)), TimeUnit.MILLISECONDS)
                 .<Void>mapEmpty()

@@ -2,6 +2,8 @@ package io.millrace.http;
 
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
+import io.millrace.service.hosted.ConsumerException;
+import io.vertx.core.Future;
 import java.util.Optional;
 
 /** Maps service errors to HTTP problems. This is the only place that does so. */
@@ -22,6 +24,14 @@ public final class Problems {
     /** Returns an outcome's value or throws its error, which the resource's caller turns into a response. */
     public static <T> T valueOf(Outcome<T> outcome) {
         return outcome.orElseThrow(error -> new RequestRejectedException(of(error)));
+    }
+
+    /** Turns the failure of a hosted consumer into a rejection, for {@link Future#recover}. */
+    public static <T> Future<T> ofConsumer(Throwable failure) {
+        return Future.failedFuture(
+                failure instanceof ConsumerException failed
+                        ? new RequestRejectedException(of(failed.error()))
+                        : failure);
     }
 
     private static ProblemCode code(OperationError.Reason reason) {
@@ -67,7 +77,13 @@ public final class Problems {
                     REBALANCE_IN_PROGRESS,
                     INCONSISTENT_GROUP_PROTOCOL,
                     UNRELEASED_INSTANCE_ID -> ProblemCode.ILLEGAL_STATE;
-            case STORAGE_ERROR, LOG_DIR_NOT_FOUND, CORRUPT_MESSAGE -> ProblemCode.BROKER_ERROR;
+            case STORAGE_ERROR, LOG_DIR_NOT_FOUND, CORRUPT_MESSAGE, NO_OFFSET_FOR_PARTITION -> ProblemCode.BROKER_ERROR;
+            case CONSUMER_EXISTS -> ProblemCode.CONSUMER_EXISTS;
+            case TOO_MANY_CONSUMERS -> ProblemCode.TOO_MANY_CONSUMERS;
+            case INVALID_CONSUMER_CONFIG -> ProblemCode.BAD_CONSUMER_CONFIG;
+            case ALREADY_SUBSCRIBED -> ProblemCode.ALREADY_SUBSCRIBED;
+            case NOT_SUBSCRIBED -> ProblemCode.NOT_SUBSCRIBED;
+            case OUT_OF_MEMORY -> ProblemCode.OUT_OF_MEMORY;
             case DISK_FULL -> ProblemCode.DISK_FULL;
             case UNKNOWN_SERVER_ERROR, RECORDS_UNREADABLE -> ProblemCode.INTERNAL;
             default -> ProblemCode.UNPROCESSABLE;

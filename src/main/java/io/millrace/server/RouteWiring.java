@@ -13,6 +13,7 @@ import io.millrace.feature.HttpContext;
 import io.millrace.feature.StartupSteps;
 import io.millrace.http.HealthCheck;
 import io.millrace.http.HttpMemory;
+import io.millrace.http.PollDeadline;
 import io.millrace.http.RouteTable;
 import io.millrace.http.admin.ClusterStream;
 import io.millrace.http.admin.MetricsResource;
@@ -27,9 +28,10 @@ import io.millrace.http.cluster.RoutedProducers;
 import io.millrace.http.cluster.RoutedReads;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.console.ConsoleRoutes;
-import io.millrace.http.consumers.ConsumerHub;
 import io.millrace.http.consumers.ConsumerResource;
-import io.millrace.http.consumers.ConsumerType;
+import io.millrace.http.consumers.HttpConsumerType;
+import io.millrace.http.consumers.OffsetConsumerType;
+import io.millrace.http.consumers.SnapshotCalls;
 import io.millrace.http.consumers.StreamConsumers;
 import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.http.deleted.DeletedTopicResource;
@@ -59,9 +61,12 @@ import io.millrace.service.RemoteRecordsCheck;
 import io.millrace.service.TopicRestoreService;
 import io.millrace.service.consume.ConsumeService;
 import io.millrace.service.consume.Resets;
+import io.millrace.service.hosted.ConsumerHub;
+import io.millrace.service.hosted.OffsetConsumer;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
@@ -237,23 +242,32 @@ final class RouteWiring {
         RoutedOffsets offsets = http.offsets();
         ForwardedRequests forwarded = http.forwarded();
         new RecordResource(http.consume(), reads, offsets, codec, memory).addTo(routes);
-        ConsumerHub hub = new ConsumerHub(
-                new ConsumerHub.Dependencies(
-                        vertx,
-                        clock,
-                        random,
-                        mutatingServices.groups(),
-                        services.cluster(),
+        List<HttpConsumerType> types = new ArrayList<>(extensions.all(HttpConsumerType.class));
+        types.add(
+                0,
+                new OffsetConsumerType(
+                        new OffsetConsumer.Dependencies(services.cluster(), mutatingServices.groups(), offsets::find),
                         reads,
-                        offsets,
-                        http.brokers(),
                         codec,
-                        memory),
-                extensions.all(ConsumerType.Factory.class),
+                        memory));
+        SnapshotCalls snapshots = new SnapshotCalls(http.brokers());
+        ConsumerHub hub = new ConsumerHub(
+                vertx,
+                clock,
+                random,
+                snapshots,
+                memory.clientStateHeap(),
+                types,
                 config.http().maxConsumers(),
                 config.http().consumerTimeoutMs());
+        snapshots.serve(hub);
         hub.start();
-        new ConsumerResource(hub, forwarded, services.coordinators(), services.groups(), services.cluster())
+        new ConsumerResource(
+                        hub,
+                        forwarded,
+                        services.coordinators(),
+                        types,
+                        timeoutMs -> new PollDeadline(vertx, clock, timeoutMs))
                 .addTo(routes);
         JoinedStreams joined = new JoinedStreams();
         steps.doneAsync("the group members of streams", joined::leaveAll);

@@ -1,6 +1,7 @@
 package io.millrace.service;
 
 import io.millrace.common.OperationError;
+import io.millrace.security.access.Caller;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
 import java.util.Optional;
@@ -11,4 +12,9 @@ public interface Permissions {
     Optional<OperationError> denial(Operation operation, ResourceKind kind, String name);
 
     boolean canSeeTopic(String name);
+
+    boolean mayRead(String topic);
+
+    /** Returns the caller, whose principal is empty if it is a broker. */
+    Caller caller();
 }

@@ -196,15 +196,14 @@ class AppStreamsTest {
             stream.take("message", 1);
             Await.until(
                     "the stream has committed",
-                    () -> consumer.committed(Set.of(partition)).get(partition).offset() == 1);
+                    () -> consumer.committed(Set.of(partition)).containsValue(new OffsetAndMetadata(1)));
             consumer.subscribe(List.of("joined-other"));
             ClientSession.poll(consumer, 1);
 
             http().produceNumbers("joined", 1, 3);
 
             assertThat(stream.take("error", 1).get(0).fields().encode()).contains("Kafka consumers");
-            assertThat(consumer.committed(Set.of(partition)).get(partition).offset())
-                    .isEqualTo(1);
+            assertThat(consumer.committed(Set.of(partition))).containsEntry(partition, new OffsetAndMetadata(1));
         }
     }
 

@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -35,15 +36,20 @@ public interface PeerCalls {
     /** Sends a request to several brokers, and returns the responses in the order of their node IDs. Brokers whose call failed are missing. */
     default <Q, R> Future<Map<Integer, R>> callEach(
             Collection<Integer> nodeIds, PeerRequest<Q, R> kind, Q request, long timeoutMs) {
-        Map<Integer, Future<Outcome<R>>> calls = new HashMap<>();
-        nodeIds.forEach(nodeId -> calls.put(nodeId, call(nodeId, kind, request, timeoutMs)));
+        return gather(
+                nodeIds,
+                nodeId -> call(nodeId, kind, request, timeoutMs)
+                        .map(outcome -> outcome.fold(Optional::of, error -> Optional.empty())));
+    }
+
+    /** Like {@link #callEach}, for calls that give an empty result if they fail. */
+    static <R> Future<Map<Integer, R>> gather(
+            Collection<Integer> nodeIds, Function<Integer, Future<Optional<R>>> call) {
+        Map<Integer, Future<Optional<R>>> calls = new HashMap<>();
+        nodeIds.forEach(nodeId -> calls.put(nodeId, call.apply(nodeId)));
         return Future.all(List.copyOf(calls.values())).map(all -> {
             Map<Integer, R> responses = new TreeMap<>();
-            calls.forEach((nodeId, call) -> {
-                if (call.result() instanceof Outcome.Done<R> done) {
-                    responses.put(nodeId, done.value());
-                }
-            });
+            calls.forEach((nodeId, done) -> done.result().ifPresent(response -> responses.put(nodeId, response)));
             return responses;
         });
     }

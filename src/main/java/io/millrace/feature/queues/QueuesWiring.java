@@ -19,17 +19,18 @@ import io.millrace.feature.queues.http.dlq.DeadLetterRoutes;
 import io.millrace.feature.queues.http.queue.QueueCountsResource;
 import io.millrace.feature.queues.http.queue.QueueResource;
 import io.millrace.feature.queues.http.share.ReadOnlyShareService;
-import io.millrace.feature.queues.http.share.RoutedShares;
+import io.millrace.feature.queues.http.share.ShareConsumerType;
 import io.millrace.feature.queues.http.share.ShareGroupResource;
-import io.millrace.feature.queues.http.share.ShareHub;
 import io.millrace.feature.queues.kafka.ShareApis;
 import io.millrace.feature.queues.partition.LeaderCounts;
 import io.millrace.feature.queues.partition.ShareService;
+import io.millrace.feature.queues.routing.RoutedShares;
+import io.millrace.feature.queues.service.ShareConsumer;
 import io.millrace.feature.queues.state.ShareOffsets;
 import io.millrace.feature.queues.state.ShareStateLifecycleHandler;
 import io.millrace.http.PollDeadline;
 import io.millrace.http.RouteTable;
-import io.millrace.http.consumers.ConsumerType;
+import io.millrace.http.consumers.HttpConsumerType;
 import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.kafka.api.ApiTable;
 import io.millrace.metadata.ClusterView;
@@ -121,16 +122,16 @@ final class QueuesWiring implements BrokerFeature {
                 started().deadLetters().largeRecords());
         context.extensions()
                 .provide(
-                        ConsumerType.Factory.class,
-                        snapshots -> new ShareHub(
-                                http.mutatingServices().groups(),
-                                cluster,
-                                routed,
+                        HttpConsumerType.class,
+                        new ShareConsumerType(
+                                new ShareConsumer.Dependencies(
+                                        http.mutatingServices().groups(),
+                                        cluster,
+                                        routed,
+                                        group -> shares.configOf(group).sessionTimeoutMs(),
+                                        timeoutMs -> new PollDeadline(broker.vertx(), broker.clock(), timeoutMs)),
                                 codec,
-                                http.memory(),
-                                group -> shares.configOf(group).sessionTimeoutMs(),
-                                timeoutMs -> new PollDeadline(broker.vertx(), broker.clock(), timeoutMs),
-                                snapshots));
+                                http.memory()));
         new QueueResource(broker.vertx(), broker.clock(), http, routed, codec, shares::configOf).addTo(routes);
         LeaderCounts leaders = new LeaderCounts(http.services().peers(), cluster);
         new QueueCountsResource(

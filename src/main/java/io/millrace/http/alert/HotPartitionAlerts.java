@@ -1,6 +1,7 @@
 package io.millrace.http.alert;
 
 import io.millrace.common.OperationError;
+import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.json.ApiJson;
@@ -34,7 +35,7 @@ public final class HotPartitionAlerts implements AlertSource {
         this.detector = detector;
         this.nodes = nodes;
         this.staleAclError = staleAclError;
-        nodes.registerSync(KEYS_HERE, this::keysHere);
+        nodes.register(KEYS_HERE, request -> Future.succeededFuture(ApiReply.json(keysHere(request))));
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.millrace.http.ApiRequest;
 import io.millrace.http.Page;
 import io.millrace.http.RouteTable;
 import io.millrace.http.clients.TopicActivityList.LastUse;
+import io.millrace.http.cluster.Gathered;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.proxy.TopicViews;
 import io.millrace.http.spec.Param;
@@ -21,6 +22,7 @@ import io.millrace.monitoring.clients.ClientSnapshot;
 import io.millrace.monitoring.clients.TopicTimes;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -126,7 +128,7 @@ public final class TopicActivityResource {
         return connections;
     }
 
-    private List<LastUse> lastUses(List<TopicRegistration> requested, ScatterGather.Responses responses) {
+    private List<LastUse> lastUses(List<TopicRegistration> requested, Gathered<JsonObject> responses) {
         long nowMs = clock.nowMs();
         Map<String, Report> reports = new HashMap<>();
         responses.as(Report.class).forEach(report -> reports.merge(report.topic, report, Report::merge));

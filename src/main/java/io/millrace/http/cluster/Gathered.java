@@ -1,6 +1,8 @@
 package io.millrace.http.cluster;
 
+import io.millrace.http.json.ApiJson;
 import io.millrace.metadata.TopicRegistration;
+import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.ToIntFunction;
@@ -15,6 +17,13 @@ public record Gathered<T>(List<T> results, List<Integer> unresponsive) {
     public Gathered {
         results = List.copyOf(results);
         unresponsive = List.copyOf(unresponsive);
+    }
+
+    /** Binds results that are JSON objects. Some responses mix several kinds of objects. */
+    public <R> List<R> as(Class<R> type) {
+        return results.stream()
+                .map(result -> ApiJson.convert((JsonObject) result, type))
+                .toList();
     }
 
     public List<T> sortedBy(ToIntFunction<T> key) {

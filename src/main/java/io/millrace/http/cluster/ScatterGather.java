@@ -1,19 +1,18 @@
 package io.millrace.http.cluster;
 
+import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
-import io.millrace.http.json.ApiJson;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -22,7 +21,7 @@ import java.util.stream.Stream;
  * own.
  */
 public final class ScatterGather {
-    /** The description of a response field that holds {@link Responses#unresponsive}. */
+    /** The description of a response field that holds {@link Gathered#unresponsive}. */
     public static final String UNRESPONSIVE =
             "IDs of the brokers that did not respond. If any are listed, the result may be incomplete";
 
@@ -36,40 +35,7 @@ public final class ScatterGather {
         this.timeoutMs = timeoutMs;
     }
 
-    /**
-     * The merged responses. Immutable.
-     *
-     * @param unresponsive the brokers that did not respond or returned an error
-     */
-    public record Responses(List<JsonObject> results, List<Integer> unresponsive) {
-        public Responses {
-            results = List.copyOf(results);
-            unresponsive = List.copyOf(unresponsive);
-        }
-
-        /** Returns the results as records. */
-        public <T> List<T> as(Class<T> type) {
-            return results.stream().map(result -> ApiJson.convert(result, type)).toList();
-        }
-
-        /** Whether the leader of every partition of a topic has responded, so that a sum over the responses is the topic's total. */
-        public boolean coversAllLeaders(TopicRegistration topic) {
-            return new Gathered<>(results, unresponsive).coversAllLeaders(topic);
-        }
-
-        private Responses without(Stream<Integer> nodes) {
-            return new Responses(
-                    results,
-                    new Gathered<>(results, unresponsive).without(nodes).unresponsive());
-        }
-    }
-
-    /** Registers a synchronous local handler, which returns an array of objects. */
-    public void registerSync(String name, Function<ApiRequest, JsonArray> own) {
-        register(name, request -> Future.succeededFuture(ApiReply.json(own.apply(request))));
-    }
-
-    /** Registers a local handler that returns records. */
+    /** Registers a local handler of a client's request, which returns records. */
     public <T> void serve(String name, Function<ApiRequest, Future<List<T>>> own) {
         register(name, request -> own.apply(request).map(ApiReply::ok));
     }
@@ -84,7 +50,7 @@ public final class ScatterGather {
     }
 
     /** Queries every reachable broker. */
-    public Future<Responses> query(String name, ApiRequest request) {
+    public Future<Gathered<JsonObject>> query(String name, ApiRequest request) {
         return query(name, request, reachable());
     }
 
@@ -96,7 +62,7 @@ public final class ScatterGather {
     }
 
     /** Queries every reachable node about itself. Registered nodes that are down count as unanswered. */
-    public Future<Responses> queryAll(String name, ApiRequest request) {
+    public Future<Gathered<JsonObject>> queryAll(String name, ApiRequest request) {
         Stream<Integer> down = unreachable();
         return query(name, request).map(answers -> answers.without(down));
     }
@@ -112,7 +78,7 @@ public final class ScatterGather {
      * Queries every reachable node for what is kept in some topics, such as the groups in {@code __consumer_offsets}. No node reports
      * an offline partition, so the nodes that hold one count as unanswered.
      */
-    public Future<Responses> queryLeaders(String name, ApiRequest request, String... topics) {
+    public Future<Gathered<JsonObject>> queryLeaders(String name, ApiRequest request, String... topics) {
         ClusterImage image = cluster.image();
         return query(name, request).map(answers -> answers.without(holdersOfOffline(image, topics)));
     }
@@ -122,7 +88,7 @@ public final class ScatterGather {
     }
 
     /** Queries only the leaders of a topic. The nodes that hold one of its offline partitions count as unanswered. */
-    public Future<Responses> queryLeadersOf(String name, ApiRequest request, TopicRegistration topic) {
+    public Future<Gathered<JsonObject>> queryLeadersOf(String name, ApiRequest request, TopicRegistration topic) {
         List<Integer> leaders = topic.partitions().stream()
                 .filter(PartitionRegistration::hasLeader)
                 .map(PartitionRegistration::leader)
@@ -139,15 +105,14 @@ public final class ScatterGather {
     }
 
     /** Queries the given brokers. */
-    public Future<Responses> query(String name, ApiRequest request, List<Integer> nodes) {
+    public Future<Gathered<JsonObject>> query(String name, ApiRequest request, List<Integer> nodes) {
         return gather(
-                        nodes,
-                        node -> forwarded
-                                .onNode(node, name, request, timeoutMs)
-                                .map(reply -> reply.requireSuccess().body().toJsonArray().stream()
-                                        .map(JsonObject.class::cast)
-                                        .toList()))
-                .map(found -> new Responses(found.results(), found.unresponsive()));
+                nodes,
+                node -> forwarded
+                        .onNode(node, name, request, timeoutMs)
+                        .map(reply -> reply.requireSuccess().body().toJsonArray().stream()
+                                .map(JsonObject.class::cast)
+                                .toList()));
     }
 
     /** Registers this broker's handler of a call. Its results are not filtered by permissions. */
@@ -176,18 +141,14 @@ public final class ScatterGather {
     }
 
     private static <T> Future<Gathered<T>> gather(List<Integer> nodes, Function<Integer, Future<List<T>>> query) {
-        List<Future<List<T>>> responses = nodes.stream().map(query).toList();
-        return Future.join(responses).transform(all -> {
-            List<T> found = new ArrayList<>();
-            List<Integer> unresponsive = new ArrayList<>();
-            for (int index = 0; index < nodes.size(); index++) {
-                if (responses.get(index).succeeded()) {
-                    found.addAll(responses.get(index).result());
-                } else {
-                    unresponsive.add(nodes.get(index));
-                }
-            }
-            return Future.succeededFuture(new Gathered<>(found, unresponsive));
-        });
+        return PeerCalls.gather(
+                        nodes, node -> query.apply(node).map(Optional::of).otherwise(Optional.empty()))
+                .map(responses -> new Gathered<>(
+                        nodes.stream()
+                                .flatMap(node -> responses.getOrDefault(node, List.of()).stream())
+                                .toList(),
+                        nodes.stream()
+                                .filter(node -> !responses.containsKey(node))
+                                .toList()));
     }
 }

@@ -3,7 +3,6 @@ package io.millrace.http.consumers;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.http.HttpMemory;
-import io.millrace.http.PollDeadline;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
@@ -11,10 +10,17 @@ import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.InMemoryFetchResult;
 import io.millrace.http.cluster.RoutedReads;
 import io.millrace.http.decoding.RecordFormatConverter;
+import io.millrace.http.records.EmbeddedFormat;
 import io.millrace.http.records.FetchedRecordExtractor;
 import io.millrace.http.records.RecordArray;
 import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
+import io.millrace.service.hosted.ConsumerSettings;
+import io.millrace.service.hosted.Deadline;
+import io.millrace.service.hosted.PartitionReader;
+import io.millrace.service.hosted.PolledRecords;
+import io.millrace.service.hosted.Positions;
+import io.millrace.service.hosted.TopicIdPartition;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,10 +28,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Fetches a consumer's partitions from its positions, and advances them past the delivered records. Owned by the hub's
- * context.
+ * Fetches a consumer's partitions from their leaders, and writes the records as JSON. Owned by the hub's context.
  */
-final class ConsumerFetcher {
+final class ConsumerFetcher implements PartitionReader {
     private static final int FETCH_BYTES_PER_PARTITION = 1 << 20;
 
     private final ConsumerSettings settings;
@@ -53,27 +58,28 @@ final class ConsumerFetcher {
         this.reads = reads;
     }
 
-    /** Returns whether the last read failed for any partition. */
-    boolean lastReadFailed() {
+    @Override
+    public boolean lastReadFailed() {
         return lastReadFailed;
     }
 
-    /** Returns an action that rewinds the positions to before the last read, except those that have changed since. */
-    Runnable undo() {
+    @Override
+    public Runnable undo() {
         List<PositionAdvance> done = moves;
         return () -> done.stream()
                 .filter(move -> positions.isAt(move.partition(), move.to()))
                 .forEach(move -> positions.move(move.partition(), move.from()));
     }
 
-    /** Reads some of the partitions once, waiting at most the clock's fetch wait. */
-    Future<RecordArray> read(Set<TopicIdPartition> readable, int maxBytes, PollDeadline clock) {
+    @Override
+    public Future<PolledRecords> read(Set<TopicIdPartition> readable, int maxBytes, Deadline clock) {
         return memory.withReservation(reservation -> read(readable, maxBytes, clock, reservation));
     }
 
-    private Future<RecordArray> read(
-            Set<TopicIdPartition> readable, int maxBytes, PollDeadline clock, HttpMemory.Reservation reservation) {
-        RecordArray records = new RecordArray(settings.format(), maxBytes, reservation);
+    private Future<PolledRecords> read(
+            Set<TopicIdPartition> readable, int maxBytes, Deadline clock, HttpMemory.Reservation reservation) {
+        RecordArray records =
+                new RecordArray(EmbeddedFormat.named(settings.poll().format()), maxBytes, reservation);
         moves = new ArrayList<>();
         Map<TopicIdPartition, Long> asked = positions.copy();
         asked.keySet().retainAll(readable);

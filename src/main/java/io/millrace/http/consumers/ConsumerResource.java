@@ -3,8 +3,6 @@ package io.millrace.http.consumers;
 import static io.millrace.http.RequiredPermissions.onGroup;
 import static io.millrace.security.access.Operation.READ;
 
-import io.millrace.common.TopicPartition;
-import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.coordinator.runtime.CoordinatorLookup;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
@@ -16,7 +14,6 @@ import io.millrace.http.Problems;
 import io.millrace.http.RequestBodies;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteDeclaration;
-import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.consumers.ConsumerMessages.CommitResult;
@@ -26,30 +23,26 @@ import io.millrace.http.consumers.ConsumerMessages.CreatedConsumer;
 import io.millrace.http.consumers.ConsumerMessages.NewConsumer;
 import io.millrace.http.consumers.ConsumerMessages.Subscribe;
 import io.millrace.http.consumers.ConsumerMessages.Subscription;
-import io.millrace.http.json.ApiJson;
 import io.millrace.http.json.JsonShape;
 import io.millrace.http.proxy.NamedPartition;
 import io.millrace.http.proxy.ReadOptionsParser;
 import io.millrace.http.records.EmbeddedFormat;
 import io.millrace.http.records.RecordShapes;
 import io.millrace.http.spec.Param;
-import io.millrace.metadata.ClusterView;
-import io.millrace.security.access.Operation;
 import io.millrace.service.consume.ReadLimits;
+import io.millrace.service.hosted.ConsumerHub;
+import io.millrace.service.hosted.Deadline;
+import io.millrace.service.hosted.HostedConsumer;
+import io.millrace.service.hosted.OffsetConsumer;
 import io.vertx.core.Future;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.BiFunction;
-import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
 
 /**
@@ -66,7 +59,8 @@ public final class ConsumerResource {
     private final ConsumerHub hub;
     private final ForwardedRequests forwarded;
     private final CoordinatorLookup coordinators;
-    private final PositionHandlers positions;
+    private final List<HttpConsumerType> types;
+    private final LongFunction<Deadline> deadlines;
     /** The handlers by inter-broker name. Populated when the routes are added. */
     private final Map<String, ApiHandler> handlers = new HashMap<>();
 
@@ -74,12 +68,13 @@ public final class ConsumerResource {
             ConsumerHub hub,
             ForwardedRequests forwarded,
             CoordinatorLookup coordinators,
-            GroupService groups,
-            ClusterView cluster) {
+            List<HttpConsumerType> types,
+            LongFunction<Deadline> deadlines) {
         this.hub = hub;
         this.forwarded = forwarded;
         this.coordinators = coordinators;
-        this.positions = new PositionHandlers(hub, groups, new PartitionFields(cluster));
+        this.types = List.copyOf(types);
+        this.deadlines = deadlines;
     }
 
     public void addTo(RouteTable.Builder routes) {
@@ -88,7 +83,7 @@ public final class ConsumerResource {
                         onGroup(READ),
                         "Creates a consumer instance in a group. Any broker can serve its requests")
                 .operationId("createConsumer")
-                .via(local -> byOwner("consumer-create", hub.onHub(local)))
+                .via(owned("consumer-create"))
                 .accepts(NewConsumer.class)
                 .produces(MediaTypes.KAFKA_V2)
                 .handleSync(CreatedConsumer.class, this::create);
@@ -96,29 +91,28 @@ public final class ConsumerResource {
                 .operationId("deleteConsumer")
                 .destructive()
                 .with(this::plansWithSubscription)
-                .via(owned("consumer-delete", ConsumerType::delete))
-                .handle(Void.class, request -> hub.remove(hub.find(request)).mapEmpty());
+                .via(owned("consumer-delete"))
+                .handle(Void.class, request -> hub.remove(find(request)));
         routes.get(INSTANCE + "/records", onGroup(READ), "Polls for records")
                 .operationId("poll")
                 .with(RecordShapes::returnsRecords)
-                .onUndelivered(
-                        owned("consumer-undelivered", ConsumerType::undelivered).apply(this::undelivered))
-                .via(owned("consumer-records", ConsumerType::records))
+                .onUndelivered(owned("consumer-undelivered").apply(this::undelivered))
+                .via(owned("consumer-records"))
                 .handleRaw(this::records);
         addSubscriptionRoutes(routes);
         addOffsetRoutes(routes);
-        hub.otherTypes().forEach(type -> type.addRoutes(routes, this));
+        types.forEach(type -> type.addRoutes(routes, this));
     }
 
     private void addSubscriptionRoutes(RouteTable.Builder routes) {
         routes.post(INSTANCE + "/subscription", onGroup(READ), "Subscribes a consumer to topics")
                 .operationId("subscribe")
-                .via(owned("consumer-subscribe", this::subscribeOtherType))
+                .via(owned("consumer-subscribe"))
                 .accepts(Subscribe.class)
                 .handle(Void.class, this::subscribe);
         routes.get(INSTANCE + "/subscription", onGroup(READ), "Returns a consumer's subscription")
                 .operationId("listSubscriptions")
-                .via(owned(SUBSCRIPTION, ConsumerType::subscription))
+                .via(owned(SUBSCRIPTION))
                 .produces(MediaTypes.KAFKA_V2)
                 .handleSync(Subscription.class, this::subscription);
         routes.delete(
@@ -127,18 +121,18 @@ public final class ConsumerResource {
                         "Removes a consumer's subscription or manual assignment")
                 .operationId("unsubscribe")
                 .with(this::plansWithSubscription)
-                .via(owned("consumer-unsubscribe", ConsumerType::unsubscribe))
-                .handle(Void.class, this::unsubscribe);
+                .via(owned("consumer-unsubscribe"))
+                .handle(Void.class, request -> hub.unsubscribe(find(request)));
         routes.post(
                         INSTANCE + "/assignments",
                         onGroup(READ),
                         "Manually assigns partitions to a consumer, without group management")
                 .operationId("assign")
-                .via(positioned("consumer-assign"))
+                .via(owned("consumer-assign"))
                 .accepts(ConsumerPartitions.class)
-                .handle(Void.class, this::assign);
+                .handle(Void.class, request -> hub.assign(withOffsets(request), OffsetHandlers.partitions(request)));
         routes.get(INSTANCE + "/assignments", onGroup(READ), "Lists the partitions assigned to a consumer")
-                .via(positioned("consumer-assignments"))
+                .via(owned("consumer-assignments"))
                 .produces(MediaTypes.KAFKA_V2)
                 .handleSync(ConsumerPartitions.class, this::assignments);
     }
@@ -149,37 +143,37 @@ public final class ConsumerResource {
                         onGroup(READ),
                         "Commits offsets. Without a body, commits all records that the consumer has read")
                 .operationId("commit")
-                .via(positioned("consumer-commit"))
+                .via(owned("consumer-commit"))
                 .accepts(ConsumerOffsets.class)
                 .produces(MediaTypes.KAFKA_V2)
                 .returns(JsonShape.listOf(CommitResult.class))
                 .returns(Void.class)
-                .handleRaw(positions::commit);
+                .handleRaw(request -> OffsetHandlers.commit(withOffsets(request), request));
         routes.get(INSTANCE + "/offsets", onGroup(READ), "Returns the committed offsets of a consumer's group")
                 .query(
                         Param.text("topic", "Topic of the specified partition"),
                         Param.number("partition", "Restricts the request to this partition"))
-                .via(positioned("consumer-committed"))
+                .via(owned("consumer-committed"))
                 .produces(MediaTypes.KAFKA_V2)
-                .handle(ConsumerOffsets.class, positions::committed);
+                .handle(ConsumerOffsets.class, request -> OffsetHandlers.committed(withOffsets(request), request));
         routes.post(INSTANCE + "/positions", onGroup(READ), "Seeks to the specified offsets")
                 .operationId("seek")
-                .via(positioned("consumer-seek"))
+                .via(owned("consumer-seek"))
                 .accepts(ConsumerOffsets.class)
-                .handle(Void.class, positions::seek);
+                .handle(Void.class, request -> OffsetHandlers.seek(withOffsets(request), request));
         routes.post(
                         INSTANCE + "/positions/beginning",
                         onGroup(READ),
                         "Seeks to the beginning of the specified partitions")
                 .operationId("seekToBeginning")
-                .via(positioned("consumer-seek-first"))
+                .via(owned("consumer-seek-first"))
                 .accepts(ConsumerPartitions.class)
-                .handle(Void.class, request -> positions.seekTo(request, true));
+                .handle(Void.class, request -> OffsetHandlers.seekTo(withOffsets(request), request, true));
         routes.post(INSTANCE + "/positions/end", onGroup(READ), "Seeks to the end of the specified partitions")
                 .operationId("seekToEnd")
-                .via(positioned("consumer-seek-last"))
+                .via(owned("consumer-seek-last"))
                 .accepts(ConsumerPartitions.class)
-                .handle(Void.class, request -> positions.seekTo(request, false));
+                .handle(Void.class, request -> OffsetHandlers.seekTo(withOffsets(request), request, false));
     }
 
     /** A dry run never reaches the deleting handler, because that of an older broker would ignore the parameter. */
@@ -194,153 +188,116 @@ public final class ConsumerResource {
     }
 
     /**
-     * Returns the handler of an operation that only one consumer type supports. Called during broker startup.
+     * Makes a handler run on the hub of the group's coordinator. Called during broker startup.
      *
      * @param name the handler's inter-broker name
-     * @param unsupported returns the error message for an existing consumer of another type, given its name
      */
-    public ApiHandler onlyFor(
-            ConsumerType supported,
-            String name,
-            BiFunction<ApiRequest, Long, Future<ApiReply>> handler,
-            UnaryOperator<String> unsupported) {
-        Function<String, Future<ApiReply>> reject = consumer -> Future.failedFuture(
-                new RequestRejectedException(ProblemCode.ILLEGAL_STATE, unsupported.apply(consumer)));
-        return byOwner(
-                name,
-                hub.onHub(
-                        request -> reject.apply(hub.find(request).name),
-                        (type, request, nowMs) -> type.equals(supported)
-                                ? handler.apply(request, nowMs)
-                                : reject.apply(request.pathParameter("name"))));
+    public UnaryOperator<ApiHandler> owned(String name) {
+        return handler -> {
+            ApiHandler owned = forwarded.byOwner(
+                    name,
+                    request -> coordinators
+                            .ofGroup(request.pathParameter("group"))
+                            .map(outcome -> Problems.valueOf(outcome).nodeId()),
+                    FORWARD_TIMEOUT_MS,
+                    request -> hub.run(
+                                    request.pathParameter("group"),
+                                    request.path().getOrDefault("name", ""),
+                                    () -> handler.handle(request))
+                            .recover(Problems::ofConsumer));
+            handlers.put(name, owned);
+            return owned;
+        };
     }
 
-    private UnaryOperator<ApiHandler> owned(String name, ConsumerType.Handler ofOtherTypes) {
-        return handler -> byOwner(name, hub.onHub(handler, ofOtherTypes));
+    /** Returns the consumer that a request's path names. */
+    public HostedConsumer find(ApiRequest request) {
+        return hub.find(
+                request.pathParameter("group"),
+                request.pathParameter("name"),
+                request.permissions(),
+                isOfStream(request));
     }
 
-    /** Wraps an operation that only consumers which commit offsets support. */
-    private UnaryOperator<ApiHandler> positioned(String name) {
-        return owned(name, ConsumerType::rejectOffsetRequest);
+    private static boolean isOfStream(ApiRequest request) {
+        return !request.header(StreamConsumers.STREAM).isEmpty();
     }
 
-    private ApiHandler byOwner(String name, ApiHandler handler) {
-        ApiHandler owned = forwarded.byOwner(
-                name,
-                request -> coordinators
-                        .ofGroup(request.pathParameter("group"))
-                        .map(outcome -> Problems.valueOf(outcome).nodeId()),
-                FORWARD_TIMEOUT_MS,
-                handler);
-        handlers.put(name, owned);
-        return owned;
+    private OffsetConsumer withOffsets(ApiRequest request) {
+        if (find(request) instanceof OffsetConsumer consumer) {
+            return consumer;
+        }
+        throw new RequestRejectedException(
+                ProblemCode.ILLEGAL_STATE,
+                "Consumer '" + request.pathParameter("name")
+                        + "' is a share consumer and does not track offsets. Acknowledge its records with POST …/acknowledgements.");
     }
 
     private CreatedConsumer create(ApiRequest request) {
-        hub.requireHeap(request, "create a consumer");
+
         String base = BaseUri.of(request);
         String group = request.pathParameter("group");
-        String name = hub.createOfAnyType(group, RequestBodies.parse(request.body()), ConsumerHub.isOfStream(request));
+        String name = hub.create(group, RequestBodies.parse(request.body()), request.permissions(), isOfStream(request))
+                .name();
         String encoded = URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
         return new CreatedConsumer(name, base + "/instances/" + encoded);
     }
 
-    private Future<ApiReply> subscribeOtherType(ConsumerType type, ApiRequest request, long nowMs) {
-        hub.requireHeap(request, "subscribe a consumer");
-        return type.subscribe(request, nowMs);
-    }
-
-    /** As with Kafka's consumer, subscribing to an empty list unsubscribes. */
     private Future<Void> subscribe(ApiRequest request) {
-        hub.requireHeap(request, "subscribe a consumer");
-        Consumer consumer = hub.find(request);
+        HostedConsumer consumer = find(request);
         Subscribe body = request.bodyAs(Subscribe.class);
-        boolean listed = body.topics() != null;
-        List<String> topics = Objects.requireNonNullElse(body.topics(), List.of());
-        Optional<String> pattern = Optional.ofNullable(body.topicPattern());
-        topics.forEach(topic -> request.permissions().require(RoutePermission.onTopic(Operation.READ, topic)));
-        if (listed && pattern.isPresent()) {
-            throw new RequestRejectedException(
-                    ProblemCode.ALREADY_SUBSCRIBED, "Specify either topics or topic_pattern, not both.");
+        if (consumer instanceof OffsetConsumer && (body.topics() == null) == (body.topicPattern() == null)) {
+            throw body.topics() != null
+                    ? new RequestRejectedException(
+                            ProblemCode.ALREADY_SUBSCRIBED, "Specify either topics or topic_pattern, not both.")
+                    : new RequestRejectedException(
+                            ProblemCode.UNPROCESSABLE,
+                            "Specify either topics or topic_pattern.",
+                            "A list (of Topics type) or a topic_pattern must be specified.");
         }
-        if (!listed && pattern.isEmpty()) {
-            throw new RequestRejectedException(
-                    ProblemCode.UNPROCESSABLE,
-                    "Specify either topics or topic_pattern.",
-                    "A list (of Topics type) or a topic_pattern must be specified.");
-        }
-        if (topics.isEmpty() && pattern.isEmpty()) {
-            return unsubscribe(request);
-        }
-        return hub.subscribe(consumer, topics, pattern);
-    }
-
-    private Future<Void> unsubscribe(ApiRequest request) {
-        Consumer consumer = hub.find(request);
-        return consumer.unsubscribe().onSuccess(done -> hub.publishSnapshot(consumer));
+        return hub.subscribe(
+                consumer,
+                Objects.requireNonNullElse(body.topics(), List.of()),
+                Optional.ofNullable(body.topicPattern()));
     }
 
     private Subscription subscription(ApiRequest request) {
-        Consumer consumer = hub.find(request);
-        Map<String, List<Integer>> byTopic = new TreeMap<>();
-        for (TopicPartition place : visibleAssignment(consumer, request)) {
-            byTopic.computeIfAbsent(place.topic(), topic -> new ArrayList<>()).add(place.partition());
-        }
-
-        Set<String> topics = new TreeSet<>(consumer.membership.topics());
-        topics.removeIf(topic -> !request.permissions().canSeeTopic(topic));
-        topics.addAll(byTopic.keySet()); // Includes topics from a pattern and from manually assigned partitions.
-        return Subscription.of(topics, byTopic);
-    }
-
-    /** Filtered, because another principal may have set the subscription. */
-    private static List<TopicPartition> visibleAssignment(Consumer consumer, ApiRequest request) {
-        return consumer.assignment().stream()
-                .filter(place -> request.permissions().canSeeTopic(place.topic()))
-                .toList();
-    }
-
-    private Future<Void> assign(ApiRequest request) {
-        hub.requireHeap(request, "assign partitions to a consumer");
-        Consumer consumer = hub.find(request);
-        Set<TopicPartition> partitions = Set.copyOf(PartitionFields.names(request));
-        return consumer.assign(partitions).onSuccess(done -> hub.publishSnapshot(consumer));
+        HostedConsumer.Subscription visible = find(request).subscription();
+        return Subscription.of(visible.topics(), visible.partitions());
     }
 
     private ConsumerPartitions assignments(ApiRequest request) {
-        return new ConsumerPartitions(visibleAssignment(hub.find(request), request).stream()
-                .map(each -> new NamedPartition(each.topic(), each.partition()))
+        return new ConsumerPartitions(withOffsets(request).subscription().partitions().entrySet().stream()
+                .flatMap(topic ->
+                        topic.getValue().stream().map(partition -> new NamedPartition(topic.getKey(), partition)))
                 .toList());
     }
 
     private Future<ApiReply> records(ApiRequest request) {
-        Consumer consumer = hub.find(request);
-        requireAccepted(request, consumer);
+        HostedConsumer consumer = find(request);
+        EmbeddedFormat format = EmbeddedFormat.named(consumer.pollSettings().format());
+        if (consumer instanceof OffsetConsumer) { // Share consumers have always ignored the header.
+            requireAccepted(request, consumer, format);
+        }
         int maxBytes = ReadOptionsParser.maxBytes(request);
-        long timeoutMs = ReadOptionsParser.waitMs(request, "timeout", consumer.settings.requestTimeoutMs());
-        return Future.succeededFuture(hub.clock(timeoutMs))
-                .compose(clock -> consumer.poll(request.header(ApiRequest.REQUEST_ID_HEADER), maxBytes, clock))
-                .map(found -> ApiReply.of(200, consumer.settings.format().mediaType(), found.end()));
+        long timeoutMs = ReadOptionsParser.waitMs(
+                request, "timeout", consumer.pollSettings().timeoutMs());
+        return consumer.poll(request.header(ApiRequest.REQUEST_ID_HEADER), maxBytes, deadlines.apply(timeoutMs))
+                .map(found -> ApiReply.of(200, format.mediaType(), found.end()));
     }
 
     private Future<ApiReply> undelivered(ApiRequest request) {
-        hub.find(request).onUndelivered(request.header(ApiRequest.REQUEST_ID_HEADER));
+        find(request).onUndelivered(request.header(ApiRequest.REQUEST_ID_HEADER));
         return Future.succeededFuture(ApiReply.noContent());
     }
 
-    private static void requireAccepted(ApiRequest request, Consumer consumer) {
-        EmbeddedFormat format = consumer.settings.format();
+    private static void requireAccepted(ApiRequest request, HostedConsumer consumer, EmbeddedFormat format) {
         if (!ReadOptionsParser.allows(request, format)) {
             throw new RequestRejectedException(
                     ProblemCode.FORMAT_MISMATCH,
-                    "Consumer '" + consumer.name + "' was created with format " + format.lowerName()
+                    "Consumer '" + consumer.name() + "' was created with format " + format.lowerName()
                             + ", but the Accept header requests '" + request.header("accept") + "'. Set Accept to "
                             + format.mediaType() + ", or create a consumer with the requested format.");
         }
-    }
-
-    /** Returns a JSON response as Confluent's REST proxy does. */
-    public static ApiReply reply(Object body) {
-        return ApiReply.of(200, MediaTypes.KAFKA_V2, ApiJson.write(body));
     }
 }

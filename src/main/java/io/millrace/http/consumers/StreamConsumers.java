@@ -14,6 +14,8 @@ import io.millrace.http.consumers.ConsumerMessages.Subscription;
 import io.millrace.http.proxy.NamedPartition;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.service.consume.ConsumeService;
+import io.millrace.service.hosted.ConsumerHub;
+import io.millrace.service.hosted.OffsetConsumer;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -59,10 +61,8 @@ public record StreamConsumers(
         JsonObject settings = JsonObject.of("auto.offset.reset", "earliest", "enable.auto.commit", false);
         return route(
                 new Member(groupId, "", caller),
-                () -> {
-                    hub.requireHeap(groupId.length(), "create a consumer");
-                    return Future.succeededFuture(hub.create(groupId, settings, true).name);
-                },
+                () -> Future.succeededFuture(
+                        hub.create(groupId, settings, caller, true).name()),
                 CREATE,
                 () -> settings,
                 CreatedConsumer::instanceId);
@@ -108,13 +108,7 @@ public record StreamConsumers(
     public Future<?> commit(Member member, TopicRegistration topic, Map<Integer, Long> offsets) {
         return route(
                 member,
-                () -> find(member)
-                        .positions
-                        .commit(offsets.entrySet().stream()
-                                .map(at -> Positions.toCommit(
-                                        new TopicIdPartition(topic.id(), topic.name(), at.getKey()), at.getValue(), ""))
-                                .toList())
-                        .map(BrokerCall.NONE),
+                () -> find(member).commit(topic, offsets).map(BrokerCall.NONE),
                 COMMIT,
                 () -> new ConsumerOffsets(offsets.entrySet().stream()
                         .map(at -> new ConsumerOffset(topic.name(), at.getKey(), at.getValue(), ""))
@@ -126,8 +120,8 @@ public record StreamConsumers(
         return route(member, () -> hub.remove(find(member)).map(BrokerCall.NONE), DELETE, Map::of, Function.identity());
     }
 
-    private Consumer find(Member member) {
-        return hub.find(member.groupId(), member.name(), member.caller(), true);
+    private OffsetConsumer find(Member member) {
+        return (OffsetConsumer) hub.find(member.groupId(), member.name(), member.caller(), true);
     }
 
     private <R, T> Future<T> route(
@@ -140,7 +134,7 @@ public record StreamConsumers(
                 .ofGroup(member.groupId())
                 .map(Problems::valueOf)
                 .compose(coordinator -> coordinator.nodeId() == forwarded.nodeId()
-                        ? hub.run(member.groupId(), member.name(), here)
+                        ? hub.run(member.groupId(), member.name(), here).recover(Problems::ofConsumer)
                         : forwarded
                                 .call(
                                         coordinator.nodeId(),

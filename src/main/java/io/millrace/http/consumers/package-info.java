@@ -1,7 +1,6 @@
 /**
- * Consumers that the broker hosts for HTTP clients. They are full group members (KIP-848) with their own positions.
- * Each lives on its group's coordinator, so every broker knows where to forward a request. All consumers of a broker
- * are owned by the context of {@link io.millrace.http.consumers.ConsumerHub}.
+ * The consumer API of the Kafka REST proxies. It forwards each request to the group's coordinator, translates it for a
+ * {@link io.millrace.service.hosted.HostedConsumer}, and writes the records as JSON.
  */
 @NullMarked
 package io.millrace.http.consumers;

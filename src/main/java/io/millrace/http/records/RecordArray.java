@@ -1,10 +1,11 @@
 package io.millrace.http.records;
 
 import io.millrace.http.HttpMemory;
+import io.millrace.service.hosted.PolledRecords;
 import io.vertx.core.buffer.Buffer;
 
 /** Builds a size-limited JSON array of records. The first record is always accepted. Confined to its caller. */
-public final class RecordArray {
+public final class RecordArray implements PolledRecords {
     private final RecordWriter writer;
     private final int maxBytes;
     private final HttpMemory.Reservation memory;
@@ -44,11 +45,12 @@ public final class RecordArray {
         return true;
     }
 
+    @Override
     public int count() {
         return count;
     }
 
-    /** Closes the array and returns it. */
+    @Override
     public Buffer end() {
         return json.appendByte((byte) ']');
     }

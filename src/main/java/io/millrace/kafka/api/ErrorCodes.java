@@ -77,7 +77,15 @@ public final class ErrorCodes {
             case INCONSISTENT_CLUSTER_ID -> Errors.INCONSISTENT_CLUSTER_ID;
             case INVALID_CONFIG -> Errors.INVALID_CONFIG;
             case POLICY_VIOLATION -> Errors.POLICY_VIOLATION;
-            case INVALID_REQUEST, ILLEGAL_STATE -> Errors.INVALID_REQUEST;
+            case INVALID_REQUEST,
+                    ILLEGAL_STATE,
+                    CONSUMER_EXISTS,
+                    TOO_MANY_CONSUMERS,
+                    INVALID_CONSUMER_CONFIG,
+                    ALREADY_SUBSCRIBED,
+                    NOT_SUBSCRIBED,
+                    NO_OFFSET_FOR_PARTITION,
+                    OUT_OF_MEMORY -> Errors.INVALID_REQUEST;
             case TOPIC_DELETION_DISABLED -> Errors.TOPIC_DELETION_DISABLED;
             case COORDINATOR_NOT_AVAILABLE -> Errors.COORDINATOR_NOT_AVAILABLE;
             case NOT_COORDINATOR -> Errors.NOT_COORDINATOR;

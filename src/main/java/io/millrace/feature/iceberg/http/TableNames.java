@@ -5,10 +5,12 @@ import io.millrace.feature.iceberg.coordinator.TopicTable;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
+import io.millrace.http.cluster.Gathered;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -152,7 +154,7 @@ final class TableNames {
     }
 
     /** The Iceberg protocol has no partial lists, and engines treat an unlisted table as dropped. */
-    private Future<ScatterGather.Responses> all(ApiRequest request) {
+    private Future<Gathered<JsonObject>> all(ApiRequest request) {
         return nodes.query(list, request)
                 .compose(responses -> cluster.image()
                                 .topic(InternalTopics.TABLES)

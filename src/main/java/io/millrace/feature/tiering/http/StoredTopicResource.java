@@ -14,8 +14,8 @@ import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
+import io.millrace.http.cluster.Gathered;
 import io.millrace.http.cluster.ScatterGather;
-import io.millrace.http.cluster.ScatterGather.Responses;
 import io.millrace.http.proxy.TopicViews;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.PartitionRegistration;
@@ -23,6 +23,7 @@ import io.millrace.metadata.RemoteLogRange;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.service.ConfigService;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -117,7 +118,7 @@ public final class StoredTopicResource {
         }
         // The cause of an outage reveals the storage endpoint and bucket.
         boolean seesCluster = request.permissions().has(RoutePermission.onCluster(DESCRIBE));
-        Future<Responses> leaders = nodes.queryLeadersOf(HERE, request, topic);
+        Future<Gathered<JsonObject>> leaders = nodes.queryLeadersOf(HERE, request, topic);
         Optional<RemoteStoreConfig> prices = configs.effective().remoteStore();
         if (!seesCluster || prices.isEmpty()) {
             return leaders.map(responses -> combine(topic, responses, seesCluster, null));
@@ -137,7 +138,7 @@ public final class StoredTopicResource {
                 .toList();
     }
 
-    private static Requests requests(Responses responses, RemoteStoreConfig prices) {
+    private static Requests requests(Gathered<JsonObject> responses, RemoteStoreConfig prices) {
         List<MonthlyRequests> brokers = responses.as(MonthlyRequests.class);
         RequestCounts month = new RequestCounts(
                 sum(brokers, MonthlyRequests::writes),
@@ -154,7 +155,7 @@ public final class StoredTopicResource {
     }
 
     private TopicStorage combine(
-            TopicRegistration topic, Responses responses, boolean seesCluster, @Nullable Requests requests) {
+            TopicRegistration topic, Gathered<JsonObject> responses, boolean seesCluster, @Nullable Requests requests) {
         Map<Integer, LocalPartition> led = new HashMap<>();
         responses.as(LocalPartition.class).stream()
                 .filter(row -> row.partition() != null)

@@ -19,7 +19,7 @@ import io.millrace.feature.queues.dlq.DeadLetterTopics;
 import io.millrace.feature.queues.dlq.DeadLetterWriter;
 import io.millrace.feature.queues.http.model.GroupDlqRequest;
 import io.millrace.feature.queues.http.model.GroupDlqResult;
-import io.millrace.feature.queues.http.share.RoutedShares;
+import io.millrace.feature.queues.routing.RoutedShares;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;

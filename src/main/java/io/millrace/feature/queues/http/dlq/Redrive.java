@@ -4,7 +4,7 @@ import io.millrace.common.Outcome;
 import io.millrace.common.PartitionId;
 import io.millrace.common.TopicPartition;
 import io.millrace.feature.queues.dlq.DeadLetterReason;
-import io.millrace.feature.queues.http.share.RoutedShares;
+import io.millrace.feature.queues.routing.RoutedShares;
 import io.millrace.http.records.IncomingRecord;
 import io.millrace.http.records.RecordProducer;
 import io.millrace.http.records.RecordProducer.RecordLocation;

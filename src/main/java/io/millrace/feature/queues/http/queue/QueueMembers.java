@@ -8,7 +8,7 @@ import io.millrace.coordinator.group.command.ShareGroupHeartbeat;
 import io.millrace.coordinator.group.event.ClientIdentity;
 import io.millrace.feature.BrokerServices;
 import io.millrace.feature.HttpContext;
-import io.millrace.feature.queues.http.share.RoutedShares;
+import io.millrace.feature.queues.routing.RoutedShares;
 import io.millrace.http.AsyncLoop;
 import io.millrace.http.PollDeadline;
 import io.millrace.http.ProblemCode;

@@ -17,7 +17,7 @@ import io.millrace.feature.queues.http.queue.QueueMessages.Receive;
 import io.millrace.feature.queues.http.queue.QueueMessages.ReceivedRecords;
 import io.millrace.feature.queues.http.queue.QueueMessages.RejectReceipts;
 import io.millrace.feature.queues.http.queue.QueueMessages.ReleaseReceipts;
-import io.millrace.feature.queues.http.share.RoutedShares;
+import io.millrace.feature.queues.routing.RoutedShares;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.PollDeadline;

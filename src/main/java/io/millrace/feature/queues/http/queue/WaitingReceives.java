@@ -3,7 +3,7 @@ package io.millrace.feature.queues.http.queue;
 import io.millrace.common.Clock;
 import io.millrace.common.PartitionId;
 import io.millrace.common.config.group.ShareConfig;
-import io.millrace.feature.queues.http.share.RoutedShares;
+import io.millrace.feature.queues.routing.RoutedShares;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

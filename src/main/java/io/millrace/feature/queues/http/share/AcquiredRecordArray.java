@@ -3,7 +3,8 @@ package io.millrace.feature.queues.http.share;
 import io.millrace.common.PartitionId;
 import io.millrace.feature.queues.coordinator.Acknowledgement;
 import io.millrace.feature.queues.coordinator.Acknowledgement.AcknowledgeType;
-import io.millrace.feature.queues.http.share.RoutedShares.AcquiredPartition;
+import io.millrace.feature.queues.routing.RoutedShares.AcquiredPartition;
+import io.millrace.feature.queues.service.AcquiredRecords;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.Problem;
 import io.millrace.http.RequestRejectedException;
@@ -28,7 +29,7 @@ import java.util.stream.Collectors;
  * The records acquired by a share consumer, as JSON, and the automatic acknowledgements for those not delivered to the
  * client. Confined to one poll.
  */
-final class AcquiredRecordArray {
+final class AcquiredRecordArray implements AcquiredRecords {
     private static final int MAX_NAMED_RECORDS = 100;
 
     private final RecordArray records;
@@ -123,26 +124,28 @@ final class AcquiredRecordArray {
         autoAcknowledgements.computeIfAbsent(place, known -> new ArrayList<>()).add(acknowledgement);
     }
 
-    int count() {
+    @Override
+    public int count() {
         return records.count();
     }
 
-    Map<PartitionId, List<Acknowledgement>> autoAcknowledgements() {
+    @Override
+    public Map<PartitionId, List<Acknowledgement>> autoAcknowledgements() {
         return autoAcknowledgements;
     }
 
-    /** Returns the acknowledgements to send if the client does not receive the records. */
-    Map<PartitionId, List<Acknowledgement>> undeliveredAcks() {
+    @Override
+    public Map<PartitionId, List<Acknowledgement>> undeliveredAcks() {
         return undeliveredAcks;
     }
 
-    /** Returns why a record could not be delivered, if that happened. */
-    Optional<RequestRejectedException> unreadable() {
+    @Override
+    public Optional<RuntimeException> unreadable() {
         if (full && count() == 0 && unreadable.isEmpty()) {
             return Optional.of(new RequestRejectedException(HttpMemory.exhaustedError()));
         }
         if (unreadableRecords.size() <= 1) {
-            return unreadable;
+            return unreadable.map(RuntimeException.class::cast);
         }
         String others =
                 unreadableRecords.stream().skip(1).limit(MAX_NAMED_RECORDS).collect(Collectors.joining(", "));
@@ -155,7 +158,8 @@ final class AcquiredRecordArray {
                         first.strimziMessages())));
     }
 
-    Buffer end() {
+    @Override
+    public Buffer end() {
         return records.end();
     }
 }

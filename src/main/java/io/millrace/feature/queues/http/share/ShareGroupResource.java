@@ -21,6 +21,7 @@ import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
+import io.millrace.http.cluster.Gathered;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.json.Doc;
 import io.millrace.http.json.LegacyName;
@@ -29,6 +30,7 @@ import io.millrace.http.masking.RecordMask;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -139,7 +141,7 @@ public final class ShareGroupResource {
                         responses.unresponsive()));
     }
 
-    private static long releasable(ScatterGather.Responses responses, ShareReleaseRequest target) {
+    private static long releasable(Gathered<JsonObject> responses, ShareReleaseRequest target) {
         return responses.as(SharePartitionProgress.class).stream()
                 .filter(row -> row.topic().equals(target.topic()) && row.partition() == target.partition())
                 .flatMap(row -> Optional.ofNullable(row.activity()).stream())

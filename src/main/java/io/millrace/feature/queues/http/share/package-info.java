@@ -1,7 +1,5 @@
 /**
- * Share consumers (KIP-932) that the broker hosts for HTTP clients. They are group members alongside Java clients, and
- * the partition leaders track their acquired records. Owned by the context of {@code http.consumers}, which dispatches
- * by consumer type.
+ * The routes of share consumers and share groups, and their JSON.
  */
 @NullMarked
 package io.millrace.feature.queues.http.share;
