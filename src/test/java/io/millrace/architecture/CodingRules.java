@@ -68,6 +68,7 @@ final class CodingRules {
             "http.server.HttpClientTracker",
             "http.stream.StreamCheckpoints",
             "kafka.net.tracking.ConnectionTracker",
+            "log.backup.LastLoss",
             "log.recovery.LogLoader",
             "log.LogEnvironment",
             "log.LogState",

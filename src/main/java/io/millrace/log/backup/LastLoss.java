@@ -1,5 +1,6 @@
 package io.millrace.log.backup;
 
+import io.millrace.common.Clock;
 import io.millrace.common.file.LastCompletion;
 import java.nio.file.Path;
 
@@ -9,8 +10,8 @@ public final class LastLoss {
 
     private LastLoss() {}
 
-    public static void record(Path primary, long nowMs) {
-        new LastCompletion(primary.resolve(FILE_NAME)).onCompleted(nowMs);
+    public static void record(Path primary, Clock clock) {
+        new LastCompletion(primary.resolve(FILE_NAME)).onCompleted(clock.nowMs());
     }
 
     /** Returns 0 if there has been none. Blocks on disk I/O. */

@@ -137,7 +137,7 @@ public final class BrokerBootstrap {
         List<TopicPartition> withLoss =
                 incomplete.continuingWithLoss(store.state().image());
         if (config.cluster().isStandalone() && !withLoss.isEmpty()) {
-            LastLoss.record(config.primaryLogDir(), clock.nowMs());
+            LastLoss.record(config.primaryLogDir(), clock);
         }
         incomplete.prepareRepair(store.state().image());
         if (config.cluster().isStandalone()
