@@ -4,6 +4,7 @@ import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.common.text.NameSuggestions;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
@@ -18,15 +19,18 @@ import org.apache.kafka.common.acl.AccessControlEntryFilter;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.config.SaslConfigs;
 import org.apache.kafka.common.errors.SecurityDisabledException;
 import org.apache.kafka.common.resource.ResourcePatternFilter;
 
 /** Manages the users of a cluster through Kafka's SCRAM credential requests. Owned by its command. */
-record UserAccounts(Admin admin) implements AutoCloseable {
+record UserAccounts(Admin admin, boolean usesSha256) implements AutoCloseable {
     private static final int SCRAM_ITERATIONS = 8_192;
 
     static UserAccounts connect(ClientOptions client) {
-        return new UserAccounts(client.admin());
+        return new UserAccounts(
+                client.admin(),
+                "SCRAM-SHA-256".equals(client.properties(Map.of()).get(SaslConfigs.SASL_MECHANISM)));
     }
 
     /** All users by name. */
@@ -47,10 +51,13 @@ record UserAccounts(Admin admin) implements AutoCloseable {
 
     /**
      * Sets the password for both SCRAM mechanisms, since clients choose. This takes two requests, because a request may
-     * name a user only once.
+     * name a user only once. The mechanism of this connection is last, because the user may be the caller.
      */
     void setPassword(String user, String password) throws InterruptedException, ExecutionException {
-        for (ScramMechanism mechanism : List.of(ScramMechanism.SCRAM_SHA_512, ScramMechanism.SCRAM_SHA_256)) {
+        List<ScramMechanism> order = usesSha256
+                ? List.of(ScramMechanism.SCRAM_SHA_512, ScramMechanism.SCRAM_SHA_256)
+                : List.of(ScramMechanism.SCRAM_SHA_256, ScramMechanism.SCRAM_SHA_512);
+        for (ScramMechanism mechanism : order) {
             alter(new UserScramCredentialUpsertion(
                     user, new ScramCredentialInfo(mechanism, SCRAM_ITERATIONS), password));
         }

@@ -4,8 +4,14 @@ import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.config.SaslConfigs;
+import org.apache.kafka.common.errors.SaslAuthenticationException;
+import org.apache.kafka.common.security.scram.ScramLoginModule;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -34,10 +40,36 @@ final class UserPasswordCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException, ExecutionException, IOException {
         String password = source.password(console);
         try (UserAccounts users = UserAccounts.connect(client)) {
-            users.setPassword(users.find(name).name(), password);
+            String user = users.find(name).name();
+            try {
+                users.setPassword(user, password);
+            } catch (ExecutionException failed) {
+                if (!(failed.getCause() instanceof SaslAuthenticationException)) {
+                    throw failed;
+                }
+                // The broker closes the connections of the old password, which can include this one, before it
+                // responds.
+                logIn(user, password);
+            }
         }
         console.printErr("Changed the password of " + name + ".");
         source.show(console, name, password);
         return ExitCode.OK;
+    }
+
+    /** Fails unless the password is in effect. */
+    private void logIn(String user, String password) throws InterruptedException, ExecutionException {
+        Map<String, Object> settings = new HashMap<>(client.properties(Map.of()));
+        settings.put(
+                SaslConfigs.SASL_JAAS_CONFIG,
+                ScramLoginModule.class.getName() + " required username=" + quoted(user) + " password="
+                        + quoted(password) + ";");
+        try (Admin admin = Admin.create(settings)) {
+            admin.describeCluster().clusterId().get();
+        }
+    }
+
+    private static String quoted(String value) {
+        return '"' + value.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 }
