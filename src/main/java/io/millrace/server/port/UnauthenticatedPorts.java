@@ -11,6 +11,7 @@ import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Reports the ports that other hosts can reach without authentication, unless the operator has declared this
@@ -154,7 +155,12 @@ public final class UnauthenticatedPorts {
         ClusterConfig cluster = config.cluster();
         boolean isGuarded = cluster.isCaRequired()
                 && (cluster.caFile().isPresent() || cluster.tls().isPresent());
-        List<String> own = cluster.listen().map(List::of).orElseGet(cluster::nodes);
+        // If its host name resolves to loopback, a broker binds to the address that routes to the other brokers.
+        List<String> own = cluster.listen()
+                .filter(address -> address.matches("(localhost|127(\\.\\d+){3}|\\[?::1]?)(:\\d+)?"))
+                .map(List::of)
+                .orElseGet(() -> Stream.concat(cluster.listen().stream(), cluster.nodes().stream())
+                        .toList());
         return !isGuarded
                 && !config.isOpenAcknowledged()
                 && (cluster.hazelcast().isPresent()
