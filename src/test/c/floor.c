@@ -3,7 +3,9 @@
  * have arrived, writes their batches to a WAL with one fsync, and responds. Another writes each partition's file in pieces.
  * It does not validate records, cannot recover, and understands only the requests of the benchmark's Frames.produce.
  *
- *   floor PORT PARTITIONS    in an empty directory; the file "offsets" has the end offset of each partition
+ *   floor PORT PARTITIONS [FOLLOWER_PORT...]    in an empty directory; the file "offsets" has the end offset of each partition
+ *
+ * A follower is another process of this program. It is sent the same requests before the fsync, and its responses are awaited after it.
  */
 #define _GNU_SOURCE
 #include <err.h>
@@ -28,10 +30,11 @@
 #define WAL_BYTES (64 * FRAME_BYTES)
 #define SPARE_PIECES 256
 #define MAX_READY 1024
+#define MAX_FOLLOWERS 2
 #define MUST(call) ({ long result = (long) (call); if (result == -1) err(2, "%s", #call); result; })
 
 struct piece { int file; long size, capacity; uint8_t bytes[PIECE_BYTES]; };
-struct client { int socket; long in_size, out_size; uint8_t out[8 * KB], in[INPUT_BYTES]; };
+struct client { int socket; long in_size, out_size; uint8_t out[INPUT_BYTES], in[INPUT_BYTES]; };
 
 /* Two pipes of pointers connect the threads. When no piece is empty, the acknowledgments wait. */
 static int full[2], empty[2];
@@ -39,6 +42,9 @@ static struct piece **filling;
 static int64_t *end_offsets;
 static long partition_count, frame_size;
 static _Alignas(BLOCK_BYTES) uint8_t frame[FRAME_BYTES + INPUT_BYTES];
+static int followers[MAX_FOLLOWERS], follower_count;
+static long forwarded_size;
+static uint8_t forwarded[2 * FRAME_BYTES];
 
 static void put(int *queue, struct piece *piece) {
     MUST(write(queue[1], &piece, sizeof piece));
@@ -112,6 +118,10 @@ static int read_requests(struct client *client) {
         handle(client, next + 4);
         next += 4 + number(next, 4);
     }
+    if (follower_count > 0) {
+        memcpy(forwarded + forwarded_size, client->in, next - client->in);
+        forwarded_size += next - client->in;
+    }
     client->in_size = end - next;
     memmove(client->in, next, client->in_size);
     return 1;
@@ -125,6 +135,17 @@ static void commit(int wal) {
     MUST(fdatasync(wal));
     position += size;
     frame_size = 0;
+}
+
+static void replicate_and_commit(int wal, long response_size) {
+    for (int i = 0; i < follower_count; i++) {
+        if (send(followers[i], forwarded, forwarded_size, 0) != forwarded_size) err(2, "cannot send to a follower");
+    }
+    commit(wal);
+    for (int i = 0; i < follower_count; i++) {
+        if (recv(followers[i], forwarded, response_size, MSG_WAITALL) != response_size) err(2, "a follower did not respond");
+    }
+    forwarded_size = 0;
 }
 
 static void watch(int epoll, int socket) {
@@ -142,6 +163,7 @@ static void serve(int listener, int wal) {
         struct epoll_event ready[MAX_READY];
         struct client *waiting[MAX_READY];
         int ready_count = epoll_wait(epoll, ready, MAX_READY, -1), waiting_count = 0;
+        long response_size = 0;
         for (int i = 0; i < ready_count && frame_size <= FRAME_BYTES; i++) {
             struct client *client = ready[i].data.ptr;
             if (client->socket == listener) {
@@ -151,9 +173,10 @@ static void serve(int listener, int wal) {
                 free(client);
             } else if (client->out_size > 0) {
                 waiting[waiting_count++] = client;
+                response_size += client->out_size;
             }
         }
-        if (waiting_count > 0) commit(wal);
+        if (waiting_count > 0) replicate_and_commit(wal, response_size);
         for (int i = 0; i < waiting_count; i++) {
             waiting[i]->out_size -= MUST(send(waiting[i]->socket, waiting[i]->out, waiting[i]->out_size, MSG_NOSIGNAL));
         }
@@ -179,7 +202,7 @@ static void create_partitions(void) {
 }
 
 int main(int argc, char **argv) {
-    if (argc != 3) errx(2, "usage: floor PORT PARTITIONS");
+    if (argc < 3 || argc > 3 + MAX_FOLLOWERS) errx(2, "usage: floor PORT PARTITIONS [FOLLOWER_PORT...]");
     partition_count = atol(argv[2]);
     create_partitions();
     int wal = MUST(open("wal", O_CREAT | O_WRONLY | O_DIRECT, 0600));
@@ -193,6 +216,12 @@ int main(int argc, char **argv) {
     int listener = MUST(socket(AF_INET, SOCK_STREAM, 0));
     MUST(bind(listener, (struct sockaddr *) &address, sizeof address));
     MUST(listen(listener, SOMAXCONN));
+    for (; follower_count < argc - 3; follower_count++) {
+        int follower = followers[follower_count] = MUST(socket(AF_INET, SOCK_STREAM, 0));
+        address.sin_port = htons(atoi(argv[3 + follower_count]));
+        MUST(setsockopt(follower, IPPROTO_TCP, TCP_NODELAY, &(int) {1}, sizeof(int)));
+        MUST(connect(follower, (struct sockaddr *) &address, sizeof address));
+    }
     dprintf(STDOUT_FILENO, "listening\n");
     serve(listener, wal);
 }

@@ -6,6 +6,7 @@ import io.millrace.testkit.FatJarCluster;
 import io.millrace.testkit.FreePorts;
 import io.millrace.testkit.ReferenceKafka;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,15 +37,30 @@ record Cluster(
             "-XX:+ExplicitGCInvokesConcurrent");
 
     /**
-     * Installs {@code jar} in {@code home} and starts it with {@code bin/millrace}, which chooses the JVM and its options.
+     * Installs {@code jar} in a new directory and creates its CDS archive. A jar in a source tree or an installation keeps that one's launcher.
+     *
+     * @return the launcher, which chooses the JVM and its options
+     */
+    static Path install(Path jar, Path parent) throws IOException, InterruptedException {
+        Path home = Files.createTempDirectory(parent, "installation");
+        Path beside = jar.toAbsolutePath().resolveSibling("../bin");
+        Path scripts = Files.exists(beside.resolve("millrace")) ? beside : Path.of("bin");
+        Path bin = Files.createDirectories(home.resolve("bin"));
+        for (String script : List.of("millrace", "share-classes")) {
+            Files.copy(scripts.resolve(script), bin.resolve(script), StandardCopyOption.COPY_ATTRIBUTES);
+        }
+        Files.copy(jar, Files.createDirectories(home.resolve("lib")).resolve("millrace.jar"));
+        Disk.run(bin.resolve("millrace").toString(), "--create-archive");
+        return bin.resolve("millrace");
+    }
+
+    /**
+     * Starts Millrace with its data in {@code home}.
      *
      * @param prefix the command in front of each broker's own
      */
-    static Cluster millrace(String name, Path jar, Path home, Options options, List<String> prefix)
+    static Cluster millrace(String name, Path script, Path home, Options options, List<String> prefix)
             throws IOException, InterruptedException {
-        Path script = Files.createDirectories(home.resolve("bin")).resolve("millrace");
-        Files.copy(Path.of("bin", "millrace"), script, StandardCopyOption.COPY_ATTRIBUTES);
-        Files.copy(jar, Files.createDirectories(home.resolve("lib")).resolve("millrace.jar"));
         FatJarCluster layout = new FatJarCluster(home, options.nodes(), options.settings());
         List<ChildProcess> brokers = new ArrayList<>();
         for (int nodeId = 1; nodeId <= options.nodes(); nodeId++) {
@@ -145,8 +161,16 @@ record Cluster(
                 .info();
     }
 
+    /** Stops the brokers and deletes their data. */
     @Override
     public void close() {
         brokers.forEach(ChildProcess::close);
+        try {
+            Disk.run("rm", "-rf", home.toString());
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

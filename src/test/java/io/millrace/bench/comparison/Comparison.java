@@ -1,7 +1,5 @@
 package io.millrace.bench.comparison;
 
-import io.millrace.testkit.Await;
-import io.millrace.testkit.ChildProcess;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -26,6 +24,8 @@ public final class Comparison implements AutoCloseable {
 
     /** Each row has its own warm-up, which lasts this fraction of the first one. */
     private static final int ROW_WARMUP_DIVISOR = 3;
+
+    private static final Duration RAMP_UP = Duration.ofMillis(500);
 
     private static final Path PLOTS = Path.of("target", "benchmark-plots");
 
@@ -59,20 +59,22 @@ public final class Comparison implements AutoCloseable {
     /** Returns false if a row failed. The other rows are still run. */
     private boolean run() throws IOException, InterruptedException, ExecutionException {
         String diskDescription = disk.describe();
-        startClusters();
-        for (Cluster cluster : clusters) {
-            if (cluster.topicConfigs().isEmpty()) {
-                progress("warming up " + cluster.name());
-                measure(Row.WARMUP, cluster, options.warmup());
-            }
+        progress("creating the CDS archives");
+        Servers servers = new Servers(options, disk);
+        if (!options.cold()) {
+            startClusters(servers);
         }
-        Table table = new Table(columns());
+        Table table = new Table(options.cold() ? servers.names() : columns());
         boolean complete = true;
         for (Row row : options.rows()) {
             try {
-                List<List<Measurement>> results = run(row);
-                table.add(row, results);
-                plot(row, results);
+                if (options.cold()) {
+                    new ColdStart(options, servers, this::progress).run(row, table);
+                } else {
+                    List<List<Measurement>> results = run(row);
+                    table.add(row, results);
+                    plot(row, results);
+                }
             } catch (ExecutionException | IllegalStateException | AssertionError failure) {
                 progress(row.name() + " failed:");
                 failure.printStackTrace(PROGRESS);
@@ -81,32 +83,25 @@ public final class Comparison implements AutoCloseable {
             }
         }
         progress("done with " + options.rows().size() + " rows, " + (complete ? "none" : "some") + " failed");
-        OUT.println(describeRun() + "\n" + diskDescription + "\n");
+        OUT.println(describeRun(servers) + "\n" + diskDescription + "\n");
         OUT.print(table);
         return complete;
     }
 
-    private void startClusters() throws IOException, InterruptedException {
-
-        for (Path jar : options.jars()) {
-            String name = options.jars().size() == 1 ? "Millrace" : jar.toString();
-            progress("starting " + name);
-            Path home = Files.createTempDirectory(disk.directory(), "millrace");
-            clusters.add(Cluster.millrace(name, jar, home, options, disk.commandPrefix(home)));
+    private void startClusters(Servers servers) throws IOException, InterruptedException, ExecutionException {
+        for (int index = 0; index < servers.names().size(); index++) {
+            progress("starting and warming up " + servers.names().get(index));
+            clusters.add(servers.start(index));
+            measure(Row.WARMUP, clusters.get(index), options.warmup());
         }
         if (options.withKafka()) {
-            progress("starting Kafka");
-            Path home = Files.createTempDirectory(disk.directory(), "kafka");
-            clusters.add(0, Cluster.kafka(clusters.get(0).java(), home, options.nodes(), disk.commandPrefix(home)));
             clusters.add(1, clusters.get(0).withFsync());
         }
     }
 
     /** The floor comes last, because only some rows have it. */
     private List<String> columns() {
-        return Stream.concat(
-                        clusters.stream().map(Cluster::name),
-                        options.nodes() == 1 ? Stream.of(FloorTopic.COLUMN) : Stream.empty())
+        return Stream.concat(clusters.stream().map(Cluster::name), Stream.of(FloorTopic.COLUMN))
                 .toList();
     }
 
@@ -134,9 +129,9 @@ public final class Comparison implements AutoCloseable {
     }
 
     private Measurement measureFloor(Row row) throws IOException, InterruptedException, ExecutionException {
-        try (Topic topic = FloorTopic.start(disk, row.partitions())) {
+        try (Topic topic = FloorTopic.start(disk, row.partitions(), options.replicationFactor())) {
             Disk.sync();
-            return Meter.measure(row.load(), topic, options.duration());
+            return Meter.measure(row.load(), topic, RAMP_UP, options.duration()).whole();
         }
     }
 
@@ -148,7 +143,7 @@ public final class Comparison implements AutoCloseable {
             Disk.sync();
             List<Measurement> results = new ArrayList<>();
             for (Duration duration : durations) {
-                results.add(Meter.measure(row.load(), topic, duration));
+                results.add(Meter.measure(row.load(), topic, RAMP_UP, duration).whole());
             }
             topic.delete();
             topic.awaitRemoval();
@@ -174,23 +169,16 @@ public final class Comparison implements AutoCloseable {
                 .collect(Collectors.joining("; "));
     }
 
-    private String describeRun() throws IOException, InterruptedException {
+    private String describeRun(Servers servers) throws IOException, InterruptedException {
         return "Brokers: %s, replication factor %s, on %s CPUs that they share with the clients; %s.%s%n"
                         .formatted(
                                 options.nodes(),
                                 options.replicationFactor(),
                                 Runtime.getRuntime().availableProcessors(),
-                                javaVersion(),
+                                servers.javaVersion(),
                                 options.settings().isEmpty() ? "" : " Millrace settings: " + options.settings() + ".")
                 + "Records of 1 KB unless stated, with acks=all. Medians of %s rounds of %s s. CPU time is that of all brokers."
                         .formatted(options.rounds(), options.duration().toSeconds());
-    }
-
-    private String javaVersion() throws IOException, InterruptedException {
-        try (ChildProcess java =
-                ChildProcess.start("java", List.of(clusters.get(0).java(), "--version"))) {
-            return java.awaitLine(line -> true, Await.PATIENCE);
-        }
     }
 
     private void progress(String message) {

@@ -36,6 +36,17 @@ class ComparisonTest {
     }
 
     @Test
+    void coldStartReportsOnlySecondsThatWereMeasured() {
+        assertThat(parse("--cold").rows())
+                .extracting(Row::name)
+                .containsExactly("million", "partitions-100", "http-jobs-1");
+        assertThat(ColdStart.windows(2))
+                .map(Object::toString)
+                .containsExactly("second 1", "second 2", "seconds 1 to 2");
+        assertThat(ColdStart.windows(60)).map(Object::toString).endsWith("seconds 1 to 35", "seconds 51 to 60");
+    }
+
+    @Test
     void parsesRepeatedOptions() {
         Options options = parse("--jar a.jar --jar b.jar --set a=b=c --nodes 3 --only tail,java --fsync-latency 500us");
 

@@ -146,7 +146,7 @@ record Disk(Path directory, Duration addedLatency) {
         return nanos;
     }
 
-    private static void run(String... command) throws IOException, InterruptedException {
+    static void run(String... command) throws IOException, InterruptedException {
         try (ChildProcess process = ChildProcess.start(command[0], List.of(command))) {
             if (process.awaitExit(COMMAND_TIMEOUT) != 0) {
                 throw new IOException(process.story());

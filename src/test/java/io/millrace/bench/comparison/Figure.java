@@ -15,7 +15,8 @@ enum Figure {
     FSYNCS("fsyncs/request", "%,.3f"),
     RESIDENT("resident MB", "%,.0f"),
     CPU_PER_RECORD("CPU µs/record", "%,.0f"),
-    CPU_PER_GIGABYTE("CPU s/GB", "%,.2f");
+    CPU_PER_GIGABYTE("CPU s/GB", "%,.2f"),
+    CORES("cores in use", "%,.2f");
 
     private final String label;
     private final String pattern;
@@ -48,6 +49,7 @@ enum Figure {
             case FSYNCS -> measurement.perRequest().fsyncs();
             case RESIDENT -> measurement.residentBytes() / 1e6;
             case CPU_PER_RECORD -> measurement.cpuSeconds() * 1e6 / records;
+            case CORES -> measurement.cpuSeconds() / measurement.seconds();
             case CPU_PER_GIGABYTE -> measurement.cpuSeconds() * 1e9 / bytes;
         };
     }

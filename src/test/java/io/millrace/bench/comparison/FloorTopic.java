@@ -13,9 +13,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
-/** A process of {@code src/test/c/floor.c}, which stands for a cluster with one topic. */
+/** One process of {@code src/test/c/floor.c} for each replica. Together they stand for a cluster with one topic. */
 final class FloorTopic extends Topic {
     static final String COLUMN = "Floor";
 
@@ -26,16 +25,28 @@ final class FloorTopic extends Topic {
         leaders = Collections.nCopies(partitions, new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
     }
 
-    static FloorTopic start(Disk disk, int partitions) throws IOException, InterruptedException {
+    /** Starts the followers, and then the leader of all partitions. */
+    static FloorTopic start(Disk disk, int partitions, int replicas) throws IOException, InterruptedException {
         Path home = Files.createTempDirectory(disk.directory(), "floor");
-        int port = FreePorts.next();
-        List<String> command = new ArrayList<>(disk.commandPrefix(home));
-        command.addAll(List.of(
-                disk.compile("floor", "-pthread").toString(), Integer.toString(port), Integer.toString(partitions)));
-        ChildProcess server = ChildProcess.start(COLUMN, command, home, Map.of());
-        server.awaitLine("listening"::equals, Await.PATIENCE);
+        List<String> ports = new ArrayList<>();
+        List<ChildProcess> servers = new ArrayList<>();
+        int port = 0;
+        for (int replica = replicas; replica > 0; replica--) {
+            port = FreePorts.next();
+            List<String> command = new ArrayList<>(disk.commandPrefix(home));
+            command.addAll(List.of(
+                    disk.compile("floor", "-pthread").toString(),
+                    Integer.toString(port),
+                    Integer.toString(partitions)));
+            command.addAll(replica == 1 ? ports : List.of());
+            ChildProcess server = ChildProcess.start(
+                    COLUMN, command, Files.createDirectory(home.resolve("replica-" + replica)), Map.of());
+            server.awaitLine("listening"::equals, Await.PATIENCE);
+            servers.add(server);
+            ports.add(Integer.toString(port));
+        }
         return new FloorTopic(
-                new Cluster(COLUMN, "127.0.0.1:" + port, List.of(), home, Map.of(), List.of(server)), port, partitions);
+                new Cluster(COLUMN, "127.0.0.1:" + port, List.of(), home, Map.of(), servers), port, partitions);
     }
 
     @Override
@@ -47,7 +58,7 @@ final class FloorTopic extends Topic {
     long[] endOffsets() {
         try {
             long[] offsets = new long[leaders.size()];
-            IoProbe.readLongs(cluster().home().resolve("offsets")).get(offsets);
+            IoProbe.readLongs(cluster().home().resolve("replica-1/offsets")).get(offsets);
             return offsets;
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
@@ -57,12 +68,5 @@ final class FloorTopic extends Topic {
     @Override
     public synchronized void close() {
         cluster().close();
-        try (Stream<Path> files = Files.list(cluster().home())) {
-            for (Path file : files.toList()) {
-                Files.delete(file);
-            }
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
     }
 }

@@ -4,19 +4,20 @@ import io.millrace.testkit.Await;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.stream.LongStream;
 
 /**
- * Runs one round of a {@link Load} on its own thread, and measures it after a short ramp-up. Only one thread of the load at a time may call
+ * Runs one round of a {@link Load} on its own thread, and measures it. Only one thread of the load at a time may call
  * {@link #completed}.
  */
 final class Meter {
     static final Duration TIMELINE_STEP = Duration.ofMillis(250);
 
-    private static final Duration RAMP_UP = Duration.ofMillis(500);
+    private static final long NANOS_PER_SECOND = 1_000_000_000;
 
     private enum Phase {
         CONNECTING,
@@ -27,15 +28,55 @@ final class Meter {
 
     private final LongStream.Builder latenciesNanos = LongStream.builder();
     private final List<Long> worstNanos = new ArrayList<>();
+    private final List<Second> seconds = new ArrayList<>();
     private long records;
     private long requests;
     private long startNanos;
     private volatile Phase phase = Phase.CONNECTING;
 
+    /** The totals at the start of a second. */
+    private record Second(long records, int requests) {}
+
+    /** The result of a round, and the means to narrow it to some of its seconds. */
+    static final class Round {
+        private final Measurement whole;
+        private final long[] latenciesNanos;
+        private final List<Second> seconds;
+
+        private Round(Measurement whole, long[] latenciesNanos, List<Second> seconds) {
+            this.whole = whole;
+            this.latenciesNanos = latenciesNanos;
+            this.seconds = seconds;
+        }
+
+        Measurement whole() {
+            return whole;
+        }
+
+        /** Returns only the records and latencies of a range of seconds, which count from 1. Other figures are NaN or 0. */
+        Measurement during(int first, int last) {
+            Second from = seconds.get(Math.min(first - 1, seconds.size() - 1));
+            Second to = seconds.get(Math.min(last, seconds.size() - 1));
+            return new Measurement(
+                    to.records() - from.records(),
+                    whole.recordBytes(),
+                    last - first + 1,
+                    Double.NaN,
+                    Double.NaN,
+                    0,
+                    new IoProbe.Counts(Double.NaN, Double.NaN),
+                    latencies(Arrays.copyOfRange(latenciesNanos, from.requests(), to.requests()), List.of()));
+        }
+    }
+
     private Meter() {}
 
-    /** Fails unless the end offsets of the topic advance by exactly the number of acknowledged records. */
-    static Measurement measure(Load load, Topic topic, Duration duration)
+    /**
+     * Fails unless the end offsets of the topic advance by exactly the number of acknowledged records.
+     *
+     * @param rampUp how long the load runs before the measurement starts
+     */
+    static Round measure(Load load, Topic topic, Duration rampUp, Duration duration)
             throws IOException, InterruptedException, ExecutionException {
         Meter meter = new Meter();
         long recordsBefore = LongStream.of(topic.endOffsets()).sum();
@@ -43,7 +84,7 @@ final class Meter {
         new Thread(acknowledged, "load").start();
         Await.until("the clients connect", () -> meter.phase != Phase.CONNECTING || acknowledged.isDone());
         long writtenBefore = Disk.writtenBytes();
-        Await.passing(RAMP_UP);
+        Await.passing(rampUp);
 
         Duration cpuBefore = topic.cluster().cpuTime();
         IoProbe probe = IoProbe.in(topic.cluster().home());
@@ -64,7 +105,12 @@ final class Meter {
         }
         Disk.sync();
         double amplification = (double) (Disk.writtenBytes() - writtenBefore) / (stored * load.recordBytes());
-        return new Measurement(
+        if (meter.requests == 0) {
+            throw new IllegalStateException("no request completed in the measured time");
+        }
+        long[] latencies = meter.latenciesNanos.build().toArray();
+        meter.seconds.add(new Second(meter.records, latencies.length));
+        Measurement whole = new Measurement(
                 meter.records,
                 load.recordBytes(),
                 seconds,
@@ -72,14 +118,15 @@ final class Meter {
                 amplification,
                 topic.cluster().residentBytes(),
                 calls.perRequestSince(callsBefore, meter.requests),
-                meter.latencies());
+                latencies(latencies, meter.worstNanos));
+        return new Round(whole, latencies, meter.seconds);
     }
 
-    private Measurement.Latencies latencies() {
-        long[] sorted = latenciesNanos.build().sorted().toArray();
-        if (sorted.length == 0) {
-            throw new IllegalStateException("no request completed in the measured time");
-        }
+    /** A time in which no request completed counts as a latency of one second. */
+    private static Measurement.Latencies latencies(long[] nanos, List<Long> worstNanos) {
+        long[] sorted = nanos.length == 0
+                ? new long[] {NANOS_PER_SECOND}
+                : LongStream.of(nanos).sorted().toArray();
         return new Measurement.Latencies(
                 sorted[sorted.length / 2],
                 sorted[(int) (sorted.length * 0.95)],
@@ -99,9 +146,12 @@ final class Meter {
     /** Counts records that were sent at {@code sentNanos} and have just been acknowledged or delivered. */
     void completed(int count, long sentNanos) {
         if (phase == Phase.MEASURING) {
+            long nowNanos = System.nanoTime();
+            while (seconds.size() <= (nowNanos - startNanos) / NANOS_PER_SECOND) {
+                seconds.add(new Second(records, Math.toIntExact(requests)));
+            }
             records += count;
             requests++;
-            long nowNanos = System.nanoTime();
             latenciesNanos.add(nowNanos - sentNanos);
             int step = (int) ((nowNanos - startNanos) / TIMELINE_STEP.toNanos());
             while (worstNanos.size() <= step) {

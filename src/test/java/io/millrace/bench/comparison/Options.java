@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 /**
  * The command line of {@code bin/benchmark}, which describes each option. Immutable.
  *
+ * @param cold whether each round starts new brokers and measures from their first request
  * @param duration the measured time of one round
  * @param warmup how long each cluster is warmed up before the first row
  * @param fsyncLatency the time that is added to each fsync; zero for the disk as it is
@@ -22,6 +23,7 @@ record Options(
         Path directory,
         List<Path> jars,
         boolean withKafka,
+        boolean cold,
         int nodes,
         List<Row> rows,
         int rounds,
@@ -37,6 +39,7 @@ record Options(
         Path directory = Path.of("target");
         List<Path> jars = new ArrayList<>();
         boolean withKafka = true;
+        boolean cold = false;
         int nodes = 1;
         List<Row> rows = List.of();
         int rounds = 1;
@@ -50,6 +53,7 @@ record Options(
                 case "--dir" -> directory = Path.of(value(option, rest));
                 case "--jar" -> jars.add(Path.of(value(option, rest)));
                 case "--without-kafka" -> withKafka = false;
+                case "--cold" -> cold = true;
                 case "--nodes" -> nodes = positive(option, rest);
                 case "--only" ->
                     rows = Arrays.stream(value(option, rest).split(","))
@@ -63,12 +67,16 @@ record Options(
                 default -> throw new IllegalArgumentException("unknown option " + option + ". See --help.");
             }
         }
+        if (rows.isEmpty()) {
+            rows = cold ? Row.forColdStart() : Row.possibleWith(nodes);
+        }
         return new Options(
                 directory,
                 jars.isEmpty() ? List.of(Path.of("target", "millrace.jar")) : List.copyOf(jars),
                 withKafka,
+                cold,
                 nodes,
-                rows.isEmpty() ? Row.possibleWith(nodes) : rows,
+                rows,
                 rounds,
                 Duration.ofSeconds(seconds),
                 Duration.ofSeconds(warmupSeconds > 0 ? warmupSeconds : WARMUP_SECONDS_PER_NODE * nodes),

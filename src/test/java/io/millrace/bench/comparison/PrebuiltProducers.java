@@ -15,7 +15,11 @@ import java.util.Queue;
  *
  * @param inFlight the number of outstanding requests per connection
  */
-record PrebuiltProducers(int connectionCount, int inFlight, int recordsPerBatch) implements Load {
+record PrebuiltProducers(int connectionCount, int inFlight, int recordsPerBatch, int recordBytes) implements Load {
+    PrebuiltProducers(int connectionCount, int inFlight, int recordsPerBatch) {
+        this(connectionCount, inFlight, recordsPerBatch, RECORD_BYTES);
+    }
+
     @Override
     public long run(Topic topic, Meter meter) throws IOException {
         List<InetSocketAddress> leaders = topic.leaders();
@@ -25,7 +29,7 @@ record PrebuiltProducers(int connectionCount, int inFlight, int recordsPerBatch)
             for (int index = 0; index < connectionCount; index++) {
                 int partition = index % leaders.size();
                 Producer producer =
-                        new Producer(Frames.produce(topic.name(), partition, recordsPerBatch, RECORD_BYTES), meter);
+                        new Producer(Frames.produce(topic.name(), partition, recordsPerBatch, recordBytes), meter);
                 producers.add(producer);
                 opened.add(connections.open(leaders.get(partition), producer));
                 // One round trip per connection keeps the broker's accept queue from overflowing.

@@ -1,5 +1,6 @@
 package io.millrace.bench.comparison;
 
+import static io.millrace.bench.comparison.Figure.CORES;
 import static io.millrace.bench.comparison.Figure.CPU_PER_GIGABYTE;
 import static io.millrace.bench.comparison.Figure.CPU_PER_RECORD;
 import static io.millrace.bench.comparison.Figure.FSYNCS;
@@ -40,7 +41,19 @@ record Row(String name, String description, int partitions, Load load, List<Figu
                     "1 million records/s of 100 B on 6 partitions",
                     6,
                     new PacedProducers(5_000, 200, 100),
-                    STEADY_FIGURES),
+                    List.of(MEGABYTES_PER_SECOND, P50, P99, P999, CPU_PER_GIGABYTE, WRITE_AMPLIFICATION)),
+            new Row(
+                    "small-records",
+                    "6 connections, five batches of 200 records of 100 B in flight each",
+                    6,
+                    new PrebuiltProducers(6, 5, 200, 100),
+                    List.of(RECORDS_PER_SECOND, CPU_PER_GIGABYTE)),
+            new Row(
+                    "trickle",
+                    "1,000 single records/s on 100 partitions",
+                    100,
+                    new PacedProducers(1_000, 1, Load.RECORD_BYTES),
+                    List.of(P50, CORES, SYSTEM_CALLS)),
             new Row(
                     "stall",
                     "10 MB/s on 100 partitions, segment files blocked for 200 ms every 2 s",
@@ -146,6 +159,11 @@ record Row(String name, String description, int partitions, Load load, List<Figu
 
     private static Row jobs(String name, String description, Load load) {
         return new Row(name, description, 6, load, List.of(RECORDS_PER_SECOND, CPU_PER_RECORD));
+    }
+
+    /** Returns the main paths: batches, single records and HTTP. */
+    static List<Row> forColdStart() {
+        return List.of(named("million"), named("partitions-100"), named("http-jobs-1"));
     }
 
     static List<Row> possibleWith(int brokers) {

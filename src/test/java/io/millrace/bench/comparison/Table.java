@@ -20,8 +20,12 @@ final class Table {
 
     /** Adds one line per figure of the row, given the rounds of each column. */
     void add(Row row, List<List<Measurement>> columns) {
-        String description = row.description();
-        for (Figure figure : row.figures()) {
+        add(row.description(), row.figures(), columns);
+    }
+
+    void add(String load, List<Figure> figures, List<List<Measurement>> columns) {
+        String description = load;
+        for (Figure figure : figures) {
             double baseline = median(figure, columns.get(0));
             List<String> cells = new ArrayList<>(List.of(description, figure.label(), figure.format(baseline)));
             for (List<Measurement> rounds : columns.subList(1, columns.size())) {
