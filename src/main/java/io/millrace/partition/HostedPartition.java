@@ -359,8 +359,11 @@ public final class HostedPartition {
      *     offset
      */
     public Future<Outcome<Boolean>> applyLeaderFetch(Context caller, LeaderFetchResult result) {
-        OwnerCall<Outcome<Boolean>> call =
-                new OwnerCall<>(caller, result.sizeBytes(), writer -> writer.applyLeaderFetch(result));
+        OwnerCall<Outcome<Boolean>> call = new OwnerCall<>(
+                caller,
+                result.sizeBytes(),
+                writer -> writer.applyLeaderFetch(result),
+                PartitionWriter::deliverToFetcher);
         inbox.enqueue(call);
         return call.future();
     }

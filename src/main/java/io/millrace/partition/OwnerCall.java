@@ -4,6 +4,7 @@ import io.millrace.partition.waiting.Completion;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
@@ -15,12 +16,23 @@ import java.util.function.Function;
 final class OwnerCall<T> implements PartitionCommand, Completion {
     private final Context context;
     private final Function<PartitionWriter, T> work;
+    private final BiConsumer<PartitionWriter, Completion> delivery;
     private final int sizeBytes;
     private final Promise<T> promise = Promise.promise();
     private Future<T> result = Future.failedFuture("the owner has not run this call yet");
 
     /** Creates a call that carries {@code sizeBytes} of records. */
     OwnerCall(Context context, int sizeBytes, Function<PartitionWriter, T> work) {
+        this(context, sizeBytes, work, PartitionWriter::deliver);
+    }
+
+    /** @param delivery queues the result on the owner */
+    OwnerCall(
+            Context context,
+            int sizeBytes,
+            Function<PartitionWriter, T> work,
+            BiConsumer<PartitionWriter, Completion> delivery) {
+        this.delivery = delivery;
         this.context = context;
         this.work = work;
         this.sizeBytes = sizeBytes;
@@ -38,7 +50,7 @@ final class OwnerCall<T> implements PartitionCommand, Completion {
             result = Future.failedFuture(broken);
             writer.goOffline(broken);
         }
-        writer.deliver(this);
+        delivery.accept(writer, this);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.millrace.partition.flush.Flusher;
 import io.millrace.partition.flush.GroupCommit;
 import io.millrace.partition.waiting.Completions;
 import io.millrace.partition.waiting.ExpiryTimer;
+import io.millrace.partition.waiting.FetcherNotifications;
 import io.millrace.partition.waiting.PartitionSchedule;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -39,6 +40,9 @@ final class PartitionOwner implements PendingAppends.Completer {
     /** A duty cycle ends after this many bytes, so that the disk writes them while the next ones are appended. */
     private static final long MAX_CYCLE_BYTES = GroupCommit.PIPELINED_BYTES;
 
+    /** From this size of a duty cycle on, a follower fetches its next records during the flush. */
+    private static final long MIN_OVERLAPPED_BYTES = MAX_CYCLE_BYTES / 2;
+
     private static final int RETENTION_PARTITIONS_PER_TASK = 16;
 
     /** The most files to check per pass. With more partitions, it takes several passes to cover them all. */
@@ -58,6 +62,7 @@ final class PartitionOwner implements PendingAppends.Completer {
     private final PartitionSchedule<PartitionWriter> owned = new PartitionSchedule<>(FILE_CHECK_INTERVAL_MS);
     private final List<PartitionInbox> touched = new ArrayList<>();
     private final Completions completions = new Completions();
+    private final FetcherNotifications fetcherNotifications = new FetcherNotifications();
     private final ExpiryTimer expiry;
     private final GroupCommit<PartitionWriter> commit;
     private final LogStartCheckpointer logStartCheckpointer;
@@ -126,6 +131,10 @@ final class PartitionOwner implements PendingAppends.Completer {
         return completions;
     }
 
+    FetcherNotifications fetcherNotifications() {
+        return fetcherNotifications;
+    }
+
     @Override
     public void complete(AppendBatch batch, int slot, AppendOutcome outcome) {
         if (batch.complete(slot, outcome)) {
@@ -167,24 +176,33 @@ final class PartitionOwner implements PendingAppends.Completer {
     }
 
     private void doWork() {
-        drain();
-        long nowNanos = clock.nowNanos();
-        for (PartitionInbox drained : touched) {
-            finish(drained, nowNanos);
+        fetcherNotifications.hold();
+        try {
+            long bytes = drain();
+            long nowNanos = clock.nowNanos();
+            for (PartitionInbox drained : touched) {
+                finish(drained, nowNanos);
+            }
+            touched.clear();
+            completions.dispatch();
+            if (bytes >= MIN_OVERLAPPED_BYTES) {
+                fetcherNotifications.release();
+            }
+            commit.start();
+        } finally {
+            fetcherNotifications.release();
         }
-        touched.clear();
-        completions.dispatch();
-        commit.start();
         logStartCheckpointer.maybeWrite();
     }
 
-    private void drain() {
+    private long drain() {
         long bytes = 0;
         PartitionInbox partition = ready.poll();
         while (partition != null) {
             bytes += drainPartition(partition, MAX_CYCLE_BYTES - bytes);
             partition = bytes < MAX_CYCLE_BYTES ? ready.poll() : null;
         }
+        return bytes;
     }
 
     private long drainPartition(PartitionInbox partition, long maxBytes) {

@@ -379,6 +379,10 @@ final class PartitionWriter implements FlushMember {
         return deletionFirst ? deletion : append;
     }
 
+    void deliverToFetcher(Completion completion) {
+        assignment.owner().fetcherNotifications().addResult(completion);
+    }
+
     void deliver(Completion completion) {
         assignment.owner().completions().add(completion);
     }

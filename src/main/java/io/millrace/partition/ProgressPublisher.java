@@ -111,7 +111,8 @@ final class ProgressPublisher {
         FollowerPosition now = followerPosition();
         if (!now.equals(partition.followerPosition())) {
             partition.publish(now);
-            assignment.owner().ports().followers().onPositionChanged(partition);
+            FollowerListener fetchers = assignment.owner().ports().followers();
+            assignment.owner().fetcherNotifications().addPositionChange(() -> fetchers.onPositionChanged(partition));
         }
     }
 

@@ -42,9 +42,9 @@ final class DeferredResponses {
         List<CommandResponse<?>> covered = waiting;
         waiting = new ArrayList<>();
         checking = true;
-        check.get().onSuccess(doubt -> {
+        check.get().onSuccess(unconfirmed -> {
             checking = false;
-            covered.forEach(commandResponse -> release.accept(commandResponse, doubt));
+            covered.forEach(commandResponse -> release.accept(commandResponse, unconfirmed));
             check();
         });
     }

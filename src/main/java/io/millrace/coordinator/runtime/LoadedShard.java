@@ -238,11 +238,11 @@ final class LoadedShard<E> implements ServingShard {
         return events.verifyLeadership(deadlineNanos());
     }
 
-    private <R> void releaseOrReject(CommandResponse<R> commandResponse, Optional<OperationError> doubt) {
-        if (doubt.isEmpty()) {
+    private <R> void releaseOrReject(CommandResponse<R> commandResponse, Optional<OperationError> unconfirmed) {
+        if (unconfirmed.isEmpty()) {
             release(commandResponse);
         } else {
-            OperationError operationError = ShardErrors.unconfirmed(partition.topicPartition(), doubt.get());
+            OperationError operationError = ShardErrors.unconfirmed(partition.topicPartition(), unconfirmed.get());
             release(new CommandResponse<>(commandResponse.to(), new Outcome.Refused<>(operationError)));
         }
     }

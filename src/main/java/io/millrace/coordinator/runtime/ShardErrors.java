@@ -34,11 +34,11 @@ final class ShardErrors {
                         + " failed to process the request. Report the stack trace from the broker log.");
     }
 
-    static OperationError unconfirmed(TopicPartition shard, OperationError doubt) {
+    static OperationError unconfirmed(TopicPartition shard, OperationError unconfirmed) {
         return new OperationError(
                 Reason.NOT_COORDINATOR,
                 "This broker may no longer be the leader of " + shard + ". Rediscover the coordinator. Cause: "
-                        + doubt.message());
+                        + unconfirmed.message());
     }
 
     /** Returns the error for a decision whose events could not be committed. */

@@ -94,12 +94,12 @@ final class ConnectionQuotas {
                             QuotaKind.PRODUCED_BYTES,
                             exchange.request().bodyBytes()));
         }
-        Optional<ApiMessage> answer = exchange.response();
+        Optional<ApiMessage> response = exchange.response();
         if ((key == ApiKeys.FETCH || key == ApiKeys.SHARE_FETCH)
-                && answer.isPresent()
+                && response.isPresent()
                 && limit(exchange, QuotaKind.FETCHED_BYTES).isPresent()) {
             waitMs = Math.max(
-                    waitMs, recordUsage(exchange, QuotaKind.FETCHED_BYTES, responseBytes(exchange, answer.get())));
+                    waitMs, recordUsage(exchange, QuotaKind.FETCHED_BYTES, responseBytes(exchange, response.get())));
         }
         return setThrottleTime(exchange, waitMs);
     }
@@ -131,7 +131,7 @@ final class ConnectionQuotas {
     static long setThrottleTime(Exchange exchange, long waitMs) {
         if (waitMs > 0) {
             exchange.response()
-                    .ifPresent(answer -> ThrottleTime.set(answer, (int) Math.min(Integer.MAX_VALUE, waitMs)));
+                    .ifPresent(response -> ThrottleTime.set(response, (int) Math.min(Integer.MAX_VALUE, waitMs)));
         }
         return waitMs;
     }
@@ -154,9 +154,10 @@ final class ConnectionQuotas {
     }
 
     /** Returns the size of the whole response, including its length prefix, as Kafka counts it. */
-    private static double responseBytes(Exchange exchange, ApiMessage answer) {
+    private static double responseBytes(Exchange exchange, ApiMessage response) {
         return Integer.BYTES
-                + answer.size(new ObjectSerializationCache(), exchange.request().version());
+                + response.size(
+                        new ObjectSerializationCache(), exchange.request().version());
     }
 
     private long recordUsage(Exchange exchange, QuotaKind kind, double amount) {

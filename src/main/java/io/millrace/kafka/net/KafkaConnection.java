@@ -203,10 +203,10 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
             handleRawSaslToken(frame);
             return;
         }
-        Optional<String> complaint = connectionAuthenticator.rejectionReason(frame);
-        if (complaint.isPresent()) {
+        Optional<String> rejection = connectionAuthenticator.rejectionReason(frame);
+        if (rejection.isPresent()) {
             frame.release();
-            reject(complaint.get());
+            reject(rejection.get());
             return;
         }
         if (RequestDecoder.keepsFrameWithoutRecords(frame)) {
@@ -254,12 +254,12 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
         intake.releaseReservation();
         connectionAuthenticator
                 .handleRawSaslToken(message)
-                .onComplete(answer -> onEventLoop(() -> {
-                    if (answer.failed() || answer.result().isRejected()) {
+                .onComplete(result -> onEventLoop(() -> {
+                    if (result.failed() || result.result().isRejected()) {
                         close();
                         return;
                     }
-                    answer.result()
+                    result.result()
                             .token()
                             .ifPresent(bytes -> channel()
                                     .writeAndFlush(channel()

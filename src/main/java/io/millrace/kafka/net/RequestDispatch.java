@@ -74,16 +74,16 @@ final class RequestDispatch {
     }
 
     /** Completes the exchange with an error, without calling a handler. */
-    void reject(Exchange exchange, RequestDeniedException why) {
-        fail(exchange, why);
+    void reject(Exchange exchange, RequestDeniedException denial) {
+        fail(exchange, denial);
     }
 
-    private void finish(Exchange exchange, ApiMessage answer) {
-        exchange.finish(answer);
+    private void finish(Exchange exchange, ApiMessage response) {
+        exchange.finish(response);
         Request request = exchange.request();
-        countErrors(exchange, answer);
+        countErrors(exchange, response);
         if (!request.unknownVersion()) {
-            apis.observer().onResponse(exchange, request.key(), request.body().data(), answer);
+            apis.observer().onResponse(exchange, request.key(), request.body().data(), response);
         }
     }
 
@@ -123,27 +123,28 @@ final class RequestDispatch {
 
     /** Lists the supported ApiVersions versions for a client that sent an unsupported one (KIP-511). */
     private ApiVersionsResponseData unsupportedVersionResponse() {
-        ApiVersionsResponseData answer = new ApiVersionsResponseData().setErrorCode(Errors.UNSUPPORTED_VERSION.code());
+        ApiVersionsResponseData response =
+                new ApiVersionsResponseData().setErrorCode(Errors.UNSUPPORTED_VERSION.code());
         apis.find(ApiKeys.API_VERSIONS)
-                .ifPresent(entry -> answer.apiKeys()
+                .ifPresent(entry -> response.apiKeys()
                         .add(new ApiVersion()
                                 .setApiKey(entry.key().id)
                                 .setMinVersion(entry.minVersion())
                                 .setMaxVersion(entry.maxVersion())));
-        return answer;
+        return response;
     }
 
     private void fail(Exchange exchange, Throwable cause) {
-        ApiException told;
+        ApiException exception;
         if (cause instanceof RequestDeniedException refused) {
             log.info("{}: {} was rejected: {}", exchange.clientAddress(), exchange.describe(), refused.getMessage());
-            told = refused.error().exception(refused.getMessage());
+            exception = refused.error().exception(refused.getMessage());
         } else {
             log.error("{}: {} failed", exchange.clientAddress(), exchange.describe(), cause);
-            told = new UnknownServerException(
+            exception = new UnknownServerException(
                     "The broker encountered an unexpected error. See the broker log for details.");
         }
-        Optional<AbstractResponse> error = errorResponse(exchange, told);
+        Optional<AbstractResponse> error = errorResponse(exchange, exception);
         if (error.isEmpty()) {
             exchange.finishWithoutResponse();
             exchange.closeConnection("a request failed, and no error response can be sent");
@@ -156,9 +157,9 @@ final class RequestDispatch {
      * Returns empty if no response is expected or Kafka's classes cannot build one. They assume requests from Kafka's
      * own clients, which this one need not be.
      */
-    private static Optional<AbstractResponse> errorResponse(Exchange exchange, ApiException told) {
+    private static Optional<AbstractResponse> errorResponse(Exchange exchange, ApiException exception) {
         try {
-            return Optional.ofNullable(exchange.request().body().getErrorResponse(0, told));
+            return Optional.ofNullable(exchange.request().body().getErrorResponse(0, exception));
         } catch (RuntimeException | Error unexpected) {
             log.warn(
                     "{}: failed to build an error response for {}",
@@ -173,7 +174,7 @@ final class RequestDispatch {
     Optional<EncodedResponse> encode(Exchange exchange, boolean lowOnMemory) {
         Request request = exchange.request();
         return exchange.response()
-                .map(answer -> encoder.encode(
-                        request.key(), request.version(), request.header().correlationId(), answer, lowOnMemory));
+                .map(response -> encoder.encode(
+                        request.key(), request.version(), request.header().correlationId(), response, lowOnMemory));
     }
 }

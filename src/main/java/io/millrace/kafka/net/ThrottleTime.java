@@ -23,12 +23,12 @@ final class ThrottleTime {
 
     private ThrottleTime() {}
 
-    static void set(ApiMessage answer, int waitMs) {
-        Optional<MethodHandle> setter = SETTERS.get(answer.getClass());
+    static void set(ApiMessage response, int waitMs) {
+        Optional<MethodHandle> setter = SETTERS.get(response.getClass());
         if (setter.isPresent()) {
             try {
-                Object same = setter.get().invokeExact((Object) answer, waitMs);
-                assert same == answer;
+                Object same = setter.get().invokeExact((Object) response, waitMs);
+                assert same == response;
             } catch (Throwable bug) {
                 throw new IllegalStateException("cannot set the throttle time of a response", bug);
             }

@@ -120,9 +120,9 @@ final class ReassignmentDecisions {
             ReplicaPolicy policy,
             List<Integer> target,
             boolean anyCount) {
-        String complaint = validationError(image, target);
-        if (!complaint.isEmpty()) {
-            return Outcome.refused(Reason.INVALID_REPLICA_ASSIGNMENT, complaint);
+        String violation = validationError(image, target);
+        if (!violation.isEmpty()) {
+            return Outcome.refused(Reason.INVALID_REPLICA_ASSIGNMENT, violation);
         }
         for (int added : without(target, partition.replicas())) {
             if (Cordons.isCordoned(image, added)) {

@@ -66,34 +66,34 @@ final class FetchResponseDispatcher {
     }
 
     /** Passes a response to its partition's owner, retaining {@code message} until the response is applied. */
-    void apply(PartitionFetchResponse answer, ReceivedMessage message) {
-        FollowedPartition partition = partitions.find(answer.key());
+    void apply(PartitionFetchResponse response, ReceivedMessage message) {
+        FollowedPartition partition = partitions.find(response.key());
         if (partition == null) {
             return;
         }
-        if (answer.result().isEmpty()) {
-            if (partition.state() == State.STANDING) {
-                backOff(partition, State.RESTING, NOT_LEADER_BACKOFF_MS);
+        if (response.result().isEmpty()) {
+            if (partition.state() == State.PARKED) {
+                backOff(partition, State.BACKOFF, NOT_LEADER_BACKOFF_MS);
             }
             return;
         }
-        LeaderFetchResult said = answer.result().get();
+        LeaderFetchResult result = response.result().get();
         partition
                 .hosted()
                 .log()
                 .setFullyReplicatedOffset(
-                        answer.fullyReplicatedOffset() == PartitionFetchResponse.NOT_REPORTED
+                        response.fullyReplicatedOffset() == PartitionFetchResponse.NOT_REPORTED
                                 ? Long.MAX_VALUE
-                                : answer.fullyReplicatedOffset());
-        if (!answer.completesFetch()) {
+                                : response.fullyReplicatedOffset());
+        if (!response.completesFetch()) {
             // The owner only has to publish the new high watermark.
-            partition.hosted().applyLeaderFetch(context, said);
-        } else if (partition.expects(said)) {
+            partition.hosted().applyLeaderFetch(context, result);
+        } else if (partition.expects(result)) {
             partition.transitionTo(State.APPLYING);
-            int sizeBytes = said.sizeBytes();
+            int sizeBytes = result.sizeBytes();
             unappliedBytes += sizeBytes;
             message.retain();
-            partition.hosted().applyLeaderFetch(context, said).onComplete(done -> {
+            partition.hosted().applyLeaderFetch(context, result).onComplete(done -> {
                 message.release();
                 onApplied(partition, sizeBytes, done);
             });
@@ -111,16 +111,16 @@ final class FetchResponseDispatcher {
             }
             scheduleNextFetch(partition, applied.value(), sizeBytes);
         } else {
-            String why = done.succeeded() ? done.result().error().message() : String.valueOf(done.cause());
+            String cause = done.succeeded() ? done.result().error().message() : String.valueOf(done.cause());
             if (partition.failing(true)) {
                 log.warn(
                         "{}: failed to replicate from broker {}, retrying every {} ms: {}",
                         partition.hosted().topicPartition(),
                         leaderId,
                         FAILURE_BACKOFF_MS,
-                        why);
+                        cause);
             }
-            backOff(partition, State.RESTING, FAILURE_BACKOFF_MS);
+            backOff(partition, State.BACKOFF, FAILURE_BACKOFF_MS);
         }
         onUpdate.run();
     }
@@ -134,7 +134,7 @@ final class FetchResponseDispatcher {
         boolean flushing = partition.hosted().followerPosition().flushing();
         throttle.recordBytes(partition.hosted(), nodeId, sizeBytes);
         if (!applied) {
-            backOff(partition, State.RESTING, NOT_LEADER_BACKOFF_MS);
+            backOff(partition, State.BACKOFF, NOT_LEADER_BACKOFF_MS);
             partitions.enqueueIfChanged(partition);
         } else if (throttle.isThrottled(partition.hosted(), nodeId)) {
             delayForThrottle(partition);
@@ -147,9 +147,9 @@ final class FetchResponseDispatcher {
 
     private void delayForThrottle(FollowedPartition partition) {
         window.reset(); // A large response would overdraw the throttle for a long time.
-        partition.transitionTo(State.HELD);
+        partition.transitionTo(State.THROTTLED);
         vertx.setTimer(ReplicationThrottle.RECHECK_INTERVAL_MS, ignored -> {
-            if (partition.state() != State.HELD) {
+            if (partition.state() != State.THROTTLED) {
                 return;
             }
             if (throttle.isThrottled(partition.hosted(), nodeId)) {
@@ -161,10 +161,10 @@ final class FetchResponseDispatcher {
         });
     }
 
-    private void backOff(FollowedPartition partition, State how, long restMs) {
-        partition.transitionTo(how);
-        vertx.setTimer(restMs, ignored -> {
-            if (partition.state() == how) {
+    private void backOff(FollowedPartition partition, State state, long delayMs) {
+        partition.transitionTo(state);
+        vertx.setTimer(delayMs, ignored -> {
+            if (partition.state() == state) {
                 partitions.enqueue(partition);
                 onUpdate.run();
             }

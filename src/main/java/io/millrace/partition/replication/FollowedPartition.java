@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
  * The follower's state for one partition in a fetch session.
  *
  * <pre>
- *   WANTED ──sent to the leader──► STANDING ──response──► APPLYING ──applied──► WANTED
- *      ▲                              │                       ├─few bytes──► FLUSHING ──flushed──► WANTED
- *      │                              │                       ├─throttled──► HELD ──timer──► WANTED
- *      │                              │                       └─failed──► RESTING ──timer──► WANTED
- *      └────────position changed──────┘                                  (or position changed)
+ *   PENDING ──sent to the leader──► PARKED ──response──► APPLYING ──applied──► PENDING
+ *      ▲                              │                     ├─few bytes──► FLUSHING ──flushed──► PENDING
+ *      │                              │                     ├─throttled──► THROTTLED ──timer──► PENDING
+ *      │                              │                     └─failed──► BACKOFF ──timer──► PENDING
+ *      └────────position changed──────┘                                (or position changed)
  * </pre>
  *
  * <p>Owned by the fetching context. Invariant: at most one response is being applied at a time.
@@ -23,22 +23,22 @@ final class FollowedPartition {
     /** The fetch state of the partition. */
     enum State {
         /** The fetch position must be sent to the leader. */
-        WANTED,
+        PENDING,
         /** The fetch is parked at the leader, which responds when it has more data. */
-        STANDING,
+        PARKED,
         /** The partition's owner is applying a response. */
         APPLYING,
         /** Applied. The next fetch waits for the flush, so that it can carry the acknowledgement. */
         FLUSHING,
         /** Applied. The next fetch waits for the throttle, or for a new leader epoch. */
-        HELD,
+        THROTTLED,
         /** Backing off after an error. */
-        RESTING
+        BACKOFF
     }
 
     private final PartitionId key;
     private final HostedPartition hosted;
-    private State state = State.WANTED;
+    private State state = State.PENDING;
     private @Nullable PartitionFetch lastSent;
 
     /** Whether the current failure has been logged, to suppress repeats. */
@@ -71,15 +71,15 @@ final class FollowedPartition {
      */
     PartitionFetch nextFetch() {
         FollowerPosition now = hosted.followerPosition();
-        if (state == State.STANDING && lastSent != null && !now.point().equals(lastSent.point())) {
-            state = State.WANTED;
+        if (state == State.PARKED && lastSent != null && !now.point().equals(lastSent.point())) {
+            state = State.PENDING;
         }
-        PartitionFetch telling = PartitionFetch.at(key, now, state == State.WANTED);
-        lastSent = telling;
-        if (state == State.WANTED) {
-            state = State.STANDING;
+        PartitionFetch fetch = PartitionFetch.at(key, now, state == State.PENDING);
+        lastSent = fetch;
+        if (state == State.PENDING) {
+            state = State.PARKED;
         }
-        return telling;
+        return fetch;
     }
 
     /**
@@ -89,28 +89,28 @@ final class FollowedPartition {
      */
     boolean hasUpdate() {
         PartitionFetch before = lastSent;
-        if (state == State.WANTED) {
+        if (state == State.PENDING) {
             return true;
         }
         if (state == State.APPLYING || before == null) {
             return false;
         }
         FollowerPosition now = hosted.followerPosition();
-        boolean sameTerm = now.point().leaderEpoch() == before.leaderEpoch();
-        if (sameTerm && (state == State.HELD || (state == State.FLUSHING && now.flushing()))) {
+        boolean sameEpoch = now.point().leaderEpoch() == before.leaderEpoch();
+        if (sameEpoch && (state == State.THROTTLED || (state == State.FLUSHING && now.flushing()))) {
             return false;
         }
         if (!now.point().equals(before.point())) {
-            state = State.WANTED; // Also ends a backoff: a new epoch or end offset may succeed immediately.
+            state = State.PENDING; // Also ends a backoff: a new epoch or end offset may succeed immediately.
             return true;
         }
-        return state == State.STANDING
+        return state == State.PARKED
                 && (now.acknowledgedEnd() > before.acknowledgedEnd() || now.logStart() > before.logStart());
     }
 
     /** Returns whether a response matches the last position sent, and so must be applied. */
-    boolean expects(LeaderFetchResult answer) {
-        return state == State.STANDING && lastSent != null && lastSent.point().equals(answer.point());
+    boolean expects(LeaderFetchResult result) {
+        return state == State.PARKED && lastSent != null && lastSent.point().equals(result.point());
     }
 
     /** Sets the failure flag, and returns whether it changed. */

@@ -63,7 +63,7 @@ final class FollowedPartitions {
 
     void enqueue(FollowedPartition partition) {
         if (contains(partition)) {
-            partition.transitionTo(State.WANTED);
+            partition.transitionTo(State.PENDING);
             unsent.put(partition.key(), partition);
         }
     }
@@ -72,7 +72,7 @@ final class FollowedPartitions {
     void resendAll() {
         removed.clear();
         for (FollowedPartition partition : partitions.values()) {
-            if (partition.state() == State.STANDING) {
+            if (partition.state() == State.PARKED) {
                 enqueue(partition);
             }
         }
@@ -84,7 +84,7 @@ final class FollowedPartitions {
 
     /** Returns whether any fetch is parked at the leader, which could then respond without a further update. */
     boolean anyParked() {
-        return partitions.values().stream().anyMatch(partition -> partition.state() == State.STANDING);
+        return partitions.values().stream().anyMatch(partition -> partition.state() == State.PARKED);
     }
 
     /** Dequeues the next updates for the leader: all removed partitions and up to {@code max} positions. */

@@ -6,6 +6,7 @@ import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.role.LeaderFetchResult;
 import io.millrace.partition.waiting.BlockingPool;
+import io.millrace.partition.waiting.ExpiryTimer;
 import io.millrace.partition.waiting.PartitionSnapshot;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -19,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The leader's side of a fetch session: one follower's positions in all partitions that it fetches from this broker.
@@ -61,6 +63,7 @@ final class FollowerSession {
     /** The parked requests, oldest first. */
     private final Deque<ParkedRequest> waiting = new ArrayDeque<>();
 
+    private final ExpiryTimer expiry;
     private int nextSequence;
     private long lastOffsetUpdateNanos;
     private boolean closed;
@@ -69,7 +72,7 @@ final class FollowerSession {
     private boolean offsetUpdateDue;
 
     /** A parked request, which is a credit for one response. */
-    private record ParkedRequest(Promise<OutgoingMessage> promise, int maxBytes, long timerId) {}
+    private record ParkedRequest(Promise<OutgoingMessage> promise, int maxBytes, long deadlineNanos) {}
 
     FollowerSession(
             ReplicaFetchRequest first,
@@ -86,6 +89,7 @@ final class FollowerSession {
         this.coldReads = coldReads;
         this.clock = clock;
         this.throttle = throttle;
+        this.expiry = new ExpiryTimer(vertx, clock, this::expireRequests);
         this.lastOffsetUpdateNanos = clock.nowNanos();
     }
 
@@ -129,13 +133,20 @@ final class FollowerSession {
     }
 
     private void park(Promise<OutgoingMessage> promise, ReplicaFetchRequest request) {
-        long timerId = vertx.setTimer(
-                request.maxWaitMs(),
-                timer -> waiting.stream()
-                        .filter(expired -> expired.timerId() == timer)
-                        .findFirst()
-                        .ifPresent(this::completeRequest));
-        waiting.addLast(new ParkedRequest(promise, request.maxBytes(), timerId));
+        long deadlineNanos = clock.nowNanos() + TimeUnit.MILLISECONDS.toNanos(request.maxWaitMs());
+        waiting.addLast(new ParkedRequest(promise, request.maxBytes(), deadlineNanos));
+        expiry.arm(deadlineNanos);
+    }
+
+    /** One timer serves all requests, because setting and cancelling one for each costs system calls. */
+    private void expireRequests(long nowNanos) {
+        for (ParkedRequest request : List.copyOf(waiting)) {
+            if (nowNanos - request.deadlineNanos() >= 0) {
+                completeRequest(request);
+            } else {
+                expiry.arm(request.deadlineNanos());
+            }
+        }
     }
 
     /** Completes parked requests while there is something to send. */
@@ -198,10 +209,9 @@ final class FollowerSession {
     }
 
     /** Completes a parked request with whatever is available. */
-    private void completeRequest(ParkedRequest home) {
-        waiting.remove(home);
-        vertx.cancelTimer(home.timerId());
-        respond(home.promise(), home.maxBytes());
+    private void completeRequest(ParkedRequest request) {
+        waiting.remove(request);
+        respond(request.promise(), request.maxBytes());
     }
 
     // ---- parked fetches
@@ -225,9 +235,9 @@ final class FollowerSession {
             known = new ParkedReplicaFetch(first.followerId(), hosted.get(), fetch, context, this::onReady);
             fetches.put(fetch.key(), known);
         }
-        boolean standing = known.update(fetch);
+        boolean awaitsResponse = known.update(fetch);
         offsetUpdates.watch(known);
-        processFetch(known, fetch, standing);
+        processFetch(known, fetch, awaitsResponse);
     }
 
     private void removeFetch(ParkedReplicaFetch fetch) {
@@ -242,28 +252,28 @@ final class FollowerSession {
      * Records the follower's acknowledgement if its log does not diverge, and checks whether there is anything to
      * return.
      */
-    private void processFetch(ParkedReplicaFetch standing, PartitionFetch told, boolean waits) {
-        PartitionSnapshot snapshot = standing.hosted().snapshot();
+    private void processFetch(ParkedReplicaFetch parked, PartitionFetch position, boolean awaitsResponse) {
+        PartitionSnapshot snapshot = parked.hosted().snapshot();
         // A new replica can learn of its reassignment before the leader does.
-        boolean recorded = standing.errorResponse(told, snapshot).isEmpty()
-                && standing.hosted().hasFollower(first.followerId());
-        standing.ackRecorded(recorded);
+        boolean recorded = parked.errorResponse(position, snapshot).isEmpty()
+                && parked.hosted().hasFollower(first.followerId());
+        parked.ackRecorded(recorded);
         if (recorded) {
-            standing.hosted()
+            parked.hosted()
                     .onFollowerFetch(
                             first.followerId(),
                             first.brokerEpoch(),
-                            told.leaderEpoch(),
-                            Math.min(told.acknowledgedEnd(), told.fetchOffset()),
-                            told.logStart());
+                            position.leaderEpoch(),
+                            Math.min(position.acknowledgedEnd(), position.fetchOffset()),
+                            position.logStart());
         }
-        if (!waits) {
+        if (!awaitsResponse) {
             return;
         }
-        if (recorded && !standing.hasRecords(snapshot)) {
-            waitOrServe(standing, snapshot);
+        if (recorded && !parked.hasRecords(snapshot)) {
+            waitOrServe(parked, snapshot);
         } else {
-            ready.put(told.key(), standing);
+            ready.put(position.key(), parked);
         }
     }
 
@@ -304,9 +314,9 @@ final class FollowerSession {
     /** Adds the response for one fetch. Returns false if it does not fit. */
     private boolean add(ReplicaResponseBuilder reply, ParkedReplicaFetch fetch) {
         PartitionSnapshot snapshot = fetch.hosted().snapshot();
-        Optional<Optional<LeaderFetchResult>> objection = fetch.errorResponse(fetch.fetch(), snapshot);
-        if (objection.isPresent()) {
-            reply.addResult(fetch.fetch(), objection.get());
+        Optional<Optional<LeaderFetchResult>> error = fetch.errorResponse(fetch.fetch(), snapshot);
+        if (error.isPresent()) {
+            reply.addResult(fetch.fetch(), error.get());
             return true;
         }
         if (!fetch.hasRecords(snapshot)) {
@@ -328,6 +338,7 @@ final class FollowerSession {
     /** Closes the session and completes parked requests with empty responses. */
     void close() {
         closed = true;
+        expiry.cancel();
         List.copyOf(fetches.values()).forEach(this::removeFetch);
         unknownPartitions.clear();
         while (!waiting.isEmpty()) {

@@ -110,31 +110,32 @@ final class ParkedReplicaFetch implements FetchWaiter {
      * Returns the response to send instead of records: not leader (an empty inner value), diverging or out of range.
      * Returns empty if the logs agree.
      *
-     * @param asked the follower's position
+     * @param position the follower's position
      * @param snapshot the partition's current state
      */
-    Optional<Optional<LeaderFetchResult>> errorResponse(PartitionFetch asked, PartitionSnapshot snapshot) {
-        if (snapshot.clientError().isPresent() || snapshot.leaderEpoch() != asked.leaderEpoch()) {
+    Optional<Optional<LeaderFetchResult>> errorResponse(PartitionFetch position, PartitionSnapshot snapshot) {
+        if (snapshot.clientError().isPresent() || snapshot.leaderEpoch() != position.leaderEpoch()) {
             return Optional.of(Optional.empty());
         }
-        if (asked.point().lastFetchedEpoch() >= 0) {
+        if (position.point().lastFetchedEpoch() >= 0) {
             Optional<EpochEnd> end =
-                    hosted.log().endOffsetForEpoch(asked.point().lastFetchedEpoch());
+                    hosted.log().endOffsetForEpoch(position.point().lastFetchedEpoch());
             if (end.isEmpty()) {
-                return Optional.of(
-                        Optional.empty()); // An epoch newer than this leader's can only come from a message of another
-                // epoch.
+                // An epoch newer than this leader's can only come from a message of another epoch.
+                return Optional.of(Optional.empty());
             }
-            if (end.get().leaderEpoch() < asked.point().lastFetchedEpoch()
-                    || end.get().endOffsetExclusive() < asked.fetchOffset()) {
+            if (end.get().leaderEpoch() < position.point().lastFetchedEpoch()
+                    || end.get().endOffsetExclusive() < position.fetchOffset()) {
                 return Optional.of(Optional.of(new LeaderFetchResult.Diverging(
-                        asked.point(), end.get().leaderEpoch(), end.get().endOffsetExclusive())));
+                        position.point(), end.get().leaderEpoch(), end.get().endOffsetExclusive())));
             }
         }
-        if (asked.fetchOffset() < snapshot.logStartOffset()
-                || asked.fetchOffset() > snapshot.logEnd().offset()) {
+        if (position.fetchOffset() < snapshot.logStartOffset()
+                || position.fetchOffset() > snapshot.logEnd().offset()) {
             return Optional.of(Optional.of(new LeaderFetchResult.OutOfRange(
-                    asked.point(), snapshot.logStartOffset(), snapshot.logEnd().offset())));
+                    position.point(),
+                    snapshot.logStartOffset(),
+                    snapshot.logEnd().offset())));
         }
         return Optional.empty();
     }
@@ -189,8 +190,8 @@ final class ParkedReplicaFetch implements FetchWaiter {
         waiting.set(true);
         hosted.pendingFetches().park(this);
         PartitionSnapshot now = hosted.snapshot();
-        boolean servedOtherwise = now.clientError().isPresent() || now.leaderEpoch() != seen.leaderEpoch();
-        return !(servedOtherwise ? onStateChanged() : onAdvanced(seen, now));
+        boolean stateChanged = now.clientError().isPresent() || now.leaderEpoch() != seen.leaderEpoch();
+        return !(stateChanged ? onStateChanged() : onAdvanced(seen, now));
     }
 
     void unpark() {

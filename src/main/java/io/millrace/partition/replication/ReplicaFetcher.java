@@ -37,6 +37,7 @@ final class ReplicaFetcher {
     private final int nodeId;
     private final LongSupplier brokerEpoch;
     private final Vertx vertx;
+    private final Context context;
     private final Clock clock;
     private final FetchWindow window;
     private final ReplicaTransport transport;
@@ -50,6 +51,7 @@ final class ReplicaFetcher {
     /** The most that the requests in flight may return. */
     private int requestedBytes;
 
+    private boolean scheduled;
     private boolean restarting;
     private boolean failing;
     private boolean closed;
@@ -59,13 +61,14 @@ final class ReplicaFetcher {
         this.nodeId = shared.nodeId();
         this.brokerEpoch = shared.brokerEpoch();
         this.vertx = shared.vertx();
+        this.context = context;
         this.clock = shared.clock();
         this.transport = shared.transport();
         this.wakeOwners = shared.wakeOwners();
         this.sessionId = clock.nowNanos();
         this.window = new FetchWindow(shared.windowMemory(), clock.nowNanos());
         this.dispatcher = new FetchResponseDispatcher(
-                leaderId, nodeId, vertx, context, partitions, shared.throttle(), window, this::maybeSendRequests);
+                leaderId, nodeId, vertx, context, partitions, shared.throttle(), window, this::scheduleRequests);
     }
 
     /** Adds a partition, or rechecks the position of one already in the session. Call {@link #maybeSendRequests} afterwards. */
@@ -85,6 +88,17 @@ final class ReplicaFetcher {
     void maybeSendRequests() {
         while (!closed && !restarting && inFlight < REQUESTS_MAX && (partitions.hasUpdates() || mayWait())) {
             send();
+        }
+    }
+
+    /** Sends the due requests after the current task, so that the updates of all its partitions share one. */
+    private void scheduleRequests() {
+        if (!scheduled) {
+            scheduled = true;
+            context.runOnContext(ignored -> {
+                scheduled = false;
+                maybeSendRequests();
+            });
         }
     }
 
@@ -116,18 +130,18 @@ final class ReplicaFetcher {
     // ---- responses
 
     private void onResponse(ReplicaFetchRequest request, long sentNanos, AsyncResult<ReceivedMessage> reply) {
-        boolean givenUp = closed || request.sessionId() != sessionId;
-        if (!givenUp) {
+        boolean abandoned = closed || request.sessionId() != sessionId;
+        if (!abandoned) {
             inFlight--;
             requestedBytes -= request.maxBytes();
         }
         if (reply.succeeded()) {
-            if (!givenUp) {
+            if (!abandoned) {
                 window.onResponse(reply.result().bytes().remaining(), sentNanos, clock.nowNanos());
                 handleResponse(reply.result());
             }
             reply.result().release();
-        } else if (!givenUp) {
+        } else if (!abandoned) {
             restart(String.valueOf(reply.cause().getMessage()));
         }
     }
@@ -158,10 +172,10 @@ final class ReplicaFetcher {
     }
 
     /** Abandons the session and starts a new one after a backoff. */
-    private void restart(String why) {
+    private void restart(String reason) {
         if (!failing) {
             failing = true;
-            log.warn("Restarting the fetch session with broker {}: {}", leaderId, why);
+            log.warn("Restarting the fetch session with broker {}: {}", leaderId, reason);
         }
         sessionId++;
         sequence = 0;

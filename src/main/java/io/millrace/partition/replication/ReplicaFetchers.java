@@ -19,7 +19,7 @@ public final class ReplicaFetchers implements FollowerListener {
     private static final int WINDOW_MEMORY_DIVISOR = 8;
 
     private final List<FetcherThread> threads;
-    /** The thread that was last told to fetch a partition, if there are several. An entry is changed only by the partition's owner. */
+    /** The thread that was last assigned to fetch a partition, if there are several. An entry is changed only by the partition's owner. */
     private final Map<HostedPartition, FetcherThread> assigned = new ConcurrentHashMap<>();
 
     /** What the fetchers of a broker share. */

@@ -92,9 +92,10 @@ final class ReplicaMessages {
             int count = count(in, FETCH_BYTES);
             List<PartitionFetch> fetches = new ArrayList<>(count);
             int logStarts = in.position() + FETCH_BYTES * count;
-            boolean said = in.limit() - logStarts >= LOG_START_BYTES * count;
+            boolean hasLogStarts = in.limit() - logStarts >= LOG_START_BYTES * count;
             for (int i = 0; i < count; i++) {
-                long logStart = said ? in.getLong(logStarts + LOG_START_BYTES * i) : PartitionFetch.NOT_REPORTED;
+                long logStart =
+                        hasLogStarts ? in.getLong(logStarts + LOG_START_BYTES * i) : PartitionFetch.NOT_REPORTED;
                 fetches.add(
                         new PartitionFetch(key(in), point(in), in.getLong(), in.getLong(), logStart, in.get() != 0));
             }

@@ -95,8 +95,8 @@ final class ReplicaResponseBuilder {
         addResult(fetch, Optional.empty());
     }
 
-    void addResult(PartitionFetch fetch, Optional<LeaderFetchResult> answer) {
-        parts.add(new ResultPart(fetch, answer, 0));
+    void addResult(PartitionFetch fetch, Optional<LeaderFetchResult> result) {
+        parts.add(new ResultPart(fetch, result, 0));
     }
 
     /** Adds a high watermark and log start offset update. */
@@ -157,7 +157,7 @@ final class ReplicaResponseBuilder {
     /** Encodes the response. Large slices pass to the message, and the rest are released. */
     OutgoingMessage encode() {
         List<OutgoingMessage.Part> message = new ArrayList<>();
-        boolean whole = false;
+        boolean encoded = false;
         try {
             ByteBuffer out = ReplicaMessages.beginResponse(Math.toIntExact(capacity()));
             int cut = 0;
@@ -176,10 +176,10 @@ final class ReplicaResponseBuilder {
             if (out.limit() > cut) {
                 message.add(new OutgoingMessage.Bytes(out.slice(cut, out.limit() - cut)));
             }
-            whole = true;
+            encoded = true;
             return new OutgoingMessage(message);
         } finally {
-            if (!whole) {
+            if (!encoded) {
                 parts.forEach(ReplicaResponseBuilder::close);
             }
         }
@@ -189,8 +189,8 @@ final class ReplicaResponseBuilder {
     private long capacity() {
         long capacity = ReplicaMessages.RESPONSE_HEADER_BYTES;
         for (int i = 0; i < parts.size(); i++) {
-            if (parts.get(i) instanceof ColdRecords late) {
-                parts.set(i, resolveCold(late));
+            if (parts.get(i) instanceof ColdRecords records) {
+                parts.set(i, resolveCold(records));
             }
             capacity += ReplicaMessages.PARTITION_ENTRY_BYTES;
             if (parts.get(i) instanceof HotRecords found && shouldCopy(found.slice())) {
@@ -204,44 +204,42 @@ final class ReplicaResponseBuilder {
         return cold || slice.sizeBytes() <= COPIED_BYTES_MAX;
     }
 
-    private static Part resolveCold(ColdRecords late) {
-        Optional<RecordSlice> slice = open(late.hosted(), late.fetch(), late.snapshot(), late.maxBytes(), true);
+    private static Part resolveCold(ColdRecords records) {
+        Optional<RecordSlice> slice =
+                open(records.hosted(), records.fetch(), records.snapshot(), records.maxBytes(), true);
         return slice.isPresent() && slice.get().sizeBytes() > 0
-                ? new HotRecords(late.hosted(), late.fetch(), late.snapshot(), slice.get())
-                : new ResultPart(late.fetch(), Optional.empty(), 0);
+                ? new HotRecords(records.hosted(), records.fetch(), records.snapshot(), slice.get())
+                : new ResultPart(records.fetch(), Optional.empty(), 0);
     }
 
-    private static void putHeader(ByteBuffer out, HotRecords resolveCold) {
-        PartitionSnapshot snapshot = resolveCold.snapshot();
+    private static void putHeader(ByteBuffer out, HotRecords records) {
+        PartitionSnapshot snapshot = records.snapshot();
         ReplicaMessages.putRecords(
                 out,
-                resolveCold.fetch(),
+                records.fetch(),
                 snapshot.highWatermark().offset(),
                 snapshot.logStartOffset(),
-                resolveCold.slice().sizeBytes());
+                records.slice().sizeBytes());
     }
 
     private static void put(ByteBuffer out, Part part) {
-        if (part instanceof ResultPart said) {
-            ReplicaMessages.put(out, said.fetch(), said.result());
+        if (part instanceof ResultPart result) {
+            ReplicaMessages.put(out, result.fetch(), result.result());
         } else if (part instanceof HotRecords found) {
             put(out, found);
         }
     }
 
-    private static void put(ByteBuffer out, HotRecords resolveCold) {
+    private static void put(ByteBuffer out, HotRecords records) {
         int head = out.position();
-        int sizeBytes = resolveCold.slice().sizeBytes();
-        try (RecordSlice slice = resolveCold.slice()) {
-            putHeader(out, resolveCold);
+        int sizeBytes = records.slice().sizeBytes();
+        try (RecordSlice slice = records.slice()) {
+            putHeader(out, records);
             copy(slice, out.slice(out.position(), sizeBytes));
             out.position(out.position() + sizeBytes);
         } catch (IOException failure) {
-            log.warn(
-                    "{}: failed to read for a follower: {}",
-                    resolveCold.hosted().topicPartition(),
-                    failure.toString());
-            ReplicaMessages.put(out.position(head), resolveCold.fetch(), Optional.empty());
+            log.warn("{}: failed to read for a follower: {}", records.hosted().topicPartition(), failure.toString());
+            ReplicaMessages.put(out.position(head), records.fetch(), Optional.empty());
         }
     }
 

@@ -204,9 +204,9 @@ public final class HostedOffsetService implements OffsetService {
         Outcome<HostedPartition> served = lookup.resolveOffsets(partition);
         if (served instanceof Outcome.Done<HostedPartition> done) {
             // Without an end offset, the client assumes that the records it has read were lost.
-            Optional<OperationError> doubt = done.value().unknownEpochError(leaderEpoch);
-            if (doubt.isPresent()) {
-                return Future.succeededFuture(new Outcome.Refused<>(doubt.get()));
+            Optional<OperationError> epochError = done.value().unknownEpochError(leaderEpoch);
+            if (epochError.isPresent()) {
+                return Future.succeededFuture(new Outcome.Refused<>(epochError.get()));
             }
         }
         return Future.succeededFuture(served.map(hosted -> leaderEpoch < 0

@@ -86,9 +86,9 @@ public final class HostedProduceService implements ProduceService {
                 ? new AppendBatch(caller, commands.size(), acks, deadlineNanos)
                 : AppendBatch.inTransaction(
                         caller, commands.size(), acks, deadlineNanos, inTransaction(caller, transaction.get()));
-        Optional<OperationError> doubted = staleAclError.get();
+        Optional<OperationError> aclError = staleAclError.get();
         for (int slot = 0; slot < commands.size(); slot++) {
-            submit(caller, batch, slot, commands.get(slot), doubted);
+            submit(caller, batch, slot, commands.get(slot), aclError);
         }
         verticles.wakeOwners();
         return batch.outcomes().map(HostedProduceService::replies);
@@ -100,7 +100,7 @@ public final class HostedProduceService implements ProduceService {
     }
 
     private void submit(
-            Context caller, AppendBatch batch, int slot, AppendCommand command, Optional<OperationError> doubted) {
+            Context caller, AppendBatch batch, int slot, AppendCommand command, Optional<OperationError> aclError) {
         Optional<HostedPartition> hosted = lookup.hosted(command.topicId(), command.topic(), command.partition());
         if (hosted.isEmpty()) {
             OperationError error = lookup.viewError(command.topicId(), command.topic(), "produce to")
@@ -116,8 +116,8 @@ public final class HostedProduceService implements ProduceService {
                             slot,
                             command.records(),
                             earlierBatchError(hosted.get().topicPartition()));
-        } else if (doubted.isPresent()) {
-            hosted.get().reject(batch, slot, command.records(), doubted.get());
+        } else if (aclError.isPresent()) {
+            hosted.get().reject(batch, slot, command.records(), aclError.get());
         } else if (lowSpaceState.mayBeLow()
                 && !lowSpaceState.admit(hosted.get(), command.records().remaining())) {
             hosted.get().reject(batch, slot, command.records(), diskFullError(hosted.get()));
@@ -130,9 +130,9 @@ public final class HostedProduceService implements ProduceService {
 
     private void validateAndAppend(
             Context caller, AppendBatch batch, int slot, HostedPartition partition, AppendCommand command) {
-        validationQueue.validate(caller, partition, command.records(), complaint -> {
-            if (complaint.isPresent()) {
-                partition.reject(batch, slot, command.records(), complaint.get());
+        validationQueue.validate(caller, partition, command.records(), rejection -> {
+            if (rejection.isPresent()) {
+                partition.reject(batch, slot, command.records(), rejection.get());
             } else {
                 partition.append(batch, slot, command.records());
                 verticles.wakeOwners();

@@ -54,8 +54,8 @@ final class OrderedValidationQueue {
         Future<Void> before = waiting.put(partition, done.future());
         (before == null ? Future.<Void>succeededFuture() : before)
                 .compose(over -> looked)
-                .onSuccess(complaint -> caller.runOnContext(ignored -> {
-                    verdict.accept(complaint);
+                .onSuccess(rejection -> caller.runOnContext(ignored -> {
+                    verdict.accept(rejection);
                     waiting.remove(
                             partition,
                             done.future()); // Completing earlier would let the next append overtake this one.

@@ -65,8 +65,8 @@ public final class BrokerLifecycle implements ImageListener {
     /** Retries until readiness is recorded in the metadata. Otherwise the broker would never lead a partition. */
     private void reportReady(Vertx vertx, MetadataCommands metadata) {
         metadata.submit(state -> BrokerDecisions.markReady(state, registration.nodeId(), registration.incarnation()))
-                .onComplete(said -> {
-                    boolean isKnown = said.succeeded() && said.result() instanceof Outcome.Done;
+                .onComplete(response -> {
+                    boolean isKnown = response.succeeded() && response.result() instanceof Outcome.Done;
                     if (!isKnown && !shuttingDown) {
                         vertx.setTimer(RETRY_BACKOFF_MS, later -> reportReady(vertx, metadata));
                     }

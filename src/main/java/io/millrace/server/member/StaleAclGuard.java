@@ -93,10 +93,10 @@ public final class StaleAclGuard implements Supplier<Optional<OperationError>> {
     /** Returns the reason why produce and fetch requests are rejected now; normally empty. */
     @Override
     public Optional<OperationError> get() {
-        boolean doubts = majority.isPartitioned()
+        boolean mayBeStale = majority.isPartitioned()
                 ? !isSurvivor
                 : mayBeBehind || majority.get().isPresent();
-        return doubts && usesAccessControl() ? STALE_ACL_ERROR : Optional.empty();
+        return mayBeStale && usesAccessControl() ? STALE_ACL_ERROR : Optional.empty();
     }
 
     /** Returns an error while a majority may be running without this broker, with or without ACLs; normally empty. */

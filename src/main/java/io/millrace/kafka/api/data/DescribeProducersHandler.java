@@ -54,12 +54,12 @@ final class DescribeProducersHandler
     }
 
     private Future<PartitionResponse> describe(String topic, int partition) {
-        Optional<String> complaint = TopicNames.validationError(topic);
-        if (complaint.isPresent()) {
+        Optional<String> invalid = TopicNames.validationError(topic);
+        if (invalid.isPresent()) {
             return Future.succeededFuture(new PartitionResponse()
                     .setPartitionIndex(partition)
                     .setErrorCode(Errors.INVALID_TOPIC_EXCEPTION.code())
-                    .setErrorMessage(complaint.get()));
+                    .setErrorMessage(invalid.get()));
         }
         return producers
                 .activeProducers(new PartitionRef(TopicId.ZERO, topic, partition, ANY_EPOCH))

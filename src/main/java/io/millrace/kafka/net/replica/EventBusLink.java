@@ -125,7 +125,7 @@ final class EventBusLink {
     }
 
     /** Fails all pending requests. Replies that arrive later are ignored. */
-    void close(Exception why) {
+    void close(Exception cause) {
         ended = true;
         List<PendingRequest> failed = List.copyOf(pending);
         pending.clear();
@@ -133,7 +133,7 @@ final class EventBusLink {
             if (request.received != null) {
                 request.received.release();
             }
-            request.promise.fail(why);
+            request.promise.fail(cause);
         }
     }
 }

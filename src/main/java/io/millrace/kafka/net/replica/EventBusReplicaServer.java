@@ -174,12 +174,12 @@ final class EventBusReplicaServer {
         return reads.run(copy).andThen(done -> queuedReads--);
     }
 
-    private void fail(Link link, Message<Buffer> message, String why) {
+    private void fail(Link link, Message<Buffer> message, String reason) {
         if (isOpen(link)) {
-            log.warn("Closing the event bus replication link of broker {}: {}", link.followerId, why);
+            log.warn("Closing the event bus replication link of broker {}: {}", link.followerId, reason);
             close(link);
         }
-        message.fail(FAILURE_CODE, why);
+        message.fail(FAILURE_CODE, reason);
     }
 
     private boolean isOpen(Link link) {

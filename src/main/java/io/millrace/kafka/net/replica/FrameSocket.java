@@ -41,7 +41,7 @@ final class FrameSocket extends ChannelInboundHandlerAdapter {
     /** The owner of the socket. */
     interface Listener {
         /** Called for each received frame. The listener must release it. */
-        void onFrame(FrameSocket from, ByteBuf onFrame);
+        void onFrame(FrameSocket from, ByteBuf frame);
 
         /** Called once, when the socket has closed. */
         void onClosed(FrameSocket socket);

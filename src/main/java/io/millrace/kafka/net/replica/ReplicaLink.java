@@ -73,10 +73,10 @@ final class ReplicaLink implements FrameSocket.Listener {
         }
         lastUseNanos = clock.nowNanos();
         long correlationId = nextCorrelationId++;
-        PendingRequest asked = new PendingRequest(Promise.promise(), lastUseNanos + timeoutMs * 1_000_000);
-        pending.put(correlationId, asked);
+        PendingRequest pendingRequest = new PendingRequest(Promise.promise(), lastUseNanos + timeoutMs * 1_000_000);
+        pending.put(correlationId, pendingRequest);
         connected.future().onSuccess(socket -> socket.send(Frames.of(allocator, correlationId, request)));
-        return asked.promise().future();
+        return pendingRequest.promise().future();
     }
 
     private static EncodedResponse onFrame(ByteBuf bytes) {
@@ -84,15 +84,15 @@ final class ReplicaLink implements FrameSocket.Listener {
     }
 
     @Override
-    public void onFrame(FrameSocket from, ByteBuf onFrame) {
-        PendingRequest asked =
-                onFrame.readableBytes() < Frames.CORRELATION_BYTES ? null : pending.remove(onFrame.readLong());
-        if (asked == null) {
-            onFrame.release();
+    public void onFrame(FrameSocket from, ByteBuf frame) {
+        PendingRequest pendingRequest =
+                frame.readableBytes() < Frames.CORRELATION_BYTES ? null : pending.remove(frame.readLong());
+        if (pendingRequest == null) {
+            frame.release();
             close(new IOException(from.remoteAddress() + " sent a response that matches no request"));
             return;
         }
-        asked.promise().complete(new ReceivedMessage(onFrame.nioBuffer(), onFrame::release));
+        pendingRequest.promise().complete(new ReceivedMessage(frame.nioBuffer(), frame::release));
     }
 
     @Override
@@ -112,15 +112,15 @@ final class ReplicaLink implements FrameSocket.Listener {
     }
 
     /** Closes the socket and fails all pending requests. */
-    void close(Throwable why) {
+    void close(Throwable cause) {
         if (ended != null) {
             return;
         }
-        ended = why;
+        ended = cause;
         connected.future().onSuccess(FrameSocket::close);
-        connected.tryFail(why);
+        connected.tryFail(cause);
         List<PendingRequest> failed = List.copyOf(pending.values());
         pending.clear();
-        failed.forEach(asked -> asked.promise().fail(why));
+        failed.forEach(pendingRequest -> pendingRequest.promise().fail(cause));
     }
 }

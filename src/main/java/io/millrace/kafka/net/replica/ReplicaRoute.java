@@ -204,10 +204,10 @@ final class ReplicaRoute {
         advance();
     }
 
-    private void failHeld(Throwable why) {
+    private void failHeld(Throwable cause) {
         List<HeldRequest> failed = List.copyOf(held);
         held.clear();
-        failed.forEach(request -> request.promise().fail(why));
+        failed.forEach(request -> request.promise().fail(cause));
     }
 
     /** Fails all requests and closes both links. The route takes no further requests. */

@@ -91,7 +91,7 @@ final class ReplicaServer implements FrameSocket.Listener {
                 .recover(failure -> Future.failedFuture(new ListenException(
                         options.host() + ":" + options.port() + " for replication", "replication.port=", failure)))
                 .compose(bound -> {
-                    addressRequests.handler(asked -> asked.reply(endpoint()));
+                    addressRequests.handler(request -> request.reply(endpoint()));
                     return addressRequests.completion();
                 });
     }
@@ -109,11 +109,11 @@ final class ReplicaServer implements FrameSocket.Listener {
     }
 
     @Override
-    public void onFrame(FrameSocket from, ByteBuf onFrame) {
+    public void onFrame(FrameSocket from, ByteBuf frame) {
         try {
             if (authenticatedSockets.contains(from)) {
-                respond(from, onFrame);
-            } else if (onFrame.equals(token)) {
+                respond(from, frame);
+            } else if (frame.equals(token)) {
                 authenticatedSockets.add(from);
             } else {
                 log.warn(
@@ -122,25 +122,25 @@ final class ReplicaServer implements FrameSocket.Listener {
                 from.close();
             }
         } finally {
-            onFrame.release();
+            frame.release();
         }
     }
 
-    private void respond(FrameSocket from, ByteBuf onFrame) {
-        if (onFrame.readableBytes() < Frames.CORRELATION_BYTES) {
+    private void respond(FrameSocket from, ByteBuf frame) {
+        if (frame.readableBytes() < Frames.CORRELATION_BYTES) {
             log.warn(
                     "{}: closing the connection: a request of {} bytes is too short",
                     from.remoteAddress(),
-                    onFrame.readableBytes());
+                    frame.readableBytes());
             from.close();
             return;
         }
-        long correlationId = onFrame.readLong();
-        if (!onFrame.isReadable()) {
+        long correlationId = frame.readLong();
+        if (!frame.isReadable()) {
             from.send(Frames.of(allocator, correlationId, ByteBuffer.allocate(0))); // A ping.
             return;
         }
-        handler.apply(onFrame.nioBuffer())
+        handler.apply(frame.nioBuffer())
                 .onComplete(message -> from.send(Frames.of(allocator, correlationId, message)), failure -> {
                     log.warn("{}: closing the connection: {}", from.remoteAddress(), failure.getMessage());
                     from.close();

@@ -191,18 +191,18 @@ final class SaslAuthenticator extends ConnectionAuthenticator implements SaslExc
 
     @Override
     public Future<SaslHandshakeResponseData> handshake(RequestContext request, SaslHandshakeRequestData wanted) {
-        SaslHandshakeResponseData answer = new SaslHandshakeResponseData();
+        SaslHandshakeResponseData response = new SaslHandshakeResponseData();
         List<String> mechanisms = policy.mechanisms(peer());
         if (state != State.OPEN && !mayReauthenticate()) {
-            return Future.succeededFuture(answer.setErrorCode(Errors.ILLEGAL_SASL_STATE.code()));
+            return Future.succeededFuture(response.setErrorCode(Errors.ILLEGAL_SASL_STATE.code()));
         }
         Session before = session;
         boolean same = before == null || before.mechanism().equals(wanted.mechanism());
         if (!mechanisms.contains(wanted.mechanism()) || !same) {
             request.closeConnection("the client requested SASL mechanism " + Printable.of(wanted.mechanism())
                     + ", but the enabled mechanisms are " + String.join(", ", mechanisms));
-            answer.setErrorCode(Errors.UNSUPPORTED_SASL_MECHANISM.code()).setMechanisms(mechanisms);
-            return delayed(answer, policy.failures().recordFailure(peer().clientHost()));
+            response.setErrorCode(Errors.UNSUPPORTED_SASL_MECHANISM.code()).setMechanisms(mechanisms);
+            return delayed(response, policy.failures().recordFailure(peer().clientHost()));
         }
         mechanism = wanted.mechanism();
         setClientId(request.clientId());
@@ -215,7 +215,7 @@ final class SaslAuthenticator extends ConnectionAuthenticator implements SaslExc
         pendingError = null;
         expectsMessage = true;
         state = request.apiVersion() == 0 ? State.BARE : State.CHOSEN;
-        return Future.succeededFuture(answer.setMechanisms(mechanisms));
+        return Future.succeededFuture(response.setMechanisms(mechanisms));
     }
 
     private boolean mayReauthenticate() {
@@ -229,9 +229,9 @@ final class SaslAuthenticator extends ConnectionAuthenticator implements SaslExc
     @Override
     public Future<SaslAuthenticateResponseData> authenticate(
             RequestContext request, SaslAuthenticateRequestData message) {
-        SaslAuthenticateResponseData answer = new SaslAuthenticateResponseData();
+        SaslAuthenticateResponseData response = new SaslAuthenticateResponseData();
         if (state != State.CHOSEN) {
-            return Future.succeededFuture(answer.setErrorCode(Errors.ILLEGAL_SASL_STATE.code())
+            return Future.succeededFuture(response.setErrorCode(Errors.ILLEGAL_SASL_STATE.code())
                     .setErrorMessage("SaslAuthenticate request received after successful authentication"));
         }
         LoginExchange now = Objects.requireNonNull(exchange);
@@ -241,13 +241,13 @@ final class SaslAuthenticator extends ConnectionAuthenticator implements SaslExc
                 if (retryExpected) {
                     request.suppressResponse();
                 }
-                answer.setErrorCode(Errors.SASL_AUTHENTICATION_FAILED.code()).setErrorMessage(errorMessage(failure));
-                return delayed(answer, policy.failures().recordFailure(peer().clientHost()));
+                response.setErrorCode(Errors.SASL_AUTHENTICATION_FAILED.code()).setErrorMessage(errorMessage(failure));
+                return delayed(response, policy.failures().recordFailure(peer().clientHost()));
             }
             if (step instanceof LoginStep.Success && session != null) {
-                answer.setSessionLifetimeMs(session.lifetimeMs());
+                response.setSessionLifetimeMs(session.lifetimeMs());
             }
-            return Future.succeededFuture(answer.setAuthBytes(serverMessage(now, step)));
+            return Future.succeededFuture(response.setAuthBytes(serverMessage(now, step)));
         });
     }
 
@@ -296,7 +296,7 @@ final class SaslAuthenticator extends ConnectionAuthenticator implements SaslExc
         String text = new String(message, now.charset());
         return evaluate(now, text)
                 .compose(step -> step instanceof LoginStep.Deferred
-                        ? policy.awaitUpdate(mechanism).compose(told -> evaluate(now, text))
+                        ? policy.awaitUpdate(mechanism).compose(updated -> evaluate(now, text))
                         : Future.succeededFuture(step))
                 .map(step -> step instanceof LoginStep.Deferred later ? later.fallback() : step)
                 .map(this::recordOutcome)

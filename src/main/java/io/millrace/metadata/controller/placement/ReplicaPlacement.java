@@ -68,11 +68,11 @@ public final class ReplicaPlacement {
         List<PartitionRegistration> placed = new ArrayList<>(assignments.size());
         for (List<Integer> replicas : assignments) {
             int partition = firstPartition + placed.size();
-            String complaint = validationError(replicas, replicationFactor);
-            if (!complaint.isEmpty()) {
+            String violation = validationError(replicas, replicationFactor);
+            if (!violation.isEmpty()) {
                 return Outcome.refused(
                         Reason.INVALID_REPLICA_ASSIGNMENT,
-                        "Invalid replica assignment for partition " + partition + ": " + complaint);
+                        "Invalid replica assignment for partition " + partition + ": " + violation);
             }
             placed.add(registration(partition, replicas));
         }

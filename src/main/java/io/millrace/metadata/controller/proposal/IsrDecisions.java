@@ -60,9 +60,9 @@ public final class IsrDecisions {
                     && change.canSpareDemoted(current.isr())) {
                 return reject(Reason.INELIGIBLE_REPLICA, "broker " + member.nodeId() + " is demoted");
             }
-            Optional<String> complaint = ineligibilityReason(state.image().brokers(), current, member);
-            if (complaint.isPresent()) {
-                return reject(Reason.INELIGIBLE_REPLICA, complaint.get());
+            Optional<String> violation = ineligibilityReason(state.image().brokers(), current, member);
+            if (violation.isPresent()) {
+                return reject(Reason.INELIGIBLE_REPLICA, violation.get());
             }
         }
         PartitionRegistration changed = change.isr(isr).build();
