@@ -28,6 +28,7 @@ class StartScriptIT {
             for word; do
               case $word in -XX:ArchiveClassesAtExit=*) echo "nice=$(nice)" "$@" >"${word#*=}" ;; esac
             done
+            case " $* " in *" start "*) while [ -n "$RUN_UNTIL" ] && [ ! -f "$RUN_UNTIL" ]; do sleep 0.1; done ;; esac
             echo "$@"
             """;
 
@@ -48,14 +49,22 @@ class StartScriptIT {
     }
 
     @Test
-    void keepsCompilerDecisionsOutOfTheAotCache(@TempDir Path home) throws Exception {
+    void trainsTheAotCacheOnlyForALongRunningBroker(@TempDir Path home) throws Exception {
         install(home);
         Files.writeString(home.resolve("java/release"), "JAVA_VERSION=\"25.0.1\"\n");
 
-        run(home, "start");
+        Path lib = home.resolve("lib");
 
-        Await.until("the archive exists", () -> archives(home.resolve("lib")).size() == 1);
-        assertThat(archives(home.resolve("lib")).get(0)).content().contains("-XX:-AOTRecordTraining");
+        run(home, "start --dev");
+        Await.until("the archive exists", () -> archives(lib).size() == 1);
+        Path plain = archives(lib).get(0);
+        assertThat(plain).content().contains("-XX:-AOTRecordTraining").doesNotContain("--train");
+
+        Path trained = Path.of(plain.toString().replace(".jsa", "-trained.jsa"));
+        assertThat(run(home, "start", Map.of("RUN_UNTIL", trained.toString()))).contains("-XX:AOTCache=" + plain);
+        assertThat(trained).content().contains("--train", "TieredStopAtLevel=4").doesNotContain("AOTRecordTraining");
+        assertThat(run(home, "start")).contains("-XX:AOTCache=" + trained).doesNotContain("AOTReplayTraining");
+        assertThat(run(home, "start --dev")).contains("-XX:AOTCache=" + trained, "-XX:-AOTReplayTraining");
     }
 
     @ParameterizedTest
@@ -73,8 +82,9 @@ class StartScriptIT {
             start       | max        | MILLRACE_JAVA_OPTS=-Xmx300m         | -Xmx300m -jar                                           | Serial
             start       | max        | JAVA_TOOL_OPTIONS=-Xmx300m          | -XX:+UseSerialGC                                        | -Xm
             start       | max        | MILLRACE_EXTRA_JAVA_OPTS=-XX:+UseZGC | -Xmx1024m                                              | Serial
-            start       | max        |                                     | -XX:+UseSerialGC -jar                                   | -XX:Tiered
-            start       | max        | MILLRACE_HEAP=1g                    | -XX:+UseSerialGC -jar                                   | -XX:Tiered
+            start       | max        |                                     | -XX:+UseSerialGC -XX:FreqInlineSize=100                 | -XX:Tiered
+            start       | max        | MILLRACE_HEAP=1g                    | -XX:MaxInlineLevel=9 -jar                               | -XX:Tiered
+            start       | max        | MILLRACE_EXTRA_JAVA_OPTS=-XX:MaxInlineLevel=15 | -XX:MaxInlineLevel=15                        | -XX:FreqInline
             start --dev | max        |                                     | -XX:TieredStopAtLevel=1                                 | G1
             version     | max        | MILLRACE_HEAP=1g                    | -XX:TieredStopAtLevel=1                                 | G1
             version     | max        | MILLRACE_EXTRA_JAVA_OPTS=-XX:+TieredCompilation | -XX:+TieredCompilation                      | -XX:TieredStop

@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -46,6 +47,11 @@ public final class LoadClassesCommand implements Callable<Integer> {
             description = "Parent directory for the brokers' data directories.")
     private Path data = Path.of("");
 
+    @Option(
+            names = "--train",
+            description = "Also send traffic to the brokers, for the method profiles of an AOT cache.")
+    private boolean train;
+
     /** @param commands runs one command line in this JVM and returns its exit code */
     public LoadClassesCommand(NodeStarter starter, ToIntFunction<String[]> commands) {
         this.starter = starter;
@@ -56,25 +62,35 @@ public final class LoadClassesCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException, ExecutionException, TimeoutException {
         try (RunningNode standalone = starter.start(request("alone", QUICK_GROUPS))) {
             runCommonCommands(standalone);
+            if (train) {
+                run(TrainingLoad.kafkaCommands(address(standalone, "kafka")));
+                TrainingLoad.runHttpQueue(address(standalone, "http"), "sample");
+            }
         }
-        List<String> addresses = freeAddresses();
-        CompletableFuture<?>[] nodes = new CompletableFuture<?>[NODES];
-        for (int index = 0; index < NODES; index++) {
-            nodes[index] = start(index, addresses);
+        List<String> addresses = freeAddresses(2 * NODES);
+        List<CompletableFuture<RunningNode>> nodes = IntStream.range(0, NODES)
+                .mapToObj(index -> start(index, addresses))
+                .toList();
+        CompletableFuture<?>[] all = nodes.toArray(CompletableFuture[]::new);
+        (train ? CompletableFuture.allOf(all) : CompletableFuture.anyOf(all)).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        if (train) {
+            run(TrainingLoad.kafkaCommands(address(nodes.get(0).get(), "kafka")));
         }
-        CompletableFuture.anyOf(nodes).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         return ExitCode.OK;
     }
 
-    /** A command that times out on a busy machine prints its error. The archive is then smaller, but still of use. */
     private void runCommonCommands(RunningNode broker) {
         String kafka = " --bootstrap-server " + address(broker, "kafka");
-        List<String> lines = List.of(
+        run(List.of(
                 "topic create sample" + kafka,
                 "produce sample record" + kafka,
                 "consume sample --group readers" + kafka,
                 "topic describe sample" + kafka,
-                "group history readers --http " + address(broker, "http"));
+                "group history readers --http " + address(broker, "http")));
+    }
+
+    /** A command that times out on a busy machine prints its error. The archive is then smaller, but still of use. */
+    private void run(List<String> lines) {
         for (String line : lines) {
             if (commands.applyAsInt(line.split(" ", -1)) != ExitCode.OK) {
                 return;
@@ -90,15 +106,22 @@ public final class LoadClassesCommand implements Callable<Integer> {
                 .orElseThrow()[1];
     }
 
+    /** @param addresses those of the cluster ports, and then those of the Kafka ports */
     private CompletableFuture<RunningNode> start(int index, List<String> addresses) {
         String name = "node-" + (index + 1);
         StartRequest request = request(
                 name,
                 Map.of(
-                        "node.id", Integer.toString(index + 1),
-                        "cluster", String.join(",", addresses),
-                        "cluster.name", "classes-" + addresses.get(0),
-                        "cluster.listen", addresses.get(index)));
+                        "node.id",
+                        Integer.toString(index + 1),
+                        "cluster",
+                        String.join(",", addresses.subList(0, NODES)),
+                        "listeners",
+                        "PLAINTEXT://" + addresses.get(NODES + index),
+                        "cluster.name",
+                        "classes-" + addresses.get(0),
+                        "cluster.listen",
+                        addresses.get(index)));
         CompletableFuture<RunningNode> started = new CompletableFuture<>();
         Thread thread = new Thread(() -> started.completeAsync(() -> starter.start(request), Runnable::run), name);
         thread.setDaemon(true);
@@ -108,16 +131,16 @@ public final class LoadClassesCommand implements Callable<Integer> {
 
     private StartRequest request(String name, Map<String, String> more) {
         Map<String, String> settings = new HashMap<>(more);
-        settings.put("listeners", "PLAINTEXT://127.0.0.1:0");
+        settings.putIfAbsent("listeners", "PLAINTEXT://127.0.0.1:0");
         settings.put("http.port", "0");
         settings.put("log.dirs", data.resolve(name).toString());
         return new StartRequest(Optional.empty(), settings, Optional.empty(), false, true);
     }
 
-    private static List<String> freeAddresses() throws IOException {
+    private static List<String> freeAddresses(int count) throws IOException {
         List<ServerSocket> sockets = new ArrayList<>();
         try {
-            for (int index = 0; index < NODES; index++) {
+            for (int index = 0; index < count; index++) {
                 sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
             }
             return sockets.stream()

@@ -1,0 +1,95 @@
+package io.millrace.cli.start;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Traffic on the main paths, from which Java 25 records method profiles in its AOT cache. A broker that has those profiles need not run
+ * its hot methods with instrumentation, which halves their speed, while they wait for C2.
+ *
+ * <p>Each part ends after a number of records, or after a time limit on a slow machine.
+ */
+final class TrainingLoad {
+    private static final int LIMIT_SECONDS = 30;
+    private static final int WORKERS = 4;
+    private static final int JOBS_PER_WORKER = 800;
+    private static final Pattern RECEIPT = Pattern.compile("\"receipt\":(\"[^\"]+\")");
+
+    private TrainingLoad() {}
+
+    /** Returns the command lines that produce and consume single records and batches, with and without idempotence. */
+    static List<String> kafkaCommands(String address) {
+        String common = " --duration " + LIMIT_SECONDS + " --bootstrap-server " + address;
+        String single = " --producers 4 --size 500 -X batch.size=1 -X linger.ms=0 -X max.request.size=1000";
+        return List.of(
+                "bench produce single --create 12 --records 5000 -X enable.idempotence=false" + single + common,
+                "bench both single --records 5000" + single + common,
+                "bench both batches --create 3 --records 100000 -X batch.size=32768" + common);
+    }
+
+    /** Posts, receives and accepts jobs, one at a time. The topic must exist. */
+    static void runHttpQueue(String address, String topic) throws InterruptedException, ExecutionException {
+        String base = "http://" + address + "/api/v1/topics/" + topic;
+        long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(LIMIT_SECONDS);
+        Callable<Integer> worker = () -> work(base, deadlineNanos);
+        ExecutorService threads = Executors.newFixedThreadPool(WORKERS);
+        try {
+            for (Future<Integer> done : threads.invokeAll(Collections.nCopies(WORKERS, worker))) {
+                done.get();
+            }
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    private static int work(String topic, long deadlineNanos) throws IOException {
+        String queue = topic + "/queues/workers";
+        String unaccepted = "";
+        int jobs = 0;
+        for (; jobs < JOBS_PER_WORKER && System.nanoTime() - deadlineNanos < 0; jobs++) {
+            post(topic + "/records", "{\"job\":" + jobs + "}");
+            Matcher receipt = RECEIPT.matcher(post(queue + "/receive?max_records=1&wait_ms=100", unaccepted));
+            unaccepted = "";
+            if (!receipt.find()) {
+                continue;
+            }
+            if (jobs % 3 == 0) {
+                unaccepted = "{\"accept\":[" + receipt.group(1) + "]}";
+            } else {
+                post(queue + "/accept", "{\"receipts\":[" + receipt.group(1) + "]}");
+            }
+        }
+        return jobs;
+    }
+
+    /** This client needs much less CPU time and compilation than {@code java.net.http}. */
+    private static String post(String url, String json) throws IOException {
+        HttpURLConnection connection =
+                (HttpURLConnection) URI.create(url).toURL().openConnection(Proxy.NO_PROXY);
+        connection.setReadTimeout(LIMIT_SECONDS * 1_000);
+        connection.setDoOutput(true);
+        connection.setRequestProperty("Content-Type", "application/json");
+        connection.setRequestProperty("Accept", "*/*");
+        try (OutputStream body = connection.getOutputStream()) {
+            body.write(json.getBytes(StandardCharsets.UTF_8));
+        }
+        try (InputStream body = connection.getInputStream()) {
+            return new String(body.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+}
