@@ -512,7 +512,7 @@
       <version>${jmh.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- Coverage-guided fuzzing of the parsers, for bin/fuzz. -->
+    <!-- Coverage-guided fuzzing of the parsers, for scripts/fuzz. -->
     <dependency>
       <groupId>com.code-intelligence</groupId>
       <artifactId>jazzer</artifactId>

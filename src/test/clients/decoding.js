@@ -1,4 +1,4 @@
-// Run by bin/schemas-test: node decoding.js ADDRESS-OF-A-NODE
+// Run by scripts/schemas-test: node decoding.js ADDRESS-OF-A-NODE
 // What Confluent's and KafkaJS's serializers write is what people see: Avro, JSON Schema, and Protobuf with another file behind it.
 const assert = require('assert');
 const fs = require('fs');

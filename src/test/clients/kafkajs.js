@@ -1,4 +1,4 @@
-// Run by bin/kafkajs-test: node kafkajs.js BROKER CA-FILE
+// Run by scripts/kafkajs-test: node kafkajs.js BROKER CA-FILE
 const { readFileSync } = require('fs');
 const { Kafka, logLevel } = require('kafkajs');
 

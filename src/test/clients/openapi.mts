@@ -1,4 +1,4 @@
-// Run by bin/openapi-test. Every path, parameter and field below is checked against the generated types.
+// Run by scripts/openapi-test. Every path, parameter and field below is checked against the generated types.
 import assert from 'node:assert/strict';
 import createClient from 'openapi-fetch';
 import type { paths } from './millrace.mjs';

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# Installs, upgrades and scales the chart while a producer writes with acks=all. Run by bin/helm-test, in private namespaces.
+# Installs, upgrades and scales the chart while a producer writes with acks=all. Run by scripts/helm-test, in private namespaces.
 # shellcheck disable=SC2154
 set -euo pipefail
 shopt -s nullglob
-[ $$ = 1 ] || { echo 'Run bin/helm-test instead.' >&2; exit 2; }
+[ $$ = 1 ] || { echo 'Run scripts/helm-test instead.' >&2; exit 2; }
 for part in checks control-plane container kubelet; do
   # shellcheck disable=SC1090
   source src/test/helm/$part.sh

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The checks of the chart that need no cluster. Run by bin/helm-test.
+# The checks of the chart that need no cluster. Run by scripts/helm-test.
 set -euo pipefail
 source src/test/helm/checks.sh
 export KUBECONFIG=/dev/null

@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!--
-  Kafka's own integration tests of its clients and tools, which bin/kafka-test runs against nodes of the jar: a build of its
+  Kafka's own integration tests of its clients and tools, which scripts/kafka-test runs against nodes of the jar: a build of its
   own, away from Millrace's class path. The tests are those of 4.3.1, the latest that are published.
 -->
 <project xmlns="http://maven.apache.org/POM/4.0.0"

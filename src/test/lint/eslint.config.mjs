@@ -1,4 +1,4 @@
-// bin/lint-scripts copies this file next to the packages that it imports.
+// scripts/lint-scripts copies this file next to the packages that it imports.
 import js from '@eslint/js';
 import globals from 'globals';
 

@@ -8,7 +8,7 @@ checksum() {
 
 product=$(git ls-tree "$commit" pom.xml .mvn LICENSE src/main src/package conf charts docker bin/{millrace,build.sh,share-classes} | checksum)
 artifacts=$work/product-$product
-tree=$work/tree-$product-$(git ls-tree "$commit" bin src/test | checksum)
+tree=$work/tree-$product-$(git ls-tree "$commit" bin scripts src/test | checksum)
 
 maven() {
   echo "release-check: mvn $* ..."
@@ -66,7 +66,7 @@ provide_classes() {
 }
 
 prepare() {
-  [ -z "$(git status --porcelain -- pom.xml bin conf charts docker src ':!src/site')" ] ||
+  [ -z "$(git status --porcelain -- pom.xml bin scripts conf charts docker src ':!src/site')" ] ||
     fail 'the code has uncommitted changes. Commit them, because each result names a commit.'
   {
     flock 9

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Tests how the scripts for third-party suites count results (bin/verdicts.sh).
+# Tests how the scripts for third-party suites count results (scripts/verdicts.sh).
 set -euo pipefail
 cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../../.."
 log=$(mktemp)
@@ -37,7 +37,7 @@ check() { # log, names of expected failures, counting command, exit code and sum
   echo "$1" >"$log"
   actual=$(
     set -f
-    source bin/verdicts.sh
+    source scripts/verdicts.sh
     for name in $2; do expected[$name]=reason; done
     "$3" "$log" 1 >/dev/null
     code=0
@@ -59,4 +59,4 @@ check "$go"$'\nFAIL' '' count_go '1: 1 passed, 1 failed, 0 failed as expected, 1
 check "$go"$'\nFAIL' TestC count_go '0: 1 passed, 0 failed, 1 failed as expected, 1 skipped'
 check "$go"$'\npanic: test timed out' TestC count_go '1: 1 passed, 1 failed, 1 failed as expected, 1 skipped'
 check PASS '' count_go '1: 0 passed, 0 failed, 0 failed as expected, 0 skipped'
-echo 'bin/verdicts.sh passed its tests'
+echo 'scripts/verdicts.sh passed its tests'

@@ -1,4 +1,4 @@
-// Run by bin/views-test: consumer BROKER GROUP VIEW. Prints "partition offset" for each record until it is stopped.
+// Run by scripts/views-test: consumer BROKER GROUP VIEW. Prints "partition offset" for each record until it is stopped.
 package main
 
 import (

@@ -1,4 +1,4 @@
-// Run by bin/views-test: node consumer.js BROKER GROUP VIEW. Prints "partition offset" for each record until it is stopped.
+// Run by scripts/views-test: node consumer.js BROKER GROUP VIEW. Prints "partition offset" for each record until it is stopped.
 const { Kafka, logLevel } = require('kafkajs');
 
 const [broker, groupId, topic] = process.argv.slice(2);

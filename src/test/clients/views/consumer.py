@@ -1,4 +1,4 @@
-# Run by bin/views-test: consumer.py BROKER GROUP VIEW. Prints "partition offset" for each record until it is stopped.
+# Run by scripts/views-test: consumer.py BROKER GROUP VIEW. Prints "partition offset" for each record until it is stopped.
 import json
 import sys
 

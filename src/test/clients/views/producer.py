@@ -1,4 +1,4 @@
-# Run by bin/views-test: producer.py BROKER TOPIC CODEC. Writes 1 KB records to three partitions, and prints "partition offset"
+# Run by scripts/views-test: producer.py BROKER TOPIC CODEC. Writes 1 KB records to three partitions, and prints "partition offset"
 # for the 1% that have the header region=eu. Partition 0 ends with such a record, partition 1 does not, and partition 2 has none.
 import json
 import random

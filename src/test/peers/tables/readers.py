@@ -1,4 +1,4 @@
-"""Writes to topics and checks that PyIceberg, Polars and ClickHouse read exactly that. Started by bin/tables-test."""
+"""Writes to topics and checks that PyIceberg, Polars and ClickHouse read exactly that. Started by scripts/tables-test."""
 
 import base64
 import contextlib

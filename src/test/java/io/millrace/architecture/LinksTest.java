@@ -25,7 +25,7 @@ import org.junit.jupiter.api.TestInstance;
 class LinksTest {
     /** Other top-level directories can hold a developer's data. */
     private static final Set<String> DIRECTORIES =
-            Set.of(".ci", "bin", "charts", "conf", "docker", "docs", "examples", "src");
+            Set.of(".ci", "bin", "charts", "conf", "docker", "docs", "examples", "scripts", "src");
 
     private static final Set<String> GENERATED = Set.of("target", "node_modules", ".venv", ".pytest_cache");
     private static final Path TARBALL_README = Path.of("src/package/README.md");

@@ -78,7 +78,7 @@ final class Replay {
         forEachCall(call -> {
             Map<String, List<Expectation>> variants = recorded.remove(call.line());
             if (variants == null) {
-                throw new AssertionError("No release has accepted '" + call.line() + "'. Run bin/record-contract.");
+                throw new AssertionError("No release has accepted '" + call.line() + "'. Run scripts/record-contract.");
             }
             for (var variant : variants.entrySet()) {
                 Observation seen = run(call, variant.getKey());

@@ -109,7 +109,7 @@ public final class Script {
     /** Returns the facts to keep for the step. Recording never replaces existing facts. */
     private Facts check(Step step) throws IOException {
         assertThat(step.recorded().isEmpty() && !Boolean.getBoolean(RECORD_PROPERTY))
-                .as("Nothing is recorded for '%s'. Run bin/record-contract.", step.line())
+                .as("Nothing is recorded for '%s'. Run scripts/record-contract.", step.line())
                 .isFalse();
         String[] parts = step.line().split(" UNTIL ", 2);
         Pattern awaited = Pattern.compile(parts.length > 1 ? parts[1] : "");

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The short form of the crowd test: all crowds on the same broker. {@code bin/crowd-test} runs the long form. */
+/** The short form of the crowd test: all crowds on the same broker. {@code scripts/crowd-test} runs the long form. */
 @Tag("slow")
 @Tag("long")
 class CrowdIT {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The long form, run by {@code bin/crowd-test}: each crowd on new brokers, or all of them on the same. */
+/** The long form, run by {@code scripts/crowd-test}: each crowd on new brokers, or all of them on the same. */
 public final class CrowdSuite {
     private CrowdSuite() {}
 

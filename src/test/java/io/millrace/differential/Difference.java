@@ -34,7 +34,7 @@ record Difference(List<Step> steps, List<Field> fields) {
 
     @Override
     public String toString() {
-        return "  bin/differential-test --replay '" + Step.print(steps) + "'\n"
+        return "  scripts/differential-test --replay '" + Step.print(steps) + "'\n"
                 + fields.stream()
                         .limit(PRINTED_FIELDS)
                         .map(field -> "    %s: Kafka %s, Millrace %s"

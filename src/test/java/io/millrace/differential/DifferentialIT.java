@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The first seeds of {@code bin/differential-test}, with one restart. */
+/** The first seeds of {@code scripts/differential-test}, with one restart. */
 @Tag("slow")
 @Tag("long")
 class DifferentialIT {

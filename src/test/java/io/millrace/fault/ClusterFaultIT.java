@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The short form of the fault tests: one cluster under load lives through a kill, a freeze, a cut network, a rolling restart
- * and the death of all nodes, and keeps what it acknowledged. The long form is {@code bin/fault-test}.
+ * and the death of all nodes, and keeps what it acknowledged. The long form is {@code scripts/fault-test}.
  */
 @Tag("alone")
 @Tag("fault")

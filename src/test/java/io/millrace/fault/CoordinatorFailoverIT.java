@@ -58,7 +58,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Groups and transactions on three nodes: with every client, and when nodes that coordinate them die. The long form, with cut
- * networks and at every step of a transaction, is {@code bin/fault-test}. On the same nodes: what was deleted and stays so.
+ * networks and at every step of a transaction, is {@code scripts/fault-test}. On the same nodes: what was deleted and stays so.
  */
 @Tag("fault")
 @Tag("root")

@@ -27,7 +27,7 @@ import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The long form of the fault tests: {@code bin/fault-test}. Faults in an order that a seed decides strike one cluster for as
+ * The long form of the fault tests: {@code scripts/fault-test}. Faults in an order that a seed decides strike one cluster for as
  * long as it was told; each kind at least once. Exits with 1 when a promise was broken.
  */
 public final class FaultSuite {

@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /**
  * How much slower than usual the clients of the fault suite work, so that more nodes, or several suites, fit on one machine:
- * {@code bin/fault-test --slower}. The faults are the same.
+ * {@code scripts/fault-test --slower}. The faults are the same.
  */
 public final class Pace {
     private static final int SLOWER = Integer.getInteger("millrace.fault.slower", 1);

@@ -24,7 +24,7 @@ import org.apache.kafka.common.TopicPartition;
 
 /**
  * Upgrades a cluster from an older version to this one under load, and then changes the length of the brokers' address
- * lists: {@code bin/upgrade-test}. Owned by one thread.
+ * lists: {@code scripts/upgrade-test}. Owned by one thread.
  */
 final class UpgradeSuite {
     private static final String TOPIC = "watched";

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * A parser and the properties that it must have for any input. {@code bin/fuzz} runs a subclass {@code NameFuzzTest} under
+ * A parser and the properties that it must have for any input. {@code scripts/fuzz} runs a subclass {@code NameFuzzTest} under
  * Jazzer. As a unit test, it checks its seeds and the inputs in {@code src/test/fuzz/Name}, each of which failed once.
  */
 public abstract class FuzzTarget {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The first seeds of {@code bin/model-test} that together use every action, on a standalone broker. */
+/** The first seeds of {@code scripts/model-test} that together use every action, on a standalone broker. */
 @Tag("slow")
 @Tag("root")
 @RequiresFeature({"holds", "iceberg", "mirror", "queues", "schedules", "search", "tiering", "views"})

@@ -12,7 +12,7 @@ import java.util.TreeSet;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** The program behind {@code bin/model-test}, which passes its options as system properties. */
+/** The program behind {@code scripts/model-test}, which passes its options as system properties. */
 public final class ModelSearch {
     private final int topics = Integer.parseInt(option("topics", "24"));
     private final int restarts = Integer.parseInt(option("restarts", "2"));

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A sample of seeds. {@code bin/simulate} runs any number, and repeats one with the brokers' logs. */
+/** A sample of seeds. {@code scripts/simulate} runs any number, and repeats one with the brokers' logs. */
 class ReplicaSimulationTest {
     @Test
     @Tag("slow")

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** Runs a range of seeds, and shrinks the first failures of each kind. {@code bin/simulate} starts it. */
+/** Runs a range of seeds, and shrinks the first failures of each kind. {@code scripts/simulate} starts it. */
 public final class SeedSearch {
     private static final int TRACES_PER_KIND = Integer.getInteger("simulation.traces", 1);
     private static final int PROGRESS_SEEDS = 5_000;
@@ -85,7 +85,7 @@ public final class SeedSearch {
             Scenario shrunk = scenario.shrink(shorter ->
                     Simulation.run(shorter, new Coverage(), false).kind().equals(Optional.of(kind)));
             Simulation.Result result = Simulation.run(shrunk, new Coverage(), withLogs);
-            output.accept("bin/simulate --seed " + scenario.seed() + "\n  " + String.join("\n  ", result.trace()));
+            output.accept("scripts/simulate --seed " + scenario.seed() + "\n  " + String.join("\n  ", result.trace()));
             result.failure()
                     .filter(failure -> !(failure instanceof Violation))
                     .map(failure -> Objects.requireNonNullElse(failure.getCause(), failure))
@@ -93,7 +93,7 @@ public final class SeedSearch {
                             .limit(12)
                             .forEach(frame -> output.accept("    at " + frame)));
         } else {
-            output.accept("bin/simulate --seed " + scenario.seed() + ": " + kind);
+            output.accept("scripts/simulate --seed " + scenario.seed() + ": " + kind);
         }
     }
 }

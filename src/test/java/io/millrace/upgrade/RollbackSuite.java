@@ -25,7 +25,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 
 /**
  * Upgrades from 0.4 under load, uses its features, kills the brokers and returns to 0.4, and then upgrades again and finalizes: {@code
- * bin/upgrade-test 7161c04f NODES rollback}. A cluster changes its version one broker at a time. Owned by one thread.
+ * scripts/upgrade-test 7161c04f NODES rollback}. A cluster changes its version one broker at a time. Owned by one thread.
  */
 final class RollbackSuite {
     private static final String TOPIC = "watched";

@@ -1,4 +1,4 @@
-/** How long clients wait for a slow broker, with default timeouts everywhere: {@code bin/fault-test --only failover}. */
+/** How long clients wait for a slow broker, with default timeouts everywhere: {@code scripts/fault-test --only failover}. */
 @NullMarked
 package io.millrace.fault.failover;
 

@@ -1,4 +1,4 @@
-/** The loads that {@code bin/fault-test --features} adds. */
+/** The loads that {@code scripts/fault-test --features} adds. */
 @NullMarked
 package io.millrace.fault.features;
 

@@ -1,4 +1,4 @@
-/** What operators do to a cluster of three brokers under load: {@code bin/fault-test --only operator}. */
+/** What operators do to a cluster of three brokers under load: {@code scripts/fault-test --only operator}. */
 @NullMarked
 package io.millrace.fault.operator;
 

@@ -12,7 +12,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Compares resets with fresh brokers. {@code bin/testing-benchmark} runs this source file against the jars. */
+/** Compares resets with fresh brokers. {@code scripts/testing-benchmark} runs this source file against the jars. */
 public final class ResetTimes {
     private static final int TOPICS = 10;
     private static final int WARM_UP_BROKERS = 2;

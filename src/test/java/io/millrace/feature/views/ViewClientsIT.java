@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The Java clients read a view of 1% of a topic from three brokers. bin/views-test covers other languages. */
+/** The Java clients read a view of 1% of a topic from three brokers. scripts/views-test covers other languages. */
 @Tag("slow")
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag("long")

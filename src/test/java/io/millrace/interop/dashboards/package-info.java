@@ -1,4 +1,4 @@
-/** The program of {@code bin/dashboards-test}. */
+/** The program of {@code scripts/dashboards-test}. */
 @NullMarked
 package io.millrace.interop.dashboards;
 

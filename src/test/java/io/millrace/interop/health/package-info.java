@@ -1,2 +1,2 @@
-/** The acceptance run of group health, with real clients in every state: {@code bin/health-test}. */
+/** The acceptance run of group health, with real clients in every state: {@code scripts/health-test}. */
 package io.millrace.interop.health;

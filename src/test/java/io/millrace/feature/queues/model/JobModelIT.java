@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The first seeds of {@code bin/model-test --jobs}, on a standalone broker with one restart. */
+/** The first seeds of {@code scripts/model-test --jobs}, on a standalone broker with one restart. */
 @Tag("slow")
 class JobModelIT {
     @Test

@@ -11,7 +11,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The program behind {@code bin/model-test --jobs}, which passes its options as system properties. */
+/** The program behind {@code scripts/model-test --jobs}, which passes its options as system properties. */
 public final class JobModelSearch {
     private final long firstSeed;
     private final int concurrentQueues;

@@ -1,4 +1,4 @@
-/** Key-ordered share groups with real clients: tests, and the programs of {@code bin/key-ordering-test}. */
+/** Key-ordered share groups with real clients: tests, and the programs of {@code scripts/key-ordering-test}. */
 @NullMarked
 package io.millrace.feature.queues.ordering;
 
