@@ -21,10 +21,14 @@ public final class BackupMonitor implements LastBackup, AlertSource, MetricsSour
     private final Clock clock;
     private final LastCompletion last;
 
+    /** Stands in for a time that cannot be read, so that damage to the file does not turn the alert off. 0 without a file. */
+    private final long fileModifiedMs;
+
     public BackupMonitor(BrokerConfig config, Clock clock) {
         this.config = config;
         this.clock = clock;
         this.last = new LastCompletion(config.primaryLogDir().resolve(FILE));
+        this.fileModifiedMs = config.primaryLogDir().resolve(FILE).toFile().lastModified();
     }
 
     /** Records the instant of a complete backup. Blocks on disk I/O. */
@@ -35,17 +39,21 @@ public final class BackupMonitor implements LastBackup, AlertSource, MetricsSour
         }
     }
 
+    private long completedMs() {
+        return last.completedMs() > 0 ? last.completedMs() : fileModifiedMs;
+    }
+
     /** A broker that has since joined a cluster can no longer be backed up. */
     @Override
     public OptionalLong timeMs() {
-        long timeMs = last.completedMs();
+        long timeMs = completedMs();
         return timeMs > 0 && config.cluster().isStandalone() ? OptionalLong.of(timeMs) : OptionalLong.empty();
     }
 
     @Override
     public List<LocalAlert> current() {
         long maxAgeMs = config.housekeeping().backupMaxAgeMs();
-        long ageMs = clock.nowMs() - last.completedMs();
+        long ageMs = clock.nowMs() - completedMs();
         if (timeMs().isEmpty() || maxAgeMs < 0 || ageMs <= maxAgeMs) {
             return List.of();
         }

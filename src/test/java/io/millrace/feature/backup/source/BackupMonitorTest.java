@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.testkit.ManualClock;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +25,15 @@ class BackupMonitorTest {
 
         assertThat(monitor.timeMs()).isEmpty();
         assertThat(monitor.current()).isEmpty();
+    }
+
+    @Test
+    void aDamagedFileDoesNotTurnTheAlertOff() throws Exception {
+        Path file = Files.writeString(config.primaryLogDir().resolve(BackupMonitor.FILE), "damaged");
+        Files.setLastModifiedTime(
+                file, FileTime.fromMillis(clock.nowMs() - Duration.ofDays(2).toMillis()));
+
+        assertThat(new BackupMonitor(config, clock).current()).hasSize(1);
     }
 
     @Test
