@@ -174,6 +174,24 @@ class AppStreamsTest {
     }
 
     @Test
+    void openingAStreamKeepsTheMetadataOfAnotherClient() {
+        nodes.createTopic("stateful", 1, 1);
+        http().produceNumbers("stateful", 0, 3);
+        TopicPartition partition = new TopicPartition("stateful", 0);
+        OffsetAndMetadata committed = new OffsetAndMetadata(1, "stream time");
+        try (KafkaConsumer<String, String> consumer =
+                Clients.consumer(nodes.bootstrap(), Map.of("group.id", "stateful", "enable.auto.commit", false))) {
+            consumer.commitSync(Map.of(partition, committed));
+
+            try (EventStream stream = open("stateful", "group=stateful", "")) {
+                assertReceives(stream, 1, 3);
+            }
+
+            assertThat(consumer.committed(Set.of(partition))).containsEntry(partition, committed);
+        }
+    }
+
+    @Test
     void aRestProxyStreamCommitsNothingOnceAKafkaConsumerHasJoined() {
         nodes.createTopic("joined", 1, 1);
         nodes.createTopic("joined-other", 1, 1);

@@ -193,7 +193,9 @@ public final class BrokerHttpClient {
     }
 
     private HttpClient client() {
-        HttpClient.Builder client = HttpClient.newBuilder().connectTimeout(CONNECT_TIMEOUT);
+        // An upgrade to HTTP/2 sometimes fails with a framing error if the first response is large.
+        HttpClient.Builder client =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT);
         List<KeySource> trusted = trustedCertificates();
         if (address.startsWith("https") && !trusted.isEmpty()) {
             try {

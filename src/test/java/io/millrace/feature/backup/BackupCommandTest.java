@@ -290,6 +290,7 @@ class BackupCommandTest {
             assertThat(target.resolve("secrets")).doesNotExist();
 
             backUp("ann:a@" + http(node), target);
+            assertThat(failure("bob:b@" + http(node), target)).contains("as a super user");
             assertThat(target.resolve("secrets/authority.pem")).hasContent("key");
         }
         verify(target);

@@ -148,10 +148,16 @@ public final class OffsetCommandHandler {
             return;
         }
         long offset = advances ? skip.offset() : now;
-        if (advances || (starts && !ofStreams)) {
+        // Other clients keep state in the metadata, as Kafka Streams does, which merely opening a stream must not
+        // erase.
+        boolean claims =
+                starts && current.map(stored -> stored.metadata().isEmpty()).orElse(true);
+        if (advances || claims) {
+            int leaderEpoch =
+                    advances ? -1 : current.map(CommittedOffset::leaderEpoch).orElse(-1);
             String metadata = skip.cause() == SkipRecords.Cause.OPERATOR ? "" : SkipRecords.STREAM_METADATA;
             CommittedOffset committed = new CommittedOffset(
-                    skip.topicId(), offset, -1, metadata, decisionBuilder.nowMs(), Optional.empty());
+                    skip.topicId(), offset, leaderEpoch, metadata, decisionBuilder.nowMs(), Optional.empty());
             decisionBuilder.emit(new GroupEvent.OffsetCommitted(skip.groupId(), skip.partition(), committed));
         }
         decisionBuilder.respond(replyTo, new SkipRecords.Reply(offset));

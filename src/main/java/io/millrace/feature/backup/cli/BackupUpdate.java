@@ -92,6 +92,12 @@ final class BackupUpdate implements AutoCloseable {
                     + " has a backup of another broker, or of this one before its data was replaced, restored or moved."
                     + remedy);
         }
+        if (listing.omissions().contains(SnapshotListing.NO_SECRETS)
+                && manifest.files().stream().anyMatch(file -> file.name().startsWith(SnapshotListing.SECRETS + "/"))) {
+            throw new BackupException(
+                    "The backup in " + backup.root() + " has the broker's keys, which only a super user can back up."
+                            + " It is unchanged. Run the command as a super user, or choose another directory.");
+        }
         List<String> withLoss = manifest.logsWithLoss(listing.logs());
         if (withLoss.isEmpty() && listing.lastLossMs() > manifest.timeMs()) {
             throw new BackupException(

@@ -1,5 +1,7 @@
 package io.millrace.feature.backup.source;
 
+import static io.millrace.feature.backup.source.SnapshotListing.SECRETS;
+
 import io.millrace.common.file.LastCompletion;
 import io.millrace.common.file.PrimaryLogDirectory;
 import io.millrace.common.text.Amounts;
@@ -36,8 +38,6 @@ import java.util.Map;
  */
 final class SnapshotCapture {
     /** The directories of {@code --listen} and of tables in the primary log directory. */
-    private static final String SECRETS = "secrets";
-
     private static final String TABLES = "millrace.tables";
 
     private final BrokerContext broker;
@@ -138,7 +138,7 @@ final class SnapshotCapture {
                 snapshot.onSecretAdded();
             }
         } else if (Files.exists(primary.resolve(SECRETS))) {
-            omissions.add("the keys and the password of --listen, which only a super user can back up");
+            omissions.add(SnapshotListing.NO_SECRETS);
         }
         FrozenLog.otherFiles(logs).forEach(this::generate);
         // The backup has the logs of all directories, so its startup must not miss the others.

@@ -21,6 +21,13 @@ public record SnapshotListing(
         List<Disk> disks,
         @Doc("What the backup does not contain") List<String> omissions) {
 
+    /** The directory of the generated keys and passwords. */
+    public static final String SECRETS = "secrets";
+
+    /** The omission for a user who may not read {@link #SECRETS}. */
+    public static final String NO_SECRETS =
+            "the keys and the password of --listen, which only a super user can back up";
+
     /** A file of a snapshot. */
     public record File(
             @Doc("The path in the data directory") String name,

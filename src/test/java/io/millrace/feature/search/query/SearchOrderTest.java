@@ -163,7 +163,10 @@ class SearchOrderTest {
         walk.accept(step(0, 64, 10));
 
         assertThat(walk.matches).extracting(Match::offset).containsExactly(63L, 62L, 61L);
-        assertThat(walk.done()).isTrue();
+        assertThat(walk.done())
+                .as("a resumed search must find the dropped matches")
+                .isFalse();
+        assertThat(walk.readEndOffset()).isEqualTo(61);
     }
 
     @Test
