@@ -9,6 +9,7 @@
  */
 #define _GNU_SOURCE
 #include <err.h>
+#include <errno.h>
 #include <fcntl.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
@@ -111,8 +112,8 @@ static void handle(struct client *client, const uint8_t *request) {
 
 /* Returns 0 if the client has left. */
 static int read_requests(struct client *client) {
-    long count = recv(client->socket, client->in + client->in_size, INPUT_BYTES - client->in_size, 0);
-    if (count <= 0) return 0;
+    long room = INPUT_BYTES - client->in_size, count = recv(client->socket, client->in + client->in_size, room, MSG_DONTWAIT);
+    if (count <= 0) return count < 0 && errno == EAGAIN;
     uint8_t *next = client->in, *end = next + client->in_size + count;
     while (end - next >= 4 && end - next - 4 >= number(next, 4)) {
         handle(client, next + 4);
@@ -124,7 +125,7 @@ static int read_requests(struct client *client) {
     }
     client->in_size = end - next;
     memmove(client->in, next, client->in_size);
-    return 1;
+    return count == room && frame_size <= FRAME_BYTES ? read_requests(client) : 1; /* A leader's whole group shares one fsync. */
 }
 
 static void commit(int wal) {

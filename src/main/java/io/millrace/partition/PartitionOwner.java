@@ -244,6 +244,7 @@ final class PartitionOwner implements PendingAppends.Completer {
     }
 
     private void handOver(PartitionWriter writer) {
+        fetcherNotifications.release(); // Only the current owner may report a partition's position.
         forget(writer);
         writer.partition().inbox().handOver(writer.assignment().detach());
     }

@@ -61,8 +61,16 @@ class StartScriptIT {
         assertThat(plain).content().contains("-XX:-AOTRecordTraining").doesNotContain("--train");
 
         Path trained = Path.of(plain.toString().replace(".jsa", "-trained.jsa"));
-        assertThat(run(home, "start", Map.of("RUN_UNTIL", trained.toString()))).contains("-XX:AOTCache=" + plain);
-        assertThat(trained).content().contains("--train", "TieredStopAtLevel=4").doesNotContain("AOTRecordTraining");
+        Files.writeString(Files.createDirectories(home.resolve("proc")).resolve("meminfo"), "MemTotal:  4194304 kB\n");
+        Map<String, String> environment = Map.of(
+                "RUN_UNTIL", trained.toString(),
+                "MILLRACE_SYSTEM_ROOT", home.toString(),
+                "MILLRACE_JAVA_OPTS", "-Xms8g -Xmx8g -XX:+AlwaysPreTouch -javaagent:exporter.jar=9404");
+        assertThat(run(home, "start", environment)).contains("-XX:AOTCache=" + plain);
+        assertThat(trained)
+                .content()
+                .contains("--train", "TieredStopAtLevel=4")
+                .doesNotContain("AOTRecordTraining", "-Xms8g", "PreTouch", "javaagent");
         assertThat(run(home, "start")).contains("-XX:AOTCache=" + trained).doesNotContain("AOTReplayTraining");
         assertThat(run(home, "start --dev")).contains("-XX:AOTCache=" + trained, "-XX:-AOTReplayTraining");
     }

@@ -1,5 +1,6 @@
 package io.millrace.cli.start;
 
+import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.ExitCode;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -63,7 +64,7 @@ public final class LoadClassesCommand implements Callable<Integer> {
         try (RunningNode standalone = starter.start(request("alone", QUICK_GROUPS))) {
             runCommonCommands(standalone);
             if (train) {
-                run(TrainingLoad.kafkaCommands(address(standalone, "kafka")));
+                trainKafka(standalone);
                 TrainingLoad.runHttpQueue(address(standalone, "http"), "sample");
             }
         }
@@ -74,26 +75,31 @@ public final class LoadClassesCommand implements Callable<Integer> {
         CompletableFuture<?>[] all = nodes.toArray(CompletableFuture[]::new);
         (train ? CompletableFuture.allOf(all) : CompletableFuture.anyOf(all)).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         if (train) {
-            run(TrainingLoad.kafkaCommands(address(nodes.get(0).get(), "kafka")));
+            trainKafka(nodes.get(0).get());
         }
         return ExitCode.OK;
     }
 
+    /** A command that times out on a busy machine prints its error. The archive is then smaller, but still of use. */
     private void runCommonCommands(RunningNode broker) {
         String kafka = " --bootstrap-server " + address(broker, "kafka");
-        run(List.of(
+        List<String> lines = List.of(
                 "topic create sample" + kafka,
                 "produce sample record" + kafka,
                 "consume sample --group readers" + kafka,
                 "topic describe sample" + kafka,
-                "group history readers --http " + address(broker, "http")));
-    }
-
-    /** A command that times out on a busy machine prints its error. The archive is then smaller, but still of use. */
-    private void run(List<String> lines) {
+                "group history readers --http " + address(broker, "http"));
         for (String line : lines) {
             if (commands.applyAsInt(line.split(" ", -1)) != ExitCode.OK) {
                 return;
+            }
+        }
+    }
+
+    private void trainKafka(RunningNode broker) {
+        for (String line : TrainingLoad.kafkaCommands(address(broker, "kafka"))) {
+            if (commands.applyAsInt(line.split(" ", -1)) != ExitCode.OK) {
+                throw CommandFailure.failed("The training is incomplete, because '" + line + "' failed.");
             }
         }
     }

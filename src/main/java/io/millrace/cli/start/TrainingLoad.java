@@ -14,7 +14,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -22,10 +21,10 @@ import java.util.regex.Pattern;
  * Traffic on the main paths, from which Java 25 records method profiles in its AOT cache. A broker that has those profiles need not run
  * its hot methods with instrumentation, which halves their speed, while they wait for C2.
  *
- * <p>Each part ends after a number of records, or after a time limit on a slow machine.
+ * <p>Each part has a fixed size, however slow the machine is. A method that got too few calls here would be compiled late in every broker.
  */
 final class TrainingLoad {
-    private static final int LIMIT_SECONDS = 30;
+    private static final int TIMEOUT_SECONDS = 120;
     private static final int WORKERS = 4;
     private static final int JOBS_PER_WORKER = 800;
     private static final Pattern RECEIPT = Pattern.compile("\"receipt\":(\"[^\"]+\")");
@@ -34,7 +33,7 @@ final class TrainingLoad {
 
     /** Returns the command lines that produce and consume single records and batches, with and without idempotence. */
     static List<String> kafkaCommands(String address) {
-        String common = " --duration " + LIMIT_SECONDS + " --bootstrap-server " + address;
+        String common = " --timeout " + TIMEOUT_SECONDS + " --bootstrap-server " + address;
         String single = " --producers 4 --size 500 -X batch.size=1 -X linger.ms=0 -X max.request.size=1000";
         return List.of(
                 "bench produce single --create 12 --records 5000 -X enable.idempotence=false" + single + common,
@@ -45,8 +44,7 @@ final class TrainingLoad {
     /** Posts, receives and accepts jobs, one at a time. The topic must exist. */
     static void runHttpQueue(String address, String topic) throws InterruptedException, ExecutionException {
         String base = "http://" + address + "/api/v1/topics/" + topic;
-        long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(LIMIT_SECONDS);
-        Callable<Integer> worker = () -> work(base, deadlineNanos);
+        Callable<Integer> worker = () -> work(base);
         ExecutorService threads = Executors.newFixedThreadPool(WORKERS);
         try {
             for (Future<Integer> done : threads.invokeAll(Collections.nCopies(WORKERS, worker))) {
@@ -57,11 +55,11 @@ final class TrainingLoad {
         }
     }
 
-    private static int work(String topic, long deadlineNanos) throws IOException {
+    private static int work(String topic) throws IOException {
         String queue = topic + "/queues/workers";
         String unaccepted = "";
         int jobs = 0;
-        for (; jobs < JOBS_PER_WORKER && System.nanoTime() - deadlineNanos < 0; jobs++) {
+        for (; jobs < JOBS_PER_WORKER; jobs++) {
             post(topic + "/records", "{\"job\":" + jobs + "}");
             Matcher receipt = RECEIPT.matcher(post(queue + "/receive?max_records=1&wait_ms=100", unaccepted));
             unaccepted = "";
@@ -81,7 +79,7 @@ final class TrainingLoad {
     private static String post(String url, String json) throws IOException {
         HttpURLConnection connection =
                 (HttpURLConnection) URI.create(url).toURL().openConnection(Proxy.NO_PROXY);
-        connection.setReadTimeout(LIMIT_SECONDS * 1_000);
+        connection.setReadTimeout(TIMEOUT_SECONDS * 1_000);
         connection.setDoOutput(true);
         connection.setRequestProperty("Content-Type", "application/json");
         connection.setRequestProperty("Accept", "*/*");

@@ -37,13 +37,21 @@ record Cluster(
             "-XX:+ExplicitGCInvokesConcurrent");
 
     /**
-     * Installs {@code jar} in a new directory and creates its CDS archive. A jar in a source tree or an installation keeps that one's launcher.
+     * Installs {@code jar} in a new directory and creates its CDS archive. A jar in a source tree or an installation keeps that one's launcher,
+     * and an installation that has an archive is used as it is.
      *
      * @return the launcher, which chooses the JVM and its options
      */
     static Path install(Path jar, Path parent) throws IOException, InterruptedException {
+        Path beside = jar.toAbsolutePath().resolveSibling("../bin").normalize();
+        if (jar.toAbsolutePath().endsWith("lib/millrace.jar")) {
+            try (var archives = Files.newDirectoryStream(beside.resolveSibling("lib"), "millrace-*.jsa")) {
+                if (archives.iterator().hasNext()) {
+                    return beside.resolve("millrace");
+                }
+            }
+        }
         Path home = Files.createTempDirectory(parent, "installation");
-        Path beside = jar.toAbsolutePath().resolveSibling("../bin");
         Path scripts = Files.exists(beside.resolve("millrace")) ? beside : Path.of("bin");
         Path bin = Files.createDirectories(home.resolve("bin"));
         for (String script : List.of("millrace", "share-classes")) {

@@ -39,7 +39,7 @@ class ComparisonTest {
     void coldStartReportsOnlySecondsThatWereMeasured() {
         assertThat(parse("--cold").rows())
                 .extracting(Row::name)
-                .containsExactly("million", "partitions-100", "http-jobs-1");
+                .containsExactly("million", "partitions-100", "http-accept");
         assertThat(ColdStart.windows(2))
                 .map(Object::toString)
                 .containsExactly("second 1", "second 2", "seconds 1 to 2");

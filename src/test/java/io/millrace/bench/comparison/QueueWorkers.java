@@ -21,10 +21,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * Workers that take jobs from a share group and accept them. A producer keeps a backlog, so its work is part of the brokers' CPU
  * time. Immutable.
- *
- * @param overHttp whether the workers use the application API. Those of Kafka, which has none, use the Java client
  */
-record QueueWorkers(int workers, int jobsAtATime, boolean overHttp) implements Load {
+record QueueWorkers(int workers, int jobsAtATime, Client client) implements Load {
+    /** Kafka has no application API, so its workers always use the Java client. */
+    enum Client {
+        JAVA,
+        /** Each receive accepts the jobs of the previous one. */
+        HTTP,
+        /** Jobs are accepted with a request of their own. */
+        HTTP_WITH_ACCEPT
+    }
+
     private static final int JOB_BYTES = 200;
     private static final int BACKLOG = 50_000;
     private static final Pattern RECEIPT = Pattern.compile("\"receipt\":(\"[^\"]+\")");
@@ -37,7 +44,7 @@ record QueueWorkers(int workers, int jobsAtATime, boolean overHttp) implements L
     @Override
     public long run(Topic topic, Meter meter) throws IOException, InterruptedException, ExecutionException {
         topic.shareFromEarliest();
-        List<URI> brokers = overHttp ? topic.cluster().http() : List.of();
+        List<URI> brokers = client == Client.JAVA ? List.of() : topic.cluster().http();
         Progress progress = new Progress(meter);
         List<FutureTask<Void>> tasks = new ArrayList<>();
         long sent = 0;
@@ -99,7 +106,6 @@ record QueueWorkers(int workers, int jobsAtATime, boolean overHttp) implements L
         return null;
     }
 
-    /** Each receive accepts the jobs of the previous one. */
     private @Nullable Void receive(URI broker, Topic topic, Progress progress) throws IOException {
         String queue = "/api/v1/topics/" + topic.name() + "/queues/" + topic.name();
         List<String> receipts = List.of();
@@ -107,7 +113,8 @@ record QueueWorkers(int workers, int jobsAtATime, boolean overHttp) implements L
             while (progress.meter.isRunning()) {
                 long sentNanos = System.nanoTime();
                 String response = connection.post(
-                        queue + "/receive?wait_ms=1000&max_records=" + jobsAtATime, "{\"accept\":" + receipts + "}");
+                        queue + "/receive?wait_ms=1000&max_records=" + jobsAtATime,
+                        receipts.isEmpty() ? "" : "{\"accept\":" + receipts + "}");
                 if (response.contains("expired_receipts")) {
                     throw new IOException("a job was not accepted: " + response);
                 }
@@ -115,10 +122,12 @@ record QueueWorkers(int workers, int jobsAtATime, boolean overHttp) implements L
                         .results()
                         .map(match -> match.group(1))
                         .toList();
-                progress.add(receipts.size(), sentNanos);
-            }
-            if (!receipts.isEmpty()) {
-                connection.post(queue + "/accept", "{\"receipts\":" + receipts + "}");
+                int count = receipts.size();
+                if (count > 0 && (client == Client.HTTP_WITH_ACCEPT || !progress.meter.isRunning())) {
+                    connection.post(queue + "/accept", "{\"receipts\":" + receipts + "}");
+                    receipts = List.of();
+                }
+                progress.add(count, sentNanos);
             }
         }
         return null;

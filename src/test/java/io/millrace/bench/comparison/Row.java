@@ -14,6 +14,7 @@ import static io.millrace.bench.comparison.Figure.RESIDENT;
 import static io.millrace.bench.comparison.Figure.SYSTEM_CALLS;
 import static io.millrace.bench.comparison.Figure.WRITE_AMPLIFICATION;
 
+import io.millrace.bench.comparison.QueueWorkers.Client;
 import java.util.List;
 
 /**
@@ -139,23 +140,27 @@ record Row(String name, String description, int partitions, Load load, List<Figu
                     6,
                     new TailConsumers(20, 500),
                     List.of(P50, P99, CPU_PER_RECORD)),
-            jobs("jobs-1", "16 workers, one job of 200 B at a time, Java client", new QueueWorkers(16, 1, false)),
-            jobs("jobs-100", "4 workers, 100 jobs at a time, Java client", new QueueWorkers(4, 100, false)),
+            jobs("jobs-1", "16 workers, one job of 200 B at a time, Java client", new QueueWorkers(16, 1, Client.JAVA)),
+            jobs("jobs-100", "4 workers, 100 jobs at a time, Java client", new QueueWorkers(4, 100, Client.JAVA)),
             jobs(
                     "http-jobs-1",
                     "16 workers, one job at a time, HTTP (Kafka: Java client)",
-                    new QueueWorkers(16, 1, true)),
+                    new QueueWorkers(16, 1, Client.HTTP)),
             jobs(
                     "http-jobs-100",
                     "4 workers, 100 jobs at a time, HTTP (Kafka: Java client)",
-                    new QueueWorkers(4, 100, true)),
+                    new QueueWorkers(4, 100, Client.HTTP)),
+            jobs(
+                    "http-accept",
+                    "16 workers, one job at a time, HTTP with a separate accept",
+                    new QueueWorkers(16, 1, Client.HTTP_WITH_ACCEPT)),
             // Last, because deleting its topic keeps the brokers busy for several seconds.
             new Row(
                     "partitions-1000",
                     "1,000 connections, 1,000 partitions, one record in flight each",
                     1_000,
                     new PrebuiltProducers(1_000, 1, 1),
-                    List.of(RECORDS_PER_SECOND, CPU_PER_RECORD)));
+                    List.of(RECORDS_PER_SECOND, CPU_PER_RECORD, RESIDENT)));
 
     private static Row jobs(String name, String description, Load load) {
         return new Row(name, description, 6, load, List.of(RECORDS_PER_SECOND, CPU_PER_RECORD));
@@ -163,7 +168,7 @@ record Row(String name, String description, int partitions, Load load, List<Figu
 
     /** Returns the main paths: batches, single records and HTTP. */
     static List<Row> forColdStart() {
-        return List.of(named("million"), named("partitions-100"), named("http-jobs-1"));
+        return List.of(named("million"), named("partitions-100"), named("http-accept"));
     }
 
     static List<Row> possibleWith(int brokers) {
