@@ -386,7 +386,9 @@ public final class PartitionLog {
                 .state()
                 .producers()
                 .restorePoint(new RestorePoint(
-                        offsetAfter(renamed ? deletedEpoch : deletedEpoch - 1), offsetAfter(deletedEpoch)));
+                        offsetAfter(renamed ? deletedEpoch : deletedEpoch - 1),
+                        offsetAfter(deletedEpoch),
+                        renamed ? RestorePoint.StoredBatches.NONE : new StoredChecksums(this)));
     }
 
     private long offsetAfter(int leaderEpoch) {

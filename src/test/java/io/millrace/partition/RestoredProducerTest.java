@@ -82,8 +82,16 @@ class RestoredProducerTest {
     @Test
     void aSecondRestoreThatKeepsTheNewNameDoesNotReviveTheOldSequence() {
         lead(5, 4, false);
+        timestampMs++;
 
         assertThat(send(0, 1)).containsExactly("3", "4");
+    }
+
+    @Test
+    void underTheSameNameARetryFromAnEarlierLeaderEpochIsRecognizedByItsChecksum() {
+        lead(5, 4, false);
+
+        assertThat(send(2, 2)).containsExactly("NOT_ENOUGH_REPLICAS", "retry of 2");
     }
 
     @Test

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -252,8 +253,21 @@ class HttpWorldsTest {
                 .toList();
     }
 
+    /** The activity of topics is ordered by times, which can differ by a millisecond between the worlds. */
+    private static String sortedByTopic(String body) {
+        if (!body.startsWith("{\"total\"") || !body.contains("\"unused_ms\"")) {
+            return body;
+        }
+        JsonObject activity = new JsonObject(body);
+        List<JsonObject> topics = activity.getJsonArray("topics").stream()
+                .map(JsonObject.class::cast)
+                .sorted(Comparator.comparing(topic -> topic.getString("topic")))
+                .toList();
+        return activity.put("topics", topics).encode();
+    }
+
     private static String plain(World world, String body) {
-        String text = body.replace(world.home().toString(), "HOME");
+        String text = sortedByTopic(body).replace(world.home().toString(), "HOME");
         text = SERIES.matcher(text).replaceAll("SERIES");
         return ID.matcher(CHANGING.matcher(text).replaceAll("TIME")).replaceAll("ID");
     }

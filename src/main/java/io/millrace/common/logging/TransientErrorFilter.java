@@ -24,6 +24,7 @@ final class TransientErrorFilter extends TurboFilter {
             "com.hazelcast.core.HazelcastInstanceNotActiveException",
             "com.hazelcast.core.MemberLeftException",
             "com.hazelcast.core.OperationTimeoutException",
+            "com.hazelcast.spi.exception.ResponseAlreadySentException", // A call ran again after a member had left.
             "com.hazelcast.spi.exception.RetryableHazelcastException",
             "com.hazelcast.spi.exception.TargetDisconnectedException",
             IOException.class.getName(),

@@ -9,10 +9,20 @@ import io.millrace.log.record.RequestProducerIds;
  *
  * @param sameNameOffset the batches from here on are known to have been written under the topic's current name
  * @param offset the first offset after the latest restore
+ * @param earlier identifies retries of the batches before {@code sameNameOffset}
  */
-public record RestorePoint(long sameNameOffset, long offset) {
+public record RestorePoint(long sameNameOffset, long offset, StoredBatches earlier) {
+    /** Compares a batch with the log's content. */
+    @FunctionalInterface
+    public interface StoredBatches {
+        StoredBatches NONE = (lastOffset, batch) -> false;
+
+        /** Returns whether the batch that ends at this offset has the same checksum. */
+        boolean contains(long lastOffset, RecordBatch batch);
+    }
+
     /** For a log that was never restored. */
-    public static final RestorePoint NONE = new RestorePoint(0, 0);
+    public static final RestorePoint NONE = new RestorePoint(0, 0, StoredBatches.NONE);
 
     /** Returns whether the producer's sequence numbers may belong to another topic name. */
     boolean voidsSequence(ProducerState state) {
@@ -27,7 +37,10 @@ public record RestorePoint(long sameNameOffset, long offset) {
 
     /** Returns whether a batch is a retry of the stored one that has its sequence numbers. */
     boolean isRetry(RecordBatch batch, long storedOffset, long storedTimestampMs) {
-        return storedOffset >= offset || (storedOffset >= sameNameOffset && hasTimestampOf(batch, storedTimestampMs));
+        if (storedOffset < sameNameOffset) {
+            return earlier.contains(storedOffset, batch);
+        }
+        return storedOffset >= offset || hasTimestampOf(batch, storedTimestampMs);
     }
 
     /** A client resends the same timestamps. A request with an idempotency key gets new ones, but its producer ID identifies it. */

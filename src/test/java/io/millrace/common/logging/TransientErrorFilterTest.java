@@ -12,6 +12,7 @@ import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import com.hazelcast.core.MemberLeftException;
 import com.hazelcast.core.OperationTimeoutException;
 import com.hazelcast.nio.serialization.HazelcastSerializationException;
+import com.hazelcast.spi.exception.ResponseAlreadySentException;
 import com.hazelcast.spi.exception.TargetDisconnectedException;
 import com.hazelcast.spi.exception.TargetNotMemberException;
 import java.io.IOException;
@@ -45,6 +46,7 @@ class TransientErrorFilterTest {
                         new HazelcastInstanceNotActiveException(),
                         new OperationTimeoutException("no heartbeat"),
                         new TargetDisconnectedException("closed"),
+                        new ResponseAlreadySentException("already received"),
                         new RejectedExecutionException()))
                 .allSatisfy(thrown -> assertThat(levelsOfError(CLUSTER_MANAGER, Level.ERROR, thrown))
                         .containsExactly(Level.WARN));
