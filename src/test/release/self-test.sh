@@ -7,23 +7,27 @@ SCRATCH=$(mktemp -d)
 export SCRATCH
 trap 'rm -rf "$SCRATCH"' EXIT
 src/test/release/verdicts-test.sh
-mkdir -p "$SCRATCH"/{classes,first/{docs/inside,src/main/{log,cli},src/test/good}}
-cp -r --parents .gitignore pom.xml bin/release-check src/test/release "$SCRATCH/first"
+mkdir -p "$SCRATCH"/{classes,first/{docs/inside,src/main/parser}}
+cp -r --parents .gitignore bin/release-check src/test/release docs/inside/release-check.md "$SCRATCH/first"
 cd "$SCRATCH/first"
 echo jar >../millrace.jar
-touch docs/manual.md src/main/{log/Log,cli/Cli}.java src/test/good/{Suite,SuiteIT}.java
+touch src/main/parser/Parser.java
+echo '- Written by hand.' >>docs/inside/release-check.md
 cat >src/test/release/steps.sh <<'END'
-step good '^total' 'echo run >>"$SCRATCH/runs"; printf "total 3 \174 in /some/where/log\nbye\n"'
-uses src/main/log src/test/good ':!*IT.java'
-known docs src/test/release
-step cli . true
-uses src/main/cli
-step misspelled . true
-uses src/main/cli src/main/lgo
+row Counts 'total #|# more' records '# absent' others
+step good '^total' 'echo run >>"$SCRATCH/runs"; printf "total 1234000\tin /some/where/log\nbye\n"'
+step more . 'echo 567 more'
+row Failures
 step bad '^total' 'echo broken; exit 3'
 step rebuilds . 'echo other >target/millrace.jar'
+row Pipe
 step reader . 'timeout 60 cat "$SCRATCH/pipe"'
 step writer . 'timeout 60 cp target/millrace.jar "$SCRATCH/pipe"'
+row Parsers
+step fuzz . true
+parser src/main/parser
+step misspelled . true
+parser src/main/parsre
 END
 
 commit() {
@@ -37,17 +41,16 @@ check() { # expected exit code, arguments
   [ "$code" = "$1" ] || { echo "${*:2}: exit code $code instead of $1: $output" >&2; exit 1; }
 }
 
-expect() { # step, cells
-  grep -q "^| $1 | .* | $2 |" docs/inside/release-check.md || { echo "$1 lacks '$2' in: $(<docs/inside/release-check.md)" >&2; exit 1; }
+expect() { # md or tsv, pattern
+  grep -q -- "$2" "docs/inside/release-check.$1" || { echo "'$2' is not in: $(<"docs/inside/release-check.$1")" >&2; exit 1; }
 }
 
 expect_runs() {
   [ "$(wc -l <../runs)" = "$1" ] || { echo "the step did not run $1 times" >&2; exit 1; }
 }
 
-change() { # file
-  mkdir -p "$(dirname "$1")"
-  echo change >>"$1"
+set_version() { # version
+  echo "  <version>$1</version>" >pom.xml
   commit
 }
 
@@ -58,79 +61,57 @@ expect_listed() { # step, result
 }
 
 git init -q
-commit
+set_version 1.0.0-rc.1
+first=$(git rev-parse --short=8 HEAD)
 check 2 --only good # The jar has no SBOM.
 printf '%s\n' META-INF/third-party/millrace.cdx.json jar >../millrace.jar
 check 2 --only good,typo
-check 1 --only bad,good,rebuilds
-expect good 'passed | total 3 in log'
-expect bad 'FAILED (exit code 3) | broken'
-expect rebuilds 'FAILED (the jar changed)'
-expect reader 'not run'
+check 1 --only bad,good,fuzz,misspelled,rebuilds
+expect tsv $'^good\t1.0.0\t'"$first"$'\t.*\tpassed\ttotal 1234000 in log$'
+expect tsv $'^bad\t.*\tFAILED (exit code 3)\tbroken$'
+expect tsv $'^rebuilds\t.*\tFAILED (the jar changed)'
+expect md "^| Counts | 1,234,000 records, [0-9]* min | 1 of 2 steps run and passed | $first |"
+expect md '^| Failures |  | \*\*FAILED\*\*: `bad`, `rebuilds` |'
+expect md '^| Pipe |  | not run |  |'
+expect md 'not run on this version: `more`, `reader`, `writer`\.$'
 
 # These two steps end only if they run at the same time.
 mkfifo ../pipe
 check 0 --only reader &
 check 0 --only writer
 wait $!
-expect reader 'passed | jar'
-expect writer passed
+expect md '^| Pipe | .* | passed |'
 
+# A result holds in another clone, after a fix, and for the release that follows a candidate. A failed step is repeated.
 commit
 git clone -q . ../second
 cd ../second
-check 0 --only good
+touch src/main/Fix.java
+check 2 --only more # The fix is not committed.
+set_version 1.0.0
+second=$(git rev-parse --short=8 HEAD)
+check 1 --only good,more,bad
 expect_runs 1
-
-echo >>pom.xml
-check 2 --only good --force
-commit
-check 0 --only good
+expect md "^| Counts | 1,234,567 records, [0-9]* min | passed | $first, $second |"
+check 0 --only good --force
 expect_runs 2
-expect good passed
-expect writer 'passed, outdated: pom.xml changed'
-
-# The page affects no step. A step that declares nothing depends on all other files, and so does one with a misspelled path.
-check 0 --only cli,misspelled
-commit
-expect_listed misspelled passed
-expect_listed writer 'passed, outdated: pom.xml changed'
-change docs/manual.md
-expect_listed writer 'passed, outdated: docs/manual.md and 1 more changed'
-expect_listed misspelled 'passed, outdated: it uses src/main/lgo, which does not exist'
-
-# A result stays with its commit while only the code of other steps changes.
-tested=$(git rev-parse --short=8 HEAD~2)
-change src/main/cli/Cli.java
-check 0 --only good,cli
-expect_runs 2
-expect good "passed | .* | $tested"
-expect cli "passed | .* | $(git rev-parse --short=8 HEAD)"
-
-change src/test/good/Suite.java
-expect_listed good 'passed, outdated: src/test/good/Suite.java changed'
-expect_listed cli passed
-check 0 --only good
-expect_runs 3
-change src/test/good/SuiteIT.java
-expect_listed good passed
-
-git mv src/main/log/Log.java src/main/cli
-touch src/main/log/.keep
-commit
-expect_listed good 'passed, outdated: src/main/log/.keep and 1 more changed'
-check 0 --only good,cli
-change src/main/logs/New.java
-expect_listed good 'passed, outdated: src/main/logs/New.java changed, which may affect every step'
-check 0 --only good,cli
-
-sed -i 's/^step cli . true/step cli . :/' src/test/release/steps.sh
-commit
-expect_listed cli 'passed, outdated: its command changed'
-expect_listed good passed
-git clone -q --depth 1 "file://$PWD" ../shallow
-(cd ../shallow && expect_listed good "passed, outdated: commit $(git -C ../second rev-parse --short=8 HEAD~) is not in this clone")
+expect md "^| Counts | .* | passed | $second |"
 
 echo changed >../millrace.jar
-check 2 --only bad
+check 2 --only bad # Earlier steps tested another jar of the same code.
+
+# A new version keeps only the results of parsers that have not changed.
+set_version 1.1.0
+check 0 --refresh
+expect md '^| Counts |  | not run |  |'
+expect md '^| Failures |  | not run |  |'
+expect md "^| Parsers | .* | $first (1.0.0, same parser) |"
+expect md '^- Written by hand\.$'
+expect_listed fuzz passed
+expect_listed misspelled 'not run'
+git clone -q --depth 1 "file://$PWD" ../shallow
+(cd ../shallow && expect_listed fuzz 'not run')
+echo change >src/main/parser/Parser.java
+commit
+expect_listed fuzz 'not run'
 echo 'bin/release-check passed its tests'

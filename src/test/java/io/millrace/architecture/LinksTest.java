@@ -30,9 +30,6 @@ class LinksTest {
     private static final Set<String> GENERATED = Set.of("target", "node_modules", ".venv", ".pytest_cache");
     private static final Path TARBALL_README = Path.of("src/package/README.md");
 
-    /** Names the pages of a repository that it creates. */
-    private static final Path RELEASE_SELF_TEST = Path.of("src/test/release/self-test.sh");
-
     /** A page's path, with an optional quoted heading before it or an anchor after it. */
     private static final Pattern REFERENCE =
             Pattern.compile("(?:['\"]([^'\"\n]+)['\"] in )?(?<![\\w/])(docs/[\\w/-]+\\.md)(?:#([\\w-]+))?");
@@ -79,9 +76,7 @@ class LinksTest {
     void otherFilesNameExistingPagesAndHeadings() throws IOException {
         List<Link> references = new ArrayList<>(references(TARBALL_README));
         for (Path file : files) {
-            if (!links.containsKey(file)
-                    && !file.equals(RELEASE_SELF_TEST)
-                    && !file.toString().endsWith(".zip")) {
+            if (!links.containsKey(file) && !file.toString().endsWith(".zip")) {
                 references.addAll(references(file));
             }
         }
