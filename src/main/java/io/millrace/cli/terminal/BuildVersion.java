@@ -11,7 +11,7 @@ public final class BuildVersion {
 
     private BuildVersion() {}
 
-    /** For example {@code 0.4.0}; {@code development} for classes that Maven did not build. */
+    /** For example {@code 1.0.0} or {@code 1.0.0-rc1}; {@code development} for classes that Maven did not build. */
     public static String text() {
         try (InputStream in = BuildVersion.class.getResourceAsStream(RESOURCE)) {
             return in == null ? "development" : new String(in.readAllBytes(), StandardCharsets.UTF_8).trim();
