@@ -3,8 +3,13 @@ package io.millrace.common.config.reference;
 import io.millrace.common.config.key.ConfigKey;
 import io.millrace.common.config.key.ConfigTable;
 import io.millrace.common.config.source.KafkaDefaults;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Generates {@code docs/reference/configuration.md}: how to set configs, and a table of all broker, topic and group configs. */
 public final class ConfigPage {
@@ -84,31 +89,43 @@ public final class ConfigPage {
 
     /** Renders the whole page from the tables of keys. */
     public static String render() {
-        StringBuilder text = new StringBuilder(HEADER);
-        append(text, "Broker configs", listed(ConfigTable.BROKER), true);
-        append(text, "Broker configs that DescribeConfigs does not return", hidden(ConfigTable.BROKER), true);
-        append(text, "Topic configs", listed(ConfigTable.TOPIC), false);
-        append(text, "Topic configs that DescribeConfigs returns only when set", hidden(ConfigTable.TOPIC), false);
-        append(text, "Group configs", listed(ConfigTable.GROUP), false);
-        append(text, "Group configs that DescribeConfigs returns only when set", hidden(ConfigTable.GROUP), false);
-        return text.toString();
+        Set<String> topicDefaults = ConfigTable.TOPIC.keys().stream()
+                .flatMap(key -> brokerDefault(key).stream())
+                .collect(Collectors.toSet());
+        List<ConfigKey> brokerKeys = ConfigTable.BROKER.keys().stream()
+                .filter(key -> !topicDefaults.contains(key.name()))
+                .toList();
+        return HEADER
+                + table(
+                        "Broker configs",
+                        "The defaults of topics, such as `log.retention.ms`, are listed with their [topic configs](#topic-configs). DescribeConfigs omits the configs marked ‡.",
+                        brokerKeys,
+                        key -> key.isDynamic() ? " †" : "")
+                + table(
+                        "Topic configs",
+                        "The name in parentheses is the broker config that sets the default. DescribeConfigs returns the configs marked ‡ only if they are set.",
+                        ConfigTable.TOPIC.keys(),
+                        key -> brokerDefault(key)
+                                .map(name -> " (`" + name + "` †)")
+                                .orElse(""))
+                + table(
+                        "Group configs",
+                        "DescribeConfigs returns the configs marked ‡ only if they are set.",
+                        ConfigTable.GROUP.keys(),
+                        key -> "");
     }
 
-    private static List<ConfigKey> listed(ConfigTable table) {
-        return table.keys().stream().filter(key -> !key.hidden()).toList();
+    private static Optional<String> brokerDefault(ConfigKey topicKey) {
+        return topicKey.synonyms().stream().findFirst().map(ConfigKey.Synonym::name);
     }
 
-    private static List<ConfigKey> hidden(ConfigTable table) {
-        return table.keys().stream().filter(ConfigKey::hidden).toList();
-    }
-
-    private static void append(StringBuilder text, String title, List<ConfigKey> keys, boolean marksDynamic) {
-        text.append("\n## ")
-                .append(title)
-                .append("\n\n| Name | Default | Type and valid values | Description |\n| --- | --- | --- | --- |\n");
+    private static String table(
+            String title, String introduction, Collection<ConfigKey> keys, Function<ConfigKey, String> afterName) {
+        StringBuilder text = new StringBuilder("\n## " + title + "\n\n" + introduction);
+        text.append("\n\n| Name | Default | Type and valid values | Description |\n| --- | --- | --- | --- |\n");
         for (ConfigKey key : keys) {
             text.append("| `").append(key.name()).append('`');
-            text.append(marksDynamic && key.isDynamic() ? " †" : "").append(" | ");
+            text.append(key.hidden() ? " ‡" : "").append(afterName.apply(key)).append(" | ");
             key.defaultValue()
                     .filter(value -> !value.isEmpty())
                     .ifPresent(value -> text.append('`').append(value).append("` "));
@@ -117,6 +134,7 @@ public final class ConfigPage {
             text.append("| ").append(cell(typeAndValidValues(key)));
             text.append(" | ").append(cell(key.documentation())).append(" |\n");
         }
+        return text.toString();
     }
 
     private static String typeAndValidValues(ConfigKey key) {
