@@ -73,14 +73,6 @@ public final class LogFixture implements AutoCloseable {
         open();
     }
 
-    /** A log whose flushes all fsync its own segment. */
-    static LogFixture withoutWal(Path directory, TopicConfig config) throws IOException {
-        return new LogFixture(
-                directory,
-                config,
-                (broker, topics, time) -> LogManager.open(broker.with("log.wal.bytes", "0"), topics, time));
-    }
-
     private interface Opening {
         LogManager open(BrokerConfig broker, Function<String, TopicConfig> topics, ManualClock time) throws IOException;
     }

@@ -84,10 +84,6 @@ public final class World implements AutoCloseable {
         return node.bootstrap();
     }
 
-    WireClient operatorWire() {
-        return new WireClient(operatorPort);
-    }
-
     Path home() {
         return home;
     }

@@ -10,7 +10,6 @@ import io.millrace.coordinator.group.streams.task.TaskId;
 import io.millrace.coordinator.group.streams.task.Tasks;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** One thread of a Streams application that does what it is told. Owned by one test. */
@@ -20,7 +19,6 @@ final class StreamsClient {
     private final GroupDriver driver;
     private final String memberId;
     private final String processId;
-    private final SortedMap<String, String> tags = new TreeMap<>();
     private StreamsTopology topology;
     private Optional<String> instanceId = Optional.empty();
     private TaskOffsets progress = TaskOffsets.UNCHANGED;
@@ -36,11 +34,6 @@ final class StreamsClient {
 
     StreamsClient withInstance(String id) {
         instanceId = Optional.of(id);
-        return this;
-    }
-
-    StreamsClient withTag(String key, String value) {
-        tags.put(key, value);
         return this;
     }
 
@@ -101,7 +94,7 @@ final class StreamsClient {
                 Optional.of(joins ? Tasks.NONE : tasks),
                 joins ? Optional.of(processId) : Optional.empty(),
                 Optional.empty(),
-                joins ? Optional.of(tags) : Optional.empty(),
+                joins ? Optional.of(new TreeMap<>()) : Optional.empty(),
                 0,
                 progress,
                 false,

@@ -28,11 +28,7 @@ public final class Outages {
     }
 
     /** When something began and ended, in ms of one clock. */
-    public record Silence(long fromMs, long toMs) {
-        public long lastsMs() {
-            return toMs - fromMs;
-        }
-    }
+    public record Silence(long fromMs, long toMs) {}
 
     /** Every time without an acknowledgement in a window that took longer than {@code leastMs}. */
     public static List<Silence> longerThan(long leastMs, Sightings acknowledged, long fromMs, long toMs) {
