@@ -17,9 +17,9 @@ public final class StartupSteps {
     private static final Logger log = LoggerFactory.getLogger(StartupSteps.class);
 
     private final Deque<Step> done = new ArrayDeque<>();
-    private volatile String undoing = "";
+    private volatile Supplier<String> undoing = () -> "";
 
-    private record Step(String name, ShutdownAction undo) {}
+    private record Step(Supplier<String> name, ShutdownAction undo) {}
 
     /** The shutdown action of one step. */
     @FunctionalInterface
@@ -29,6 +29,11 @@ public final class StartupSteps {
 
     /** Records a completed step and its shutdown action. */
     public void done(String name, ShutdownAction undo) {
+        done(() -> name, undo);
+    }
+
+    /** Records a step whose name shows the progress of its shutdown, which tells a slow disk from a hung one. Any thread may ask for it. */
+    public void done(Supplier<String> name, ShutdownAction undo) {
         done.push(new Step(name, undo));
     }
 
@@ -55,16 +60,16 @@ public final class StartupSteps {
                 done.clear();
                 throw stillRunning;
             } catch (Exception failure) {
-                log.error("Failed to stop {}", step.name(), failure);
+                log.error("Failed to stop {}", step.name().get(), failure);
                 clean = false;
             }
         }
-        undoing = "";
+        undoing = () -> "";
         return clean;
     }
 
     /** Returns the name of the step being undone, or an empty string. May be called from any thread. */
     public String undoing() {
-        return undoing;
+        return undoing.get();
     }
 }

@@ -37,6 +37,9 @@ public final class LeaderEpochCache {
     /** Whether the file differs from the entries in epochs that have no records. */
     private boolean writeDeferred;
 
+    /** Whether the file lacks an epoch from {@link #beginLazily}. Only an append needs that, so an idle log stops without an fsync. */
+    private boolean lacksIdleEpoch;
+
     /** True from the load of the log until its first append. Later, a failed write counts as a disk failure. */
     private boolean starting;
     /** Whether the segment files still hold records of removed epochs. Recovery needs the old file to validate them. */
@@ -124,7 +127,9 @@ public final class LeaderEpochCache {
     /** As {@link #begin}, but a log that has been idle since its load writes the file only before its first append. */
     void beginLazily(int leaderEpoch, long logEndOffset) throws IOException {
         if (starting) {
-            assignRecovered(leaderEpoch, logEndOffset);
+            Entry[] next = with(leaderEpoch, logEndOffset);
+            lacksIdleEpoch |= next != entries;
+            entries = next;
         } else {
             assign(leaderEpoch, logEndOffset);
         }
@@ -147,7 +152,7 @@ public final class LeaderEpochCache {
 
     /** Must succeed before records are appended, because recovery validates their epoch against the file. */
     void beforeAppend() throws IOException {
-        if (writeDeferred) {
+        if (writeDeferred || lacksIdleEpoch) {
             replace(entries);
         }
         if (starting && entries.length > 0) {
@@ -157,7 +162,7 @@ public final class LeaderEpochCache {
     }
 
     private void replaceOrDefer(Entry[] next) {
-        if (next == entries && !writeDeferred) {
+        if (next == entries && !writeDeferred && !lacksIdleEpoch) {
             return;
         }
         try {
@@ -203,6 +208,7 @@ public final class LeaderEpochCache {
         CheckpointFile.writeLines(file, lines, FileReplacement.Durability.LATER);
         entries = next;
         writeDeferred = false;
+        lacksIdleEpoch = false;
         synced = rebuildable; // Set after the write, or a concurrent fsync of the old file would count for this one.
     }
 
@@ -321,7 +327,9 @@ public final class LeaderEpochCache {
 
     /** Brings the file up to date, if the disk accepts it. */
     void writeIfDeferred() {
-        replaceOrDefer(entries);
+        if (writeDeferred) {
+            replaceOrDefer(entries);
+        }
     }
 
     private Entry[] before(long offsetExclusive) {

@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -51,6 +52,7 @@ public final class LogManager implements AutoCloseable {
     private final NamedLogs logs;
     private final LogMoves moves;
     private final LogCheckpointer checkpointer;
+    private final AtomicInteger closedCount = new AtomicInteger();
     private final LogPlacement placement;
     private final LogDisposal disposal;
 
@@ -411,10 +413,15 @@ public final class LogManager implements AutoCloseable {
     @Override
     public void close() throws IOException {
         try {
-            new LogShutdown(environment, online, checkpointer).close(logs);
+            new LogShutdown(environment, online, checkpointer).close(logs, closedCount::incrementAndGet);
         } finally {
             disposal.kept().releaseAll();
         }
+    }
+
+    /** Returns the progress of {@link #close}. */
+    public int closedCount() {
+        return closedCount.get();
     }
 
     /**

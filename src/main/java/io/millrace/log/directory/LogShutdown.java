@@ -18,7 +18,7 @@ record LogShutdown(LogEnvironment environment, List<LogDirectory> online, LogChe
     private static final Logger LOG = LoggerFactory.getLogger(LogShutdown.class);
 
     /** A log that fails to close does not affect the others. The directories are unlocked in any case. */
-    void close(NamedLogs logs) throws IOException {
+    void close(NamedLogs logs, Runnable onLogClosed) throws IOException {
         Set<LogDirectory> unclean = new HashSet<>(online);
         // A log whose recovery has failed still needs it.
         unclean.removeIf(directory ->
@@ -40,6 +40,7 @@ record LogShutdown(LogEnvironment environment, List<LogDirectory> online, LogChe
                         log.topicPartition(),
                         failed.toString());
             }
+            onLogClosed.run();
         }
         try {
             checkpointer.checkpoint();

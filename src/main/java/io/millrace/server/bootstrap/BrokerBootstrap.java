@@ -117,7 +117,8 @@ public final class BrokerBootstrap {
                 clusterId,
                 plan.foreign(),
                 new RegisteredLogPreference(store.state().image(), config.nodeId()));
-        steps.done("the logs", logs::close);
+        steps.done(
+                () -> "the logs (" + logs.closedCount() + " of " + logs.logs().size() + " closed)", logs::close);
         for (WriteAheadLog wal : logs.writeAheadLogs()) {
             wal.limitMemoryTo(
                     NetworkMemory.maxDirectBytes() / 8 / logs.writeAheadLogs().size());

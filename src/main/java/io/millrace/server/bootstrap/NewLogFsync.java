@@ -12,12 +12,14 @@ import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Makes the directories of new replicas durable, which otherwise only their first flush does. An empty log that vanished in a power
- * failure would count as lost. Subscribe it after partition hosting and before {@link TopicInventory}. Stateless.
+ * failure would count as lost. Subscribe it after partition hosting and before {@link TopicInventory}. Images are applied sequentially.
  */
 public final class NewLogFsync implements ImageListener {
     private static final Logger log = LoggerFactory.getLogger(NewLogFsync.class);
@@ -26,10 +28,18 @@ public final class NewLogFsync implements ImageListener {
     private final int nodeId;
     private final LogManager logs;
 
+    /** The first image lists every replica as new, although the last process has made these durable. */
+    private Set<PartitionLog> closedCleanly;
+
     public NewLogFsync(Vertx vertx, int nodeId, LogManager logs) {
         this.vertx = vertx;
         this.nodeId = nodeId;
         this.logs = logs;
+        this.closedCleanly = logs.stoppedCleanly()
+                ? logs.logs().stream()
+                        .filter(loaded -> logs.wasCheckpointed(loaded.topicPartition()))
+                        .collect(Collectors.toSet())
+                : Set.of();
     }
 
     @Override
@@ -43,11 +53,12 @@ public final class NewLogFsync implements ImageListener {
                                 .filter(this::isLocal)
                                 .isEmpty()) {
                     logs.log(new TopicPartition(topic.current().name(), partition.partition()))
-                            .filter(found -> found.flushedEnd().offset() == 0)
+                            .filter(found -> found.flushedEnd().offset() == 0 && !closedCleanly.contains(found))
                             .ifPresent(created::add);
                 }
             }
         }
+        closedCleanly = Set.of();
         return created.isEmpty()
                 ? Future.succeededFuture()
                 : vertx.executeBlocking(

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -20,6 +21,9 @@ public final class ForeignFiles {
     /** Partition directories, segments and checkpoints. A disk can hold other things, such as lost+found. */
     private static final Pattern LOG_FILE =
             Pattern.compile(".+-\\d+|\\d{20}\\.(log|index|timeindex)|.+-checkpoint|meta\\.properties|\\.lock");
+
+    /** Reading every log would slow down a large broker's startup. A run as another user also leaves its checkpoints, which are always checked. */
+    private static final int MAX_SEARCHED_ENTRIES = 1_000;
 
     private ForeignFiles() {}
 
@@ -56,7 +60,11 @@ public final class ForeignFiles {
             return Optional.empty();
         }
         try (Stream<Path> entries = Files.list(directory)) {
-            for (Path entry : entries.filter(ForeignFiles::isLogFile).toList()) {
+            for (Path entry : entries.filter(ForeignFiles::hasLogName)
+                    .sorted(Comparator.comparing(ForeignFiles::isPartition))
+                    .limit(MAX_SEARCHED_ENTRIES)
+                    .filter(entry -> !Files.isSymbolicLink(entry))
+                    .toList()) {
                 Optional<Path> found = matches.test(entry) ? Optional.of(entry) : firstIn(entry, matches);
                 if (found.isPresent()) {
                     return found;
@@ -66,8 +74,13 @@ public final class ForeignFiles {
         return Optional.empty();
     }
 
-    private static boolean isLogFile(Path entry) {
-        return LOG_FILE.matcher(entry.getFileName().toString()).matches() && !Files.isSymbolicLink(entry);
+    private static boolean hasLogName(Path entry) {
+        return LOG_FILE.matcher(entry.getFileName().toString()).matches();
+    }
+
+    private static boolean isPartition(Path entry) {
+        String name = entry.getFileName().toString();
+        return Character.isDigit(name.charAt(name.length() - 1));
     }
 
     /** A read-only disk or file is a storage failure, which takes only its own partitions offline. */

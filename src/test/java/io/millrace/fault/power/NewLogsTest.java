@@ -37,7 +37,7 @@ class NewLogsTest {
 
     private final Path home;
     private final DiskDiary diary;
-    private final LogManager logs;
+    private LogManager logs;
 
     NewLogsTest(@TempDir Path home) throws IOException {
         DiaryProvider provider = new DiaryProvider(FileSystems.getDefault().provider());
@@ -81,6 +81,27 @@ class NewLogsTest {
         write(create("second", 1).get(0));
 
         assertThat(fsyncs() - before).isEqualTo(3 + 1);
+    }
+
+    @Test
+    void anIdleLogTakesNoFsyncToStopInANewEpoch() throws IOException {
+        for (PartitionLog log : create("orders", 50)) {
+            write(log);
+        }
+        Path directory = logs.onlineDirectories().get(0);
+        logs.close();
+        logs = open(directory);
+        for (PartitionLog log : logs.logs()) {
+            log.beginLeaderEpochLazily(EPOCH + 1);
+        }
+        long before = fsyncs();
+
+        logs.close();
+
+        assertThat(fsyncs() - before).isLessThan(10);
+        logs = open(directory);
+        PartitionLog log = logs.log(new TopicPartition("orders", 0)).orElseThrow();
+        assertThat(log.lastRecordEpoch()).isEqualTo(EPOCH);
     }
 
     @Test
