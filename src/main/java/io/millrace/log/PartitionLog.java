@@ -376,8 +376,7 @@ public final class PartitionLog {
     }
 
     /**
-     * Limits how far the producer state from before a restore decides about new batches. Every restore starts a leader epoch, so only
-     * the epoch of the deletion is known to have had the name at the deletion.
+     * Limits how far the producer state from before a restore decides about new batches.
      *
      * @param deletedEpoch the leader epoch in which the partition was last deleted, or -1
      */
@@ -385,10 +384,7 @@ public final class PartitionLog {
         components
                 .state()
                 .producers()
-                .restorePoint(new RestorePoint(
-                        offsetAfter(renamed ? deletedEpoch : deletedEpoch - 1),
-                        offsetAfter(deletedEpoch),
-                        renamed ? RestorePoint.StoredBatches.NONE : new StoredChecksums(this)));
+                .restorePoint(new RestorePoint(offsetAfter(deletedEpoch), renamed, new StoredRecords(this)));
     }
 
     private long offsetAfter(int leaderEpoch) {

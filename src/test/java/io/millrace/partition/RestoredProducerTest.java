@@ -20,11 +20,14 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The replica starts as a follower that has a producer's sequence numbers 0 to 2 from leader epoch 3. */
 class RestoredProducerTest {
@@ -32,13 +35,15 @@ class RestoredProducerTest {
 
     private final SteppedOwner stepped = new SteppedOwner();
     private final LogManager logs;
+    private final PartitionLog log;
     private final HostedPartition replica;
+    private byte content;
     private long timestampMs = stepped.clock.nowMs();
 
     RestoredProducerTest(@TempDir Path dir) throws IOException {
         BrokerConfig config = BrokerConfig.defaults().with("log.dirs", dir.toString());
         logs = LogManager.open(config, topic -> TopicConfig.defaults(), stepped.clock, new GatedDisk());
-        PartitionLog log = logs.create(new TopicPartition("orders", 0), new TopicId(1, 2), TopicConfig.defaults());
+        log = logs.create(new TopicPartition("orders", 0), new TopicId(1, 2), TopicConfig.defaults());
         for (int sequence = 0; sequence < 3; sequence++) {
             log.append(batch(sequence), 3, AppendOrigin.CLIENT);
         }
@@ -88,10 +93,39 @@ class RestoredProducerTest {
     }
 
     @Test
-    void underTheSameNameARetryFromAnEarlierLeaderEpochIsRecognizedByItsChecksum() {
+    void underTheSameNameTheSequenceOfAnEarlierLeaderEpochStillCounts() {
         lead(5, 4, false);
 
-        assertThat(send(2, 2)).containsExactly("NOT_ENOUGH_REPLICAS", "retry of 2");
+        assertThat(send(2, 0, 4, 3)).containsExactly("retry of 2", "retry of 0", OUT_OF_ORDER, "3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4})
+    void anAppendTimeDoesNotHideARetry(int deletedEpoch) throws IOException {
+        log.updateConfig(TopicConfig.of(BrokerConfig.defaults(), Map.of("message.timestamp.type", "LogAppendTime")));
+        timestampMs += 5_000; // The client's clock is ahead.
+        log.append(batch(3), 3, AppendOrigin.CLIENT);
+
+        lead(deletedEpoch + 1, deletedEpoch, false);
+
+        assertThat(send(3)).containsExactly("retry of 3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4})
+    void otherRecordsWithTheSameSequenceAndTimestampAreNoRetry(int deletedEpoch) {
+        lead(deletedEpoch + 1, deletedEpoch, false);
+        content++;
+
+        assertThat(send(0, 1, 0)).containsExactly("3", "4", "retry of 3");
+    }
+
+    @Test
+    void aRetryOfABatchThatIsNoLongerInTheLogIsRecognizedByItsTimestamp() throws IOException {
+        log.advanceLogStart(3);
+        lead(5, 4, false);
+
+        assertThat(send(2)).containsExactly("retry of 2");
     }
 
     @Test
@@ -132,7 +166,7 @@ class RestoredProducerTest {
     private ByteBuffer batch(int sequence) {
         return RecordBatchBuilder.uncompressed()
                 .producer(7, (short) 0, sequence)
-                .append(timestampMs, null, ByteBuffer.allocate(10))
+                .append(timestampMs, null, ByteBuffer.allocate(10).put(0, content))
                 .build();
     }
 

@@ -6,6 +6,7 @@ import io.millrace.common.TopicPartition;
 import io.millrace.log.record.ControlRecord;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.RecordBatch;
+import java.io.IOException;
 import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,7 @@ final class ProducerChecks {
      */
     ProducerVerdict validate(
             RecordBatch batch, @Nullable ProducerState state, AppendOrigin origin, RestorePoint restore)
-            throws CorruptRecordException {
+            throws CorruptRecordException, IOException {
         if (batch.isControl()) {
             return state == null ? ProducerVerdict.ACCEPTED : validateMarker(batch, state, origin);
         }
@@ -46,7 +47,7 @@ final class ProducerChecks {
     }
 
     private ProducerVerdict validateRecords(
-            RecordBatch batch, ProducerState state, AppendOrigin origin, RestorePoint restore) {
+            RecordBatch batch, ProducerState state, AppendOrigin origin, RestorePoint restore) throws IOException {
         if (origin.isFromProducer()) {
             int slot = state.duplicateOf(batch, restore);
             if (slot >= 0) {

@@ -2,6 +2,7 @@ package io.millrace.log.producer;
 
 import io.millrace.common.ActiveProducer;
 import io.millrace.log.record.RecordBatch;
+import java.io.IOException;
 import java.util.Arrays;
 
 /**
@@ -136,11 +137,14 @@ final class ProducerState {
     }
 
     /** Returns the slot of the retained batch of which {@code batch} is a retry, or -1. */
-    int duplicateOf(RecordBatch batch, RestorePoint restore) {
+    int duplicateOf(RecordBatch batch, RestorePoint restore) throws IOException {
         if (batch.producerEpoch() != producerEpoch) {
             return -1;
         }
         int first = batch.baseSequence();
+        if (first == RecordBatch.addSequence(lastSequence(), 1) && first > 0) {
+            return -1; // A sequence that has started again may reach the numbers of an older batch.
+        }
         int last = batch.lastSequence();
         for (int slot = 0; slot < batchCount; slot++) {
             if (batches[slot].lastSequence == last
