@@ -11,6 +11,7 @@ import io.millrace.testkit.HttpProbe.Answer;
 import io.millrace.testkit.KnownRoutes;
 import io.millrace.testkit.OAuthNode;
 import io.millrace.testkit.RandomAccessRules;
+import io.millrace.testkit.RequiresFeature;
 import io.millrace.testkit.SeededTest;
 import io.millrace.testkit.Seeds;
 import io.vertx.core.json.JsonObject;
@@ -103,6 +104,49 @@ class ApplicationAccessTest {
         assertThat(produce(token)).isEqualTo(200);
         assertThat(produce(token(root, Map.of("operations", List.of("read"))))).isEqualTo(403);
         assertThat(List.of(produce(token + "0"), produce("mrt_"))).containsOnly(401);
+    }
+
+    @Test
+    @RequiresFeature("queues")
+    void aRedriveAppendsACopyOnlyForACallerThatMayWrite() {
+        node.change("POST", "/admin/topics", Map.of("topic_name", "jobs", "partitions_count", 1));
+        String queue = "/api/v1/topics/jobs/queues/workers/";
+        String reader = token(root, Map.of("topics", List.of("jobs"), "operations", List.of("read")));
+        send(root, "POST", "/api/v1/topics/jobs/records", "1");
+        reject(queue);
+        assertThat(redrive(reader, queue).getInteger("redriven")).isOne();
+        reject(queue);
+        assertThat(send(root, "POST", "/admin/topics/jobs/empty", "").status()).isEqualTo(200);
+
+        JsonObject denied = redrive(reader, queue);
+
+        assertThat(denied.getInteger("redriven")).isZero();
+        assertThat(denied.getJsonArray("failures")).singleElement().asString().contains("WRITE", "jobs");
+        assertThat(redrive(root, queue).getInteger("redriven")).isOne();
+    }
+
+    private JsonObject redrive(String bearer, String queue) {
+        return send(bearer, "POST", queue + "redrive", "{\"all\":true}").json();
+    }
+
+    private void reject(String queue) {
+        JsonObject job = Await.until(
+                        "a job is delivered",
+                        Await.PATIENCE,
+                        () -> send(root, "POST", queue + "receive", "").json().getJsonArray("records"),
+                        jobs -> !jobs.isEmpty())
+                .getJsonObject(0);
+        send(
+                root,
+                "POST",
+                queue + "reject",
+                JsonObject.of("receipts", List.of(job.getString("receipt"))).encode());
+        Await.until(
+                "the job has failed",
+                () -> !send(root, "GET", queue + "failed", "")
+                        .json()
+                        .getJsonArray("records")
+                        .isEmpty());
     }
 
     @Test

@@ -53,6 +53,10 @@ final class DeadLetterResource {
             .inPath("topic")
             .asBody("selection");
 
+    /** It has its own name, so that a broker that would append copies rejects it. */
+    private static final BrokerCall<ChosenRedrive, RedriveResult> REDRIVE_IN_PLACE =
+            BrokerCall.of("letter-redrive-in-place", ChosenRedrive.class, RedriveResult.class);
+
     private record ChosenRedrive(String topic, DlqSelection selection) {}
 
     private static final int TIMEOUT_MS = 60_000;
@@ -99,6 +103,8 @@ final class DeadLetterResource {
 
     void addTo(RouteTable.Builder routes) {
         String topic = "/admin/dead-letters/{topic}";
+        forwarded.register(
+                REDRIVE_IN_PLACE, (chosen, caller) -> redriveChosen(chosen, RedriveDestination.Kind.IN_PLACE));
         ApiHandler onDisconnect = owned("letters-left", scans::onDisconnect);
         ApiHandler status = owned("letter-redrive-state", request -> statusReply(tasks.latest(topicOf(request))));
         ApiHandler cancel = owned("letter-redrive-cancel", request -> statusReply(tasks.cancel(topicOf(request))));
@@ -133,15 +139,20 @@ final class DeadLetterResource {
                         (request, body) -> scans.run(request, caller -> discard(request, body, caller)));
     }
 
-    /** Redrives records for a caller that has checked the permissions. Those that cannot be redriven are reported as failures. */
-    Future<RedriveResult> redriveOnOwner(TopicRegistration topic, List<DlqOffset> records) {
+    /**
+     * Redrives records for a caller that has checked the permissions. Those that cannot be redriven are reported as failures.
+     *
+     * @param mayCopy whether the caller may write to the records' source topic
+     */
+    Future<RedriveResult> redriveOnOwner(TopicRegistration topic, List<DlqOffset> records, boolean mayCopy) {
         List<RedriveResult> results = new ArrayList<>();
         List<List<DlqOffset>> parts = IntStream.iterate(
                         0, from -> from < records.size(), from -> from + DeadLetterSelection.MAX_CHOSEN)
                 .mapToObj(
                         from -> records.subList(from, Math.min(records.size(), from + DeadLetterSelection.MAX_CHOSEN)))
                 .toList();
-        return AsyncLoop.forEach(parts, part -> redrivePart(topic, part).map(results::add))
+        return AsyncLoop.forEach(
+                        parts, part -> redrivePart(topic, part, mayCopy).map(results::add))
                 .map(done -> new RedriveResult(
                         false,
                         results.stream().mapToLong(RedriveResult::redriven).sum(),
@@ -150,15 +161,20 @@ final class DeadLetterResource {
                                 .toList()));
     }
 
-    private Future<RedriveResult> redrivePart(TopicRegistration topic, List<DlqOffset> records) {
-        DlqSelection chosen = new DlqSelection(null, records, null, false, null, null);
-        return owner().compose(owner -> owner == forwarded.nodeId()
-                        ? tasks.onOwner(() -> scans.reserve(() -> redriveNow(
-                                topics.find(topic.name()),
-                                DeadLetterSelection.of(chosen),
-                                RecordFilter.allOf(List.of()),
-                                RedriveDestination.of(null, null))))
-                        : forwarded.call(owner, REDRIVE_CHOSEN, new ChosenRedrive(topic.name(), chosen), TIMEOUT_MS))
+    private Future<RedriveResult> redriveChosen(ChosenRedrive chosen, RedriveDestination.Kind kind) {
+        return tasks.onOwner(() -> scans.reserve(() -> redriveNow(
+                topics.find(chosen.topic()),
+                DeadLetterSelection.of(chosen.selection()),
+                RecordFilter.allOf(List.of()),
+                new RedriveDestination(kind, ""))));
+    }
+
+    private Future<RedriveResult> redrivePart(TopicRegistration topic, List<DlqOffset> records, boolean mayCopy) {
+        ChosenRedrive chosen =
+                new ChosenRedrive(topic.name(), new DlqSelection(null, records, null, false, null, null));
+        return owner().compose(owner -> mayCopy && owner == forwarded.nodeId()
+                        ? redriveChosen(chosen, RedriveDestination.Kind.AUTO)
+                        : forwarded.call(owner, mayCopy ? REDRIVE_CHOSEN : REDRIVE_IN_PLACE, chosen, TIMEOUT_MS))
                 .recover(failure -> failure instanceof RequestRejectedException rejected
                                 && rejected.problem().code() == ProblemCode.ILLEGAL_STATE
                         ? Future.succeededFuture(new RedriveResult(

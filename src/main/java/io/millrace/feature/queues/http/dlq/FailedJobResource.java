@@ -95,7 +95,7 @@ final class FailedJobResource {
                 .application()
                 .description(
                         "The records are delivered to this queue again, with a new delivery count. Other groups are not affected,"
-                                + " unless retention has deleted a record: its copy is then appended to the topic. A retry is safe.")
+                                + " unless retention has deleted a record: its copy is then appended to the topic, which requires WRITE. A retry is safe.")
                 .requestExample("{\"ids\":[\"0:7\"]}")
                 .responseExample("{\"redriven\":1,\"failures\":[],\"complete\":true}")
                 .onUndelivered(scans::onDisconnect)
@@ -175,13 +175,14 @@ final class FailedJobResource {
         DeadLetterSelection selection =
                 DeadLetterSelection.of(new DlqSelection(chosen, null, null, chosen.isEmpty(), true, null));
         Optional<TopicRegistration> dlq = dlqOf(request);
+        boolean mayCopy = request.permissions().mayWrite(request.pathParameter("topic"));
         Set<DlqOffset> unknown = new LinkedHashSet<>(chosen);
         List<RedriveResult> results = new ArrayList<>();
         Future<Boolean> scanned = dlq.isEmpty()
                 ? Future.succeededFuture(true)
                 : forEachPage(scan(request, dlq.get(), selection, caller), offsets -> {
                     offsets.forEach(unknown::remove);
-                    return redrives.redriveOnOwner(dlq.get(), offsets).map(results::add);
+                    return redrives.redriveOnOwner(dlq.get(), offsets, mayCopy).map(results::add);
                 });
         return scanned.map(complete -> new RedrivenJobs(
                 results.stream().mapToLong(RedriveResult::redriven).sum(),

@@ -42,7 +42,11 @@ final class Redrive {
         var headers = deadLetterRecord.parsedHeaders();
         // An undeliverable scheduled record has no group.
         boolean shared = !headers.groupId().isEmpty() && !headers.reason().equals(DeadLetterReason.NACK.label());
-        return to.kind() == RedriveDestination.Kind.GROUP || (to.kind() == RedriveDestination.Kind.AUTO && shared);
+        return switch (to.kind()) {
+            case GROUP -> true;
+            case AUTO, IN_PLACE -> shared;
+            case SOURCE, TOPIC -> false;
+        };
     }
 
     /** Groups records by share group, source partition and redrive count. */
@@ -170,6 +174,9 @@ final class Redrive {
             if (deadLetterRecord.isPointer()) {
                 failures.add("The DLQ record at " + deadLetterRecord.partition() + ":" + deadLetterRecord.offset()
                         + " does not contain the original record, so it can only be redriven to its group.");
+            } else if (to.kind() == RedriveDestination.Kind.IN_PLACE) {
+                failures.add("The DLQ record at " + deadLetterRecord.partition() + ":" + deadLetterRecord.offset()
+                        + " can only be redriven as a copy, which requires WRITE on topic " + target + ".");
             } else {
                 byTopic.computeIfAbsent(target, name -> new ArrayList<>()).add(deadLetterRecord);
             }

@@ -16,6 +16,8 @@ record RedriveDestination(Kind kind, String topic) {
     enum Kind {
         /** Redelivers in place for share groups, and appends a copy to the source topic for other groups. */
         AUTO,
+        /** As {@link #AUTO}, but appends no copy, for a caller that may not write to the topic. Requests cannot name it. */
+        IN_PLACE,
         /** Redelivers the record to the share group that dead-lettered it. Other consumers are not affected. */
         GROUP,
         /** Appends a copy to the record's source partition. */
