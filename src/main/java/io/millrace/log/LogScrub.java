@@ -3,8 +3,11 @@ package io.millrace.log;
 import io.millrace.log.segment.LogSegment;
 import io.millrace.log.segment.VerifiedRange;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 
 /**
  * One scan of a log for corruption, performed in bounded steps. Findings are reported through {@link CorruptionTracker#first}.
@@ -16,6 +19,7 @@ public final class LogScrub {
     private final CorruptionTracker corruption;
     private final boolean all;
     private final Deque<LogSegment> remaining;
+    private final List<Path> mismatched = new ArrayList<>();
     private int position;
 
     /** The position of a batch before {@link #position}, from which the next expected offset is derived. */
@@ -38,12 +42,16 @@ public final class LogScrub {
         while (!remaining.isEmpty() && !state.isClosed()) {
             LogSegment segment = remaining.getFirst();
             int end = endOf(segment);
-            if (position >= end || !segment.records().retain()) {
+            if (!segment.records().retain()) {
                 next();
                 continue;
             }
             try {
-                return verify(segment, end, maxBytes);
+                if (position < end) {
+                    return verify(segment, end, maxBytes);
+                }
+                compareWithIndexes(segment);
+                next();
             } catch (IOException unreadable) {
                 corruption.requestFileCheck();
                 throw unreadable;
@@ -52,6 +60,23 @@ public final class LogScrub {
             }
         }
         return 0;
+    }
+
+    /** Returns the intact segments so far that do not match their indexes, and so may have been replaced. */
+    public List<Path> mismatched() {
+        return List.copyOf(mismatched);
+    }
+
+    /** A mismatch is not treated as corruption, because a faulty index would then make intact records unreadable. */
+    private void compareWithIndexes(LogSegment segment) throws IOException {
+        long truncations = state.truncations();
+        if (state.segments().active() != segment
+                && (all || segment.verified().preexistingBytes() > 0)
+                && !segment.indexes().match(segment.records())
+                && truncations == state.truncations()
+                && state.segments().contains(segment)) {
+            mismatched.add(segment.records().path());
+        }
     }
 
     /** Data that this process appended to the active segment is skipped until the segment is sealed. */

@@ -8,7 +8,9 @@ import io.millrace.common.config.TopicConfig;
 import io.millrace.log.record.RecordSlice;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -146,6 +148,26 @@ class LogCorruptionTest {
         log.log().applyRetention(log.log().logEnd().offset());
 
         assertThat(log.log().corruption().first()).isEmpty();
+    }
+
+    @Test
+    void theScanReportsASegmentThatWasReplacedWithThatOfAnotherPartition(@TempDir Path other) throws IOException {
+        LogFixture foreign = new LogFixture(other.resolve("log"), SMALL);
+        foreign.clock.advanceMs(1_000);
+        for (int i = 0; i < 40; i++) {
+            foreign.append(5);
+        }
+        foreign.close();
+        Path replacement = foreign.partitionDirectory().resolve(SEGMENT_45);
+        log.restart(partition ->
+                Files.copy(replacement, partition.resolve(SEGMENT_45), StandardCopyOption.REPLACE_EXISTING));
+
+        LogScrub scrub = log.log().corruption().scrub(false);
+        while (scrub.step(ENOUGH_BYTES) > 0) {
+            assertThat(log.log().corruption().first()).isEmpty();
+        }
+
+        assertThat(scrub.mismatched()).containsExactly(log.partitionDirectory().resolve(SEGMENT_45));
     }
 
     private int batchBytes() {

@@ -110,6 +110,31 @@ public final class SegmentIndexes {
         }
     }
 
+    /**
+     * Returns false if a sealed segment's indexes were written for other records: they do not lead to a batch with the largest timestamp.
+     * Reads a few batch headers. The indexes have no checksum, so either side may be the wrong one.
+     */
+    public boolean match(SegmentFile records) throws IOException {
+        checkLock.lock();
+        try {
+            if (detached || !isValid(records) || times.entryCount() == 0) {
+                return true;
+            }
+            TimeIndex.Entry largest = times.lastEntry();
+            ByteBuffer window = ByteBuffer.allocate(BatchCursor.LOOKUP_WINDOW_BYTES);
+            BatchCursor cursor =
+                    new BatchCursor(records, offsets.lookup(largest.offset()), records.sizeBytes(), window);
+            while (cursor.next()) {
+                if (cursor.batch().lastOffset() >= largest.offset()) {
+                    return cursor.batch().maxTimestampMs() == largest.timestampMs();
+                }
+            }
+            return false;
+        } finally {
+            checkLock.unlock();
+        }
+    }
+
     private boolean isValid(SegmentFile records) throws IOException {
         if (checked || !checkLock.tryLock()) {
             return checked;

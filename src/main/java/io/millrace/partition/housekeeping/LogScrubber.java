@@ -110,7 +110,14 @@ final class LogScrubber {
 
     private long read(LogScrub scrub, long maxBytes) {
         try {
-            return scrub.step(maxBytes);
+            long read = scrub.step(maxBytes);
+            if (read == 0) {
+                scrub.mismatched()
+                        .forEach(file -> log.warn(
+                                "{} does not match its indexes, so it may have been replaced with another segment. Its records are still served. Check them with 'millrace dump-log'. If they are right, stop the broker and delete the segment's .timeindex file, which rebuilds the indexes",
+                                file));
+            }
+            return read;
         } catch (IOException unreadable) {
             log.warn("The corruption scan is skipping a log that cannot be read: {}", unreadable.toString());
             skippedLogs++;
