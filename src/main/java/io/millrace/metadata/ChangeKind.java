@@ -79,7 +79,13 @@ public enum ChangeKind {
     /** Has no metadata change. At this level, a snapshot of a share partition lists only its first delays. */
     PAGED_SHARE_DELAYS(140, "More than 10,000 ranges of delayed records"),
     /** Has no metadata change. Brokers at this level can resume from an event ID that refers to {@code __stream_checkpoints}. */
-    STREAM_CHECKPOINTS(150, "Short event IDs");
+    STREAM_CHECKPOINTS(150, "Short event IDs"),
+    /** Coordinators at this level record the outcome of each transaction that a deletion has interrupted. */
+    SKIPPED_MARKERS(160, "The outcomes of transactions in deleted topics"),
+    /** A purged topic together with its name. */
+    PURGED_NAME(161, "Purges of all topics with a name"),
+    /** A mirror topic together with the configs that its source had at the last sync. */
+    MIRROR_SOURCE_CONFIGS(162, "The source configs of mirror topics");
 
     /** The highest feature level that this version supports. */
     public static final int HIGHEST = values()[values().length - 1].number;

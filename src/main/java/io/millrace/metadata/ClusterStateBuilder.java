@@ -16,6 +16,7 @@ import io.millrace.metadata.MetadataChange.DeletedTopicForgotten;
 import io.millrace.metadata.MetadataChange.FeatureLevelRaised;
 import io.millrace.metadata.MetadataChange.GroupConfigChanged;
 import io.millrace.metadata.MetadataChange.KafkaImported;
+import io.millrace.metadata.MetadataChange.MarkersSkipped;
 import io.millrace.metadata.MetadataChange.MirrorLinked;
 import io.millrace.metadata.MetadataChange.MirrorTopicChanged;
 import io.millrace.metadata.MetadataChange.MirrorUnlinked;
@@ -130,6 +131,8 @@ final class ClusterStateBuilder {
             deletions = deletions.withHolders(forgotten.topicId(), Optional.empty());
         } else if (change instanceof TopicPurged purged) {
             deletions = deletions.withPurged(purged);
+        } else if (change instanceof MarkersSkipped skipped) {
+            deletions = deletions.withSkipped(skipped);
         } else if (change instanceof BrokerConfigChanged config) {
             dynamicConfigs = dynamicConfigs.withBroker(config.nodeId(), config.overrides());
         } else if (change instanceof GroupConfigChanged config) {

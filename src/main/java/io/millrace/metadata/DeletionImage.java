@@ -20,13 +20,15 @@ import java.util.Set;
  * @param restorable the deleted topics that can be restored
  * @param purged the topics that were most recently deleted permanently. Their backups in remote storage may be deleted.
  * @param restored the existing topics that were restored with their logs, as they were at their last deletion
+ * @param skipped the markers that the restorable and the restored topics have missed, if the coordinators record them
  */
 public record DeletionImage(
         Map<TopicId, Set<Integer>> holders,
         Map<TopicId, SoftDeletedTopic> restorable,
         Map<TopicId, MetadataChange.TopicPurged> purged,
-        Map<TopicId, SoftDeletedTopic> restored) {
-    public static final DeletionImage NONE = new DeletionImage(Map.of(), Map.of(), Map.of(), Map.of());
+        Map<TopicId, SoftDeletedTopic> restored,
+        Map<TopicId, SkippedMarkers> skipped) {
+    public static final DeletionImage NONE = new DeletionImage(Map.of(), Map.of(), Map.of(), Map.of(), Map.of());
 
     /** The number of purged topics that are remembered at least. The oldest are forgotten in batches. */
     static final int PURGED_KEPT = 10_000;
@@ -41,6 +43,7 @@ public record DeletionImage(
         restorable = PersistentMap.copyOf(restorable);
         purged = PersistentMap.copyOf(purged);
         restored = PersistentMap.copyOf(restored);
+        skipped = PersistentMap.copyOf(skipped);
     }
 
     /** Returns the leader epoch in which a restored partition was deleted; -1 if it was never restored. */
@@ -86,6 +89,7 @@ public record DeletionImage(
         List<MetadataChange> changes = new ArrayList<>(purged.values());
         restored.values().forEach(topic -> changes.addAll(restoreOf(topic)));
         restorable.forEach((id, topic) -> changes.add(new MetadataChange.TopicSoftDeleted(id, Optional.of(topic))));
+        skipped.forEach((id, markers) -> changes.add(new MetadataChange.MarkersSkipped(id, markers.all())));
         return changes;
     }
 
@@ -129,6 +133,16 @@ public record DeletionImage(
         return purge != null && purge.requested();
     }
 
+    /** Also returns true if the topic had expired before a user purged its name, which the metadata forgets at the expiry. */
+    public boolean isPurgeRequested(TopicId id, String name) {
+        MetadataChange.TopicPurged own = purged.get(id);
+        return own != null
+                && (own.requested()
+                        || purged.values().stream()
+                                .anyMatch(later -> later.version() > own.version()
+                                        && later.name().filter(name::equals).isPresent()));
+    }
+
     /** Returns the topics that users have purged since an earlier image. */
     public Set<TopicId> purgesRequestedSince(DeletionImage before) {
         Set<TopicId> ids = new HashSet<>();
@@ -139,7 +153,7 @@ public record DeletionImage(
 
     /** Forgets a topic if {@code brokers} is empty. */
     DeletionImage withHolders(TopicId id, Optional<Set<Integer>> brokers) {
-        return new DeletionImage(with(holders, id, brokers), restorable, purged, restored);
+        return new DeletionImage(with(holders, id, brokers), restorable, purged, restored, skipped);
     }
 
     /** Removes a holder of a deleted topic, and forgets the topic after the last one. */
@@ -150,19 +164,24 @@ public record DeletionImage(
     }
 
     DeletionImage withRestorable(TopicId id, Optional<SoftDeletedTopic> topic) {
-        return new DeletionImage(holders, with(restorable, id, topic), purged, restored);
+        return new DeletionImage(holders, with(restorable, id, topic), purged, restored, skipped);
     }
 
     /** Records that a restorable topic exists again. */
     DeletionImage withRestored(TopicId id) {
         Optional<SoftDeletedTopic> before =
                 Optional.ofNullable(restorable.get(id)).filter(SoftDeletedTopic::logsKept);
-        return new DeletionImage(holders, with(restorable, id, Optional.empty()), purged, with(restored, id, before));
+        return new DeletionImage(
+                holders, with(restorable, id, Optional.empty()), purged, with(restored, id, before), skipped);
     }
 
     DeletionImage withDeleted(TopicId id, Set<Integer> brokers) {
         return new DeletionImage(
-                with(holders, id, Optional.of(brokers)), restorable, purged, with(restored, id, Optional.empty()));
+                with(holders, id, Optional.of(brokers)),
+                restorable,
+                purged,
+                with(restored, id, Optional.empty()),
+                skipped);
     }
 
     DeletionImage withPurged(MetadataChange.TopicPurged purge) {
@@ -178,13 +197,20 @@ public record DeletionImage(
                 next = next.without(old.topicId());
             }
         }
-        return new DeletionImage(holders, restorable, next, restored);
+        return new DeletionImage(holders, restorable, next, restored, with(skipped, purge.topicId(), Optional.empty()));
+    }
+
+    DeletionImage withSkipped(MetadataChange.MarkersSkipped change) {
+        SkippedMarkers all =
+                skipped.getOrDefault(change.topicId(), SkippedMarkers.NONE).with(change.markers());
+        return new DeletionImage(
+                holders, restorable, purged, restored, with(skipped, change.topicId(), Optional.of(all)));
     }
 
     /** A mirror or an adopted log can bring a purged ID back. */
     DeletionImage withCreated(TopicId id) {
         return purged.containsKey(id)
-                ? new DeletionImage(holders, restorable, with(purged, id, Optional.empty()), restored)
+                ? new DeletionImage(holders, restorable, with(purged, id, Optional.empty()), restored, skipped)
                 : this;
     }
 

@@ -80,11 +80,29 @@ public sealed interface MetadataChange {
      *
      * @param version the metadata version on which this was decided
      * @param requested whether a user asked to erase it at once
+     * @param name present if the request also covers the earlier topics with this name
      */
-    record TopicPurged(TopicId topicId, long version, boolean requested) implements MetadataChange {
+    record TopicPurged(TopicId topicId, long version, boolean requested, Optional<String> name)
+            implements MetadataChange {
+        public TopicPurged(TopicId topicId, long version, boolean requested) {
+            this(topicId, version, requested, Optional.empty());
+        }
+
         @Override
         public ChangeKind kind() {
-            return ChangeKind.PURGED_TOPIC;
+            return name.isPresent() ? ChangeKind.PURGED_NAME : ChangeKind.PURGED_TOPIC;
+        }
+    }
+
+    /** Adds to the {@link SkippedMarkers} of a topic. The deletion itself adds none, which asks the coordinators to record them. */
+    record MarkersSkipped(TopicId topicId, List<SkippedMarkers.Marker> markers) implements MetadataChange {
+        public MarkersSkipped {
+            markers = List.copyOf(markers);
+        }
+
+        @Override
+        public ChangeKind kind() {
+            return ChangeKind.SKIPPED_MARKERS;
         }
     }
 
@@ -263,7 +281,7 @@ public sealed interface MetadataChange {
     record MirrorTopicChanged(TopicId topicId, MirrorTopic mirror) implements MetadataChange {
         @Override
         public ChangeKind kind() {
-            return ChangeKind.MIRROR_TOPIC;
+            return mirror.sourceConfigs().isPresent() ? ChangeKind.MIRROR_SOURCE_CONFIGS : ChangeKind.MIRROR_TOPIC;
         }
     }
 

@@ -265,7 +265,9 @@ public final class PartitionReconciler implements ImageListener {
                         if (!purged.isEmpty()) {
                             logs.disposal().eraseRemains(purged);
                         }
-                        removeClosed(released::contains);
+                        // A purge also covers the expired topics with its name.
+                        removeClosed(id -> released.contains(id)
+                                || (!purged.isEmpty() && deletions.purged().containsKey(id)));
                     });
                     return null;
                 });

@@ -17,6 +17,7 @@ import io.millrace.coordinator.transaction.TransactionSettings;
 import io.millrace.coordinator.transaction.TransactionSpill;
 import io.millrace.coordinator.transaction.restore.DeletionTimes;
 import io.millrace.coordinator.transaction.restore.RestoredTransactions;
+import io.millrace.coordinator.transaction.restore.SkippedMarkerRecorder;
 import io.millrace.coordinator.transaction.restore.TransactionResolver;
 import io.millrace.coordinator.transaction.service.HostedTransactionService;
 import io.millrace.coordinator.transaction.service.ProducerIdService;
@@ -57,6 +58,7 @@ final class TransactionWiring {
     private final HostedTransactionMarkers logMarkers;
     private final RestoredTransactions restored;
     private final DeletionTimes deletions;
+    private final SkippedMarkerRecorder skipped;
     private final TransactionResolver resolver;
     private final TransactionVerification verification;
     private final CoordinatorHosting<TransactionEvent> hosting;
@@ -86,17 +88,19 @@ final class TransactionWiring {
                 new TransactionSpill(spillPages, broker.random().nextLong());
         HeapAccount account = broker.heap().account(HeapUse.TRANSACTIONS);
         CoordinatorHeap heap = new CoordinatorHeap(account, TransactionCoordinator.RESERVED_PERCENT, broker.clock());
+        this.deletions = new DeletionTimes(clock);
+        this.skipped = new SkippedMarkerRecorder(cluster, cluster, deletions);
         CoordinatorKind<TransactionEvent> kind = new CoordinatorKind<>(
                 InternalTopics.TRANSACTION_STATE,
                 () -> new TransactionCoordinator(settings, heap, spill),
                 new TransactionEventCodec(),
-                new TransactionEffects(vertx, cluster, new RoutedTransactionMarkers(cluster, peers), producerIds),
+                new TransactionEffects(
+                        vertx, cluster, new RoutedTransactionMarkers(cluster, peers), skipped, producerIds),
                 COMMIT_TIMEOUT_MS,
                 this.config.loadBufferBytes());
         this.hosting = hosts.of(kind);
         hosting.reserveForFailover(heap);
         this.service = new HostedTransactionService(hosting.directory(), cluster, producerIds, account.limitBytes());
-        this.deletions = new DeletionTimes(clock);
         this.resolver = new TransactionResolver(broker.nodeId(), cluster, service, hosting.directory(), deletions);
     }
 
@@ -111,7 +115,7 @@ final class TransactionWiring {
      * @param markers writes markers to all partitions that this broker leads
      */
     Future<Void> start(TransactionMarkers markers) {
-        return RoutedTransactionMarkers.serve(peers, markers)
+        return RoutedTransactionMarkers.serve(peers, skipped.recording(markers))
                 .compose(served -> RoutedTransactionVerification.serve(peers, service))
                 .compose(served -> restored.start(resolver))
                 .compose(served -> hosting.start(config.coordinatorInstances()));

@@ -133,6 +133,32 @@ class UndeleteIT {
     }
 
     @Test
+    void aPurgeErasesTheSetAsideLogOfAnExpiredTopicWithItsName() throws Exception {
+        try (FatJarNode node = new FatJarNode(home, Map.of("deleted.topics.retention.ms", "0"))) {
+            node.start();
+            Path log = node.logDir().resolve("orders-0");
+            Path copy = Files.createDirectory(home.resolve("copy"));
+            try (Admin admin = Clients.admin(node.bootstrap())) {
+                create(admin, "orders", Map.of());
+                produce(node.bootstrap(), "expired", 0, 1);
+                for (String file : List.of("partition.metadata", "00000000000000000000.log")) {
+                    Files.copy(log.resolve(file), copy.resolve(file));
+                }
+                admin.deleteTopics(List.of("orders")).all().get();
+                create(admin, "orders", Map.of());
+            }
+            node.kill();
+            Path setAside = Files.move(copy, log.resolveSibling("orders-0.1-stray"));
+            node.start();
+            assertThat(setAside).exists();
+
+            command(node, "delete", "orders", "--yes", "--purge");
+
+            Await.until("the log is erased", () -> Files.notExists(setAside));
+        }
+    }
+
+    @Test
     void restoresAPartOfATopicOnlyOnRequest() throws Exception {
         try (FatJarNode node = new FatJarNode(home, Map.of())) {
             node.start();
@@ -221,23 +247,58 @@ class UndeleteIT {
     }
 
     @Test
-    void abortsAnOldProducersTransactionThatARestartedCoordinatorCannotIdentify() throws Exception {
+    void transactionsKeepTheirOutcomesWhenTheirProducersMoveOnAndTheCoordinatorRestarts() throws Exception {
         try (FatJarNode node = new FatJarNode(home, Map.of("transaction.state.log.num.partitions", "2"))) {
             node.start();
+            OldProtocolProducer late;
             OldProtocolProducer ongoing;
             try (Admin admin = Clients.admin(node.bootstrap())) {
                 create(admin, "orders", Map.of());
+                OldProtocolProducer committed = new OldProtocolProducer(node, "committed", "orders").send("committed");
+                OldProtocolProducer aborted = new OldProtocolProducer(node, "aborted", "orders").send("aborted");
+                late = new OldProtocolProducer(node, "late", "orders").send("late");
                 ongoing = new OldProtocolProducer(node, "ongoing", "orders").send("ongoing");
-                admin.deleteTopics(List.of("orders")).all().get();
+                try (KafkaProducer<String, String> replaced = begin(node.bootstrap(), "replaced")) {
+                    admin.deleteTopics(List.of("orders")).all().get();
+                    replaced.commitTransaction();
+                }
+                admin.fenceProducers(List.of("replaced")).all().get();
+                assertThat(List.of(committed.end(true), aborted.end(false))).containsOnly(Errors.NONE);
             }
             node.kill();
             node.start();
+            assertThat(late.end(true)).isEqualTo(Errors.NONE);
 
             command(node, "restore", "orders");
 
-            produce(node.bootstrap(), "plain", 0, 1);
-            assertThat(ongoing.end(true)).isEqualTo(Errors.PRODUCER_FENCED);
-            awaitValues(node, "plain0");
+            assertThat(ongoing.end(true)).isEqualTo(Errors.NONE);
+            awaitValues(node, "committed", "late", "ongoing", "replaced");
+        }
+    }
+
+    @Test
+    void underANewNameOnlyTheFirstOutcomeCountsAndAnOngoingTransactionCannotCommit() throws Exception {
+        try (FatJarNode node = new FatJarNode(home, Map.of("transaction.state.log.num.partitions", "2"))) {
+            node.start();
+            try (Admin admin = Clients.admin(node.bootstrap())) {
+                create(admin, "orders", Map.of());
+                OldProtocolProducer aborted = new OldProtocolProducer(node, "aborted", "orders").send("aborted");
+                OldProtocolProducer committed = new OldProtocolProducer(node, "committed", "orders").send("committed");
+                OldProtocolProducer ongoing = new OldProtocolProducer(node, "ongoing", "orders").send("ongoing");
+                admin.deleteTopics(List.of("orders")).all().get();
+                create(admin, "orders", Map.of());
+                assertThat(List.of(aborted.end(false), committed.end(true))).containsOnly(Errors.NONE);
+                aborted.addPartition();
+                committed.addPartition();
+                assertThat(List.of(aborted.end(true), committed.end(false))).containsOnly(Errors.NONE);
+
+                command(node, "restore", "orders", "--as=" + BEFORE.topic());
+
+                Await.untilAsserted(
+                        "no transaction is open",
+                        () -> assertThat(read(node.bootstrap(), BEFORE)).containsExactly("1=committed"));
+                assertThat(ongoing.end(true)).isEqualTo(Errors.PRODUCER_FENCED);
+            }
         }
     }
 

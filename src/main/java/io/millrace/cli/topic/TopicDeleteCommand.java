@@ -151,6 +151,8 @@ final class TopicDeleteCommand implements Callable<Integer> {
                 .forEach(broker -> lines.add(
                         "Broker " + broker.id() + " is down, and keeps its records until it rejoins the cluster."));
         lines.add("A log directory that is offline or not mounted keeps its records until a broker starts with it.");
+        lines.add(
+                "A log that was set aside stays if the metadata does not link it to the purge. The alert log_set_aside names it.");
         lines.add("If a topic had a table, its rows stay on disk for up to three hours after 'millrace table drop'.");
         return lines;
     }

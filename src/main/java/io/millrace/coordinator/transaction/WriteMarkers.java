@@ -15,7 +15,8 @@ public record WriteMarkers(
         ProducerIdentity producer,
         boolean commit,
         int transactionVersion,
-        List<TopicPartition> partitions)
+        List<TopicPartition> partitions,
+        long startedMs)
         implements Effect {
     /** Creates the effect for a prepared transaction. */
     static WriteMarkers of(String transactionalId, Transaction prepared) {
@@ -24,6 +25,7 @@ public record WriteMarkers(
                 prepared.producer(),
                 prepared.state() == TransactionState.PREPARE_COMMIT,
                 prepared.clientVersion(),
-                List.copyOf(prepared.partitions()));
+                List.copyOf(prepared.partitions()),
+                prepared.startedMs());
     }
 }

@@ -203,8 +203,8 @@ public final class Controller {
         List<MetadataChange> changes = new ArrayList<>();
         if (found instanceof Outcome.Done<List<SoftDeletedTopic>> done) {
             done.value()
-                    .forEach(deleted -> changes.addAll(
-                            SoftDeleteDecisions.purge(state, deleted.topic().id(), true)));
+                    .forEach(deleted -> changes.addAll(SoftDeleteDecisions.purge(
+                            state, deleted.topic().id(), true, Optional.of(name).filter(all -> id.isEmpty()))));
         }
         return new Decision<>(changes, found);
     }

@@ -12,6 +12,7 @@ import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.DeletedTopicForgotten;
+import io.millrace.metadata.MetadataChange.MarkersSkipped;
 import io.millrace.metadata.MetadataChange.TopicCreated;
 import io.millrace.metadata.MetadataChange.TopicPurged;
 import io.millrace.metadata.MetadataChange.TopicSoftDeleted;
@@ -76,28 +77,42 @@ public final class SoftDeleteDecisions {
         Optional<Restorable> restorable =
                 purge ? Optional.empty() : restorable(config, state.image(), state.controllerEpoch() == 0, topic);
         if (restorable.isEmpty()) {
-            return purged(state, topic.id(), purge);
+            return purged(state, topic.id(), purge, Optional.of(topic.name()).filter(name -> purge));
         }
-        return List.of(keep(
-                restorable.get().remoteOnly()
-                        ? SoftDeletedTopic.remoteOnly(topic, 0)
-                        : new SoftDeletedTopic(topic, 0, true, state.image().version() + 1)));
+        if (restorable.get().remoteOnly()) {
+            return List.of(keep(SoftDeletedTopic.remoteOnly(topic, 0)));
+        }
+        MetadataChange kept =
+                keep(new SoftDeletedTopic(topic, 0, true, state.image().version() + 1));
+        return state.isSupported(ChangeKind.SKIPPED_MARKERS)
+                        && state.image().topic(InternalTopics.TRANSACTION_STATE).isPresent()
+                ? List.of(kept, new MarkersSkipped(topic.id(), List.of()))
+                : List.of(kept);
     }
 
     private static MetadataChange keep(SoftDeletedTopic deleted) {
         return new TopicSoftDeleted(deleted.topic().id(), Optional.of(deleted));
     }
 
-    private static List<MetadataChange> purged(ClusterState state, TopicId id, boolean requested) {
+    private static List<MetadataChange> purged(
+            ClusterState state, TopicId id, boolean requested, Optional<String> name) {
         return state.controllerEpoch() == 0 || state.featureLevel() >= ChangeKind.PURGED_TOPIC.number()
-                ? List.of(new TopicPurged(id, state.image().version(), requested))
+                ? List.of(new TopicPurged(
+                        id,
+                        state.image().version(),
+                        requested,
+                        name.filter(known -> state.isSupported(ChangeKind.PURGED_NAME))))
                 : List.of();
     }
 
-    /** Returns the changes after which a deleted topic cannot be restored, and all its records are erased. */
-    static List<MetadataChange> purge(ClusterState state, TopicId id, boolean requested) {
+    /**
+     * Returns the changes after which a deleted topic cannot be restored, and all its records are erased.
+     *
+     * @param name present if a user has purged all topics with this name
+     */
+    static List<MetadataChange> purge(ClusterState state, TopicId id, boolean requested, Optional<String> name) {
         List<MetadataChange> changes = new ArrayList<>(List.of(new TopicSoftDeleted(id, Optional.empty())));
-        changes.addAll(purged(state, id, requested));
+        changes.addAll(purged(state, id, requested, name));
         return changes;
     }
 
@@ -109,7 +124,7 @@ public final class SoftDeleteDecisions {
         }
         return hasRemoteRecords(state.image(), deleted.topic())
                 ? List.of(keep(deleted.withoutLogs()))
-                : purge(state, id, false);
+                : purge(state, id, false, Optional.empty());
     }
 
     /**
@@ -128,7 +143,7 @@ public final class SoftDeleteDecisions {
                 long durationMs = retentionMs(config, state.image(), topic);
                 changes.add(keep(deleted.until(nowMs + Math.min(durationMs, Long.MAX_VALUE - nowMs))));
             } else if (nowMs >= deleted.restorableUntilMs()) {
-                changes.addAll(purge(state, topic.id(), false));
+                changes.addAll(purge(state, topic.id(), false, Optional.empty()));
                 expired.add(topic);
             } else if (deleted.logsKept()) {
                 boolean newest = keptPartitions == 0;

@@ -8,6 +8,7 @@ import io.millrace.metadata.MetadataChange.ApiTokenChanged;
 import io.millrace.metadata.MetadataChange.ClientMetricsChanged;
 import io.millrace.metadata.MetadataChange.FeatureLevelRaised;
 import io.millrace.metadata.MetadataChange.KafkaImported;
+import io.millrace.metadata.MetadataChange.MarkersSkipped;
 import io.millrace.metadata.MetadataChange.MirrorLinked;
 import io.millrace.metadata.MetadataChange.MirrorTopicChanged;
 import io.millrace.metadata.MetadataChange.MirrorUnlinked;
@@ -23,10 +24,12 @@ import io.millrace.metadata.MetadataChange.TopicPurged;
 import io.millrace.metadata.MetadataChange.TopicSoftDeleted;
 import io.millrace.metadata.MetadataChange.UserChanged;
 import io.millrace.metadata.MetadataChange.ViewChanged;
+import io.millrace.metadata.SkippedMarkers;
 import io.millrace.metadata.imported.ImportedKafkaMetadata;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -77,6 +80,12 @@ final class FeatureChangeCodec {
             Fields.writeTopicId(out, purged.topicId());
             out.writeLong(purged.version());
             out.writeBoolean(purged.requested());
+            if (purged.name().isPresent()) {
+                out.writeUTF(purged.name().get());
+            }
+        } else if (change instanceof MarkersSkipped skipped) {
+            Fields.writeTopicId(out, skipped.topicId());
+            Fields.writeList(out, skipped.markers(), FeatureChangeCodec::writeMarker);
         } else if (change instanceof SchemaIdsAssigned assigned) {
             out.writeUTF(assigned.context());
             out.writeInt(assigned.highestId());
@@ -90,7 +99,8 @@ final class FeatureChangeCodec {
         }
     }
 
-    static MetadataChange read(byte number, DataInput in) throws IOException {
+    static MetadataChange read(byte type, DataInput in) throws IOException {
+        int number = Byte.toUnsignedInt(type);
         ChangeKind kind = ChangeKind.forNumber(number)
                 .orElseThrow(() -> new NewerVersionException("a metadata record of type " + number + " was"));
         return switch (kind) {
@@ -134,10 +144,30 @@ final class FeatureChangeCodec {
             case SCHEMA_IDS -> new SchemaIdsAssigned(in.readUTF(), in.readInt());
             case VIEW -> ViewFields.read(in);
             case PURGED_TOPIC -> new TopicPurged(Fields.readTopicId(in), in.readLong(), in.readBoolean());
+            case SKIPPED_MARKERS ->
+                new MarkersSkipped(Fields.readTopicId(in), Fields.readList(in, FeatureChangeCodec::readMarker));
+            case PURGED_NAME ->
+                new TopicPurged(Fields.readTopicId(in), in.readLong(), in.readBoolean(), Optional.of(in.readUTF()));
             case TIER -> TierFields.read(in);
             case SOFT_DELETED_TOPIC, KEPT_LOGS -> TierFields.readSoftDeleted(in, kind);
             case MIRROR_TOPIC -> new MirrorTopicChanged(Fields.readTopicId(in), MirrorFields.readTopic(in));
+            case MIRROR_SOURCE_CONFIGS ->
+                new MirrorTopicChanged(
+                        Fields.readTopicId(in), MirrorFields.readTopic(in).withSourceConfigs(Fields.readConfigs(in)));
         };
+    }
+
+    private static void writeMarker(DataOutput out, SkippedMarkers.Marker marker) throws IOException {
+        out.writeInt(marker.writer().partition());
+        out.writeLong(marker.writer().producerId());
+        out.writeInt(marker.leaderEpoch());
+        out.writeShort(marker.producerEpoch());
+        out.writeBoolean(marker.commit());
+    }
+
+    private static SkippedMarkers.Marker readMarker(DataInput in) throws IOException {
+        return new SkippedMarkers.Marker(
+                new SkippedMarkers.Writer(in.readInt(), in.readLong()), in.readInt(), in.readShort(), in.readBoolean());
     }
 
     /** Rejects an unsupported level, because later changes may be of kinds that this version cannot apply. */

@@ -68,6 +68,9 @@ final class MirrorFields {
     static void write(DataOutput out, MirrorTopic topic) throws IOException {
         out.writeUTF(topic.link());
         out.writeByte(topic.mirroring() ? MIRRORING : OWN);
+        if (topic.sourceConfigs().isPresent()) { // The change kind indicates whether they follow.
+            Fields.writeConfigs(out, topic.sourceConfigs().get());
+        }
     }
 
     static MirrorTopic readTopic(DataInput in) throws IOException {

@@ -57,7 +57,9 @@ public record LogPlanner(int nodeId, ClusterImage image, Function<TopicPartition
     }
 
     private LogPlan.Step unlessPurged(LocalLog log, Claim claim, String cause) {
-        return image.deletions().isPurgeRequested(log.topicId()) ? step(log, -1) : new LogPlan.Step(log, claim, cause);
+        return image.deletions().isPurgeRequested(log.topicId(), log.name().topic())
+                ? step(log, -1)
+                : new LogPlan.Step(log, claim, cause);
     }
 
     /**
@@ -84,7 +86,7 @@ public record LogPlanner(int nodeId, ClusterImage image, Function<TopicPartition
             return new LogPlan.Step(log, Claim.RESTORABLE, "its topic was deleted, and can be restored");
         }
         Optional<DestructionReason> deleted = Optional.of(new DestructionReason.TopicDeleted(id, image.version()));
-        if (deletions.isPurgeRequested(id)) {
+        if (deletions.isPurgeRequested(id, log.name().topic())) {
             return new LogPlan.Step(log, Claim.PURGED, "its topic was purged", deleted);
         }
         if (deletions.awaitsErasure(id, nodeId)) {

@@ -7,6 +7,7 @@ import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.RecordBatch;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,15 +21,17 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * <p>Thread-safe because its maps are concurrent. Valid for one leader epoch. Invariant: once open, it stays open.
  */
 public final class RestoreGate {
-    public static final RestoreGate OPEN = new RestoreGate(-1, List.of());
+    public static final RestoreGate OPEN = new RestoreGate(-1, Map.of());
 
     private final int leaderEpoch;
+    private final Map<ActiveProducer, Integer> firstEpochs;
     private final Map<Long, ActiveProducer> unresolved = new ConcurrentHashMap<>();
     private final Map<Long, String> outcomesByOffset = new ConcurrentSkipListMap<>();
 
-    private RestoreGate(int leaderEpoch, List<ActiveProducer> open) {
+    private RestoreGate(int leaderEpoch, Map<ActiveProducer, Integer> firstEpochs) {
         this.leaderEpoch = leaderEpoch;
-        open.forEach(producer -> unresolved.put(producer.producerId(), producer));
+        this.firstEpochs = Map.copyOf(firstEpochs);
+        firstEpochs.keySet().forEach(producer -> unresolved.put(producer.producerId(), producer));
     }
 
     /**
@@ -40,12 +43,14 @@ public final class RestoreGate {
         if (epochBeforeRestore < 0) {
             return OPEN;
         }
-        List<ActiveProducer> old = log.activeProducers().stream()
+        Map<ActiveProducer, Integer> old = new HashMap<>();
+        log.activeProducers().stream()
                 .filter(producer -> producer.transactionFirstOffset() >= 0)
-                .filter(producer -> log.epochOf(Math.max(producer.transactionFirstOffset(), log.logStartOffset()))
-                                .orElse(-1)
-                        <= epochBeforeRestore)
-                .toList();
+                .forEach(producer -> old.put(
+                        producer,
+                        log.epochOf(Math.max(producer.transactionFirstOffset(), log.logStartOffset()))
+                                .orElse(-1)));
+        old.values().removeIf(epoch -> epoch > epochBeforeRestore);
         return old.isEmpty() ? OPEN : new RestoreGate(leaderEpoch, old);
     }
 
@@ -62,6 +67,11 @@ public final class RestoreGate {
         return unresolved.values().stream()
                 .sorted(Comparator.comparingLong(ActiveProducer::transactionFirstOffset))
                 .toList();
+    }
+
+    /** Returns the leader epoch in which one of the {@link #unresolved} transactions began. */
+    public int firstEpoch(ActiveProducer producer) {
+        return firstEpochs.getOrDefault(producer, -1);
     }
 
     public boolean isUnresolved(long producerId) {

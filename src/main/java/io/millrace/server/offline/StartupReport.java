@@ -193,7 +193,9 @@ final class StartupReport {
 
     private String describeChoice(StoredLogs.Log used, StoredLogs.Log other) {
         return used.name() + " has two logs. It uses " + used.directory()
-                + (state.image().deletions().isPurgeRequested(other.topicId())
+                + (state.image()
+                                .deletions()
+                                .isPurgeRequested(other.topicId(), other.name().topic())
                         ? ", and deletes the other one, because its topic was purged."
                         : ", and sets the other one aside unless it is empty.");
     }

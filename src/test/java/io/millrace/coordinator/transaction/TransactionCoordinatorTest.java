@@ -25,6 +25,7 @@ class TransactionCoordinatorTest {
     private static final int TIMEOUT_MS = 60_000;
 
     private final TransactionDriver driver = new TransactionDriver();
+    private final long startMs = driver.nowMs();
 
     private ProducerIdentity begun() {
         return driver.init(ID, TIMEOUT_MS).reply().producer();
@@ -200,7 +201,7 @@ class TransactionCoordinatorTest {
         driver.send(new MarkersWritten(ID, producer));
 
         assertThat(next).isEqualTo(producer);
-        assertThat(effects).containsExactly(new WriteMarkers(ID, producer, true, 0, List.of(A, B)));
+        assertThat(effects).containsExactly(new WriteMarkers(ID, producer, true, 0, List.of(A, B), startMs));
         assertThat(state()).isEqualTo(TransactionState.COMPLETE_COMMIT);
         assertThat(driver.add(ID, producer, V1, A).reply().errors()).hasSize(1);
     }
@@ -213,7 +214,7 @@ class TransactionCoordinatorTest {
         ProducerIdentity next = decided(driver.end(ID, producer, true, V2)).next();
 
         assertThat(next).isEqualTo(at(producer, 1));
-        assertThat(driver.takeEffects()).containsExactly(new WriteMarkers(ID, next, true, 2, List.of(A)));
+        assertThat(driver.takeEffects()).containsExactly(new WriteMarkers(ID, next, true, 2, List.of(A), startMs));
         assertThat(driver.add(ID, producer, V2, A).refusal()).isEqualTo(Reason.PRODUCER_FENCED);
     }
 
@@ -269,7 +270,8 @@ class TransactionCoordinatorTest {
 
         assertThat(wanted).isTrue();
         assertThat(decided.next()).isEqualTo(ProducerIdentity.first(77)).isEqualTo(repeated.next());
-        assertThat(effects).containsExactly(new WriteMarkers(ID, at(last, Short.MAX_VALUE), true, 2, List.of(A)));
+        assertThat(effects)
+                .containsExactly(new WriteMarkers(ID, at(last, Short.MAX_VALUE), true, 2, List.of(A), startMs));
         assertThat(early.reply().errors()).containsExactly(Optional.empty());
         assertThat(driver.describe(ID).previousProducerId()).isEqualTo(77);
     }
@@ -289,7 +291,7 @@ class TransactionCoordinatorTest {
 
         assertThat(before).isEqualTo(TransactionState.ONGOING);
         assertThat(driver.takeEffects())
-                .containsExactly(new WriteMarkers(ID, at(producer, 1), false, 2, List.of(A, B)));
+                .containsExactly(new WriteMarkers(ID, at(producer, 1), false, 2, List.of(A, B), startMs));
         assertThat(driver.end(ID, producer, true, V1).refusal()).isEqualTo(Reason.PRODUCER_FENCED);
     }
 
@@ -348,7 +350,7 @@ class TransactionCoordinatorTest {
         List<Effect> effects = driver.takeEffects();
         driver.send(new MarkersWritten(ID, at(producer, 1)));
 
-        assertThat(effects).containsExactly(new WriteMarkers(ID, at(producer, 1), true, 2, List.of(A)));
+        assertThat(effects).containsExactly(new WriteMarkers(ID, at(producer, 1), true, 2, List.of(A), startMs));
         assertThat(state()).isEqualTo(TransactionState.COMPLETE_COMMIT);
     }
 

@@ -16,6 +16,7 @@ import io.millrace.metadata.MirrorTopic;
 import io.millrace.metadata.NameFilter;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.RemoteLogRange;
+import io.millrace.metadata.SkippedMarkers;
 import io.millrace.metadata.SoftDeletedTopic;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.ViewRegistration;
@@ -109,6 +110,7 @@ class MetadataChangeCoverageTest {
             new MetadataChange.ApiTokenChanged("id", Optional.empty()),
             new MetadataChange.MirrorLinked(new MirrorLink("east", CONFIGS, NameFilter.ALL, NameFilter.ALL, 0)),
             new MetadataChange.MirrorTopicChanged(TOPIC, new MirrorTopic("east", true)),
+            new MetadataChange.MirrorTopicChanged(TOPIC, new MirrorTopic("east", true).withSourceConfigs(CONFIGS)),
             new MetadataChange.MirrorUnlinked("east"),
             new MetadataChange.TierChanged(TOPIC, 0, Optional.of(new RemoteLogRange(1, 10, 7, 5, 10, 1, 100, 2))),
             new MetadataChange.MoveChanged(MOVE),
@@ -130,7 +132,14 @@ class MetadataChangeCoverageTest {
                             1,
                             true,
                             9))),
+            new MetadataChange.MarkersSkipped(TOPIC, List.of()),
+            new MetadataChange.MarkersSkipped(
+                    TOPIC,
+                    List.of(
+                            new SkippedMarkers.Marker(new SkippedMarkers.Writer(1, 7), 5, (short) 2, true),
+                            new SkippedMarkers.Marker(new SkippedMarkers.Writer(1, 7), 6, (short) 3, false))),
             new MetadataChange.TopicPurged(TOPIC, 7, true),
+            new MetadataChange.TopicPurged(TOPIC, 8, true, Optional.of("orders")),
             new MetadataChange.DeletedTopicCleared(TOPIC, 1),
             new MetadataChange.DeletedTopicForgotten(TOPIC),
             new MetadataChange.BrokerUnregistered(1),

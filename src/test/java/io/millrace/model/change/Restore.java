@@ -28,10 +28,6 @@ public final class Restore implements Action {
         if (!life.states().keySet().stream().allMatch(name -> name.matches(SURVIVING_STATES))) {
             return;
         }
-        List<Long> ends = new ArrayList<>();
-        for (int partition = 0; partition < life.model().partitionCount(); partition++) {
-            ends.add(life.offsets().end(partition));
-        }
         String id = life.get(
                 "the topic has an ID",
                 () -> requireNonNull(life.admin()
@@ -78,7 +74,7 @@ public final class Restore implements Action {
         }
         life.log("restored " + restore.get().replaceFirst(".*\"missing\":", ""));
         awaitOnAllBrokers(life, true);
-        sessions.forEach(session -> session.onRestored(ends));
+        sessions.forEach(TransactionSession::onRestored);
     }
 
     private static void delete(Life life) {

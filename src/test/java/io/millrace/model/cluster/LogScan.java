@@ -6,7 +6,6 @@ import io.millrace.model.state.Message;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.WireClient;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,7 +35,6 @@ public final class LogScan {
     private final IsolationLevel isolation;
     private final int maxBytes;
     private final Map<Message, Long> timestamps = new LinkedHashMap<>();
-    private final Map<Long, Boolean> firstMarkers = new HashMap<>();
     private long position;
     private boolean endsWithCommit;
 
@@ -70,11 +68,6 @@ public final class LogScan {
     /** Returns the records in the order in which they were read, with their timestamps. */
     public Map<Message, Long> records() {
         return timestamps;
-    }
-
-    /** Returns whether the first marker of a producer was a commit. */
-    public boolean firstCommits(long producerId) {
-        return firstMarkers.getOrDefault(producerId, false);
     }
 
     public boolean endsWithCommit() {
@@ -137,7 +130,6 @@ public final class LogScan {
                 endsWithCommit =
                         batch.isControlBatch() && ControlRecordType.parse(record.key()) == ControlRecordType.COMMIT;
                 if (batch.isControlBatch()) {
-                    firstMarkers.putIfAbsent(batch.producerId(), endsWithCommit);
                     if (!endsWithCommit) {
                         abortedProducers.remove(batch.producerId());
                     }

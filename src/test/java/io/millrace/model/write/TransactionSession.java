@@ -1,7 +1,6 @@
 package io.millrace.model.write;
 
 import io.millrace.model.cluster.Life;
-import io.millrace.model.cluster.LogScan;
 import io.millrace.model.state.Message;
 import io.millrace.model.state.PartitionModel.Status;
 import io.millrace.model.state.Violation;
@@ -9,7 +8,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -43,7 +41,7 @@ public final class TransactionSession {
     private final Producer producer;
     private final List<Message> open = new ArrayList<>();
     private final List<Message> endedWhileDeleted = new ArrayList<>();
-    private Optional<Status> outcomeWhileDeleted = Optional.empty();
+    private Status outcomeWhileDeleted = Status.ABORTED;
 
     TransactionSession(Life life, String id, Producer producer) {
         this.life = life;
@@ -119,32 +117,24 @@ public final class TransactionSession {
                             .contains(state),
                     state);
         });
-        // The restore aborts a committed transaction if the coordinator cannot prove the commit.
-        outcomeWhileDeleted = !commit
-                ? Optional.of(Status.ABORTED)
-                : Optional.of(Status.COMMITTED).filter(provable -> producer.hasEpochPerTransaction());
+        outcomeWhileDeleted = commit ? Status.COMMITTED : Status.ABORTED;
         endedWhileDeleted.addAll(open);
         open.clear();
     }
 
-    /**
-     * Waits for the markers of a restore, and completes their records in the model.
-     *
-     * @param ends the log end offset of each partition at the deletion
-     */
-    public void onRestored(List<Long> ends) {
+    /** Waits for the markers of a restore, and completes their records in the model. */
+    public void onRestored() {
         if (producer.restartIfFenced()) {
             life.log(id + " is fenced");
-            awaitMarkers(open, Optional.of(Status.ABORTED), List.of());
+            awaitMarkers(open, Status.ABORTED);
             open.clear();
         }
-        awaitMarkers(endedWhileDeleted, outcomeWhileDeleted, ends);
+        awaitMarkers(endedWhileDeleted, outcomeWhileDeleted);
         endedWhileDeleted.clear();
     }
 
-    private void awaitMarkers(List<Message> records, Optional<Status> outcome, List<Long> ends) {
+    private void awaitMarkers(List<Message> records, Status outcome) {
         records.stream().collect(Collectors.groupingBy(Message::partition)).forEach((partition, messages) -> {
-            long producerId = describe().producerId();
             life.retry("a restore ends the transactions that ended without their topic", () -> {
                 var wanted = life.partition(partition);
                 for (ProducerState state : life.admin()
@@ -158,12 +148,7 @@ public final class TransactionSession {
                             state);
                 }
             });
-            complete(
-                    messages,
-                    outcome.orElseGet(() ->
-                            LogScan.tail(life, partition, ends.get(partition)).firstCommits(producerId)
-                                    ? Status.COMMITTED
-                                    : Status.ABORTED));
+            complete(messages, outcome);
         });
     }
 

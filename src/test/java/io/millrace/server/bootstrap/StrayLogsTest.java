@@ -30,10 +30,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Broker 1 starts with a log of orders-0 that has a record in leader epoch 5. */
@@ -102,6 +104,18 @@ class StrayLogsTest {
         start(new MetadataChange.TopicPurged(ID, 1, false));
 
         assertSetAside(ID.toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"orders, 6, true", "orders, 4, false", "payments, 6, false"})
+    void erasesTheLogOfAnExpiredTopicOnlyIfItsNameIsPurgedLater(String name, long version, boolean erased)
+            throws IOException {
+        MetadataChange expired = new MetadataChange.TopicPurged(ID, 5, false);
+        start(expired);
+
+        start(expired, new MetadataChange.TopicPurged(new TopicId(2, 2), version, true, Optional.of(name)));
+
+        assertThat(SetAsideLog.list(directory)).hasSize(erased ? 0 : 1);
     }
 
     @Test

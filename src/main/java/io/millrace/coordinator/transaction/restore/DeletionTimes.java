@@ -26,6 +26,9 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class DeletionTimes implements ImageListener {
     private static final long MAX_CLOCK_STEP_MS = 1_000;
 
+    /** Another coordinator may have taken the start time of a transaction. */
+    private static final long MAX_CLOCK_SKEW_MS = 60_000;
+
     private final Clock clock;
     private final long startedMs;
     private final Map<TopicId, Deletion> deletions = new ConcurrentHashMap<>();
@@ -65,20 +68,38 @@ public final class DeletionTimes implements ImageListener {
         return Future.succeededFuture();
     }
 
+    /** Returns false if a transaction has certainly begun after the deletion, and so belongs to a new topic with the same name. */
+    boolean mayPrecedeDeletion(TopicId topicId, long transactionStartedMs) {
+        return transactionStartedMs <= deletion(topicId).seenMs() + MAX_CLOCK_SKEW_MS;
+    }
+
+    /** Returns whether another broker may not have learned of a deletion yet. */
+    boolean isRecent(TopicId topicId) {
+        return mayPrecedeDeletion(topicId, clock.nowMs());
+    }
+
+    private Deletion deletion(TopicId topicId) {
+        return deletions.getOrDefault(topicId, new Deletion(0, startedMs, 0, Optional.empty()));
+    }
+
+    /** A log that has lost records may lack the marker of an earlier transaction. */
+    static boolean isComplete(ClusterImage image, TopicId topicId, int partition) {
+        return image.topic(topicId)
+                .flatMap(topic -> topic.partition(partition))
+                .filter(restored -> restored.uncleanEpoch() <= image.deletions().epochBeforeRestore(topicId, partition))
+                .isPresent();
+    }
+
     /** Places the start of a transaction that this broker coordinates. */
     Began began(ClusterImage image, TopicId topicId, int partition, String transactionalId, long transactionStartedMs) {
-        Deletion deletion = deletions.getOrDefault(topicId, new Deletion(0, startedMs, 0, Optional.empty()));
+        Deletion deletion = deletion(topicId);
         if (transactionStartedMs > deletion.seenMs()) {
             return Began.AFTER_DELETION;
         }
         Optional<Integer> epochThen = coordinatorEpoch(deletion.coordinators(), transactionalId);
         boolean sameCoordinator = epochThen.isPresent()
                 && epochThen.equals(coordinatorEpoch(image.topic(InternalTopics.TRANSACTION_STATE), transactionalId));
-        // A log that has lost records may lack the marker of an earlier transaction.
-        boolean complete = image.topic(topicId)
-                .flatMap(topic -> topic.partition(partition))
-                .filter(restored -> restored.uncleanEpoch() <= image.deletions().epochBeforeRestore(topicId, partition))
-                .isPresent();
+        boolean complete = isComplete(image, topicId, partition);
         boolean clockWentBack = clock.monotonicMs() - deletion.seenMonotonicMs()
                 > clock.nowMs() - deletion.seenMs() + MAX_CLOCK_STEP_MS;
         return sameCoordinator && complete && !clockWentBack && transactionStartedMs < deletion.seenMs()

@@ -13,6 +13,7 @@ import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.SkippedMarkers;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.controller.placement.TopicRestorePlan;
@@ -39,7 +40,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Ends the transactions that were open when a topic was deleted, because a coordinator writes no marker to a deleted partition. Until a
- * leader's {@link RestoreGate} is open, it asks the coordinators every second, and writes the markers itself.
+ * leader's {@link RestoreGate} is open, it looks up the {@link SkippedMarkers} or asks the coordinators every second, and writes the markers itself.
  *
  * <p>Its state is confined to the context that it creates. One round runs at a time.
  */
@@ -75,6 +76,13 @@ public final class RestoredTransactions {
         boolean markersCommitted() {
             PartitionSnapshot snapshot = hosted.snapshot();
             return snapshot.highWatermark().offset() == snapshot.logEnd().offset();
+        }
+
+        Optional<Resolution> recorded(ClusterImage image) {
+            SkippedMarkers.Writer writer = new SkippedMarkers.Writer(partition(), producer.producerId());
+            return Resolution.recorded(image, hosted.topicId(), partition())
+                    .flatMap(markers -> markers.find(writer, gate.firstEpoch(producer)))
+                    .map(marker -> Resolution.of(marker, producer.producerEpoch()));
         }
 
         Query query() {
@@ -160,15 +168,25 @@ public final class RestoredTransactions {
     }
 
     private Future<?> resolveAll() {
+        ClusterImage image = cluster.newestImage();
         List<Open> open = new ArrayList<>();
-        for (TopicId topic : cluster.newestImage().deletions().restored().keySet()) {
+        List<Future<String>> recorded = new ArrayList<>();
+        for (TopicId topic : image.deletions().restored().keySet()) {
             for (HostedPartition hosted : partitions.ofTopic(topic)) {
                 RestoreGate gate = hosted.restoreGate();
                 if (!gate.isOpen()) {
-                    gate.unresolved().forEach(producer -> open.add(new Open(hosted, gate, producer)));
+                    gate.unresolved().stream()
+                            .map(producer -> new Open(hosted, gate, producer))
+                            .forEach(one -> one.recorded(image)
+                                    .ifPresentOrElse(
+                                            outcome -> recorded.add(apply(one, outcome)), () -> open.add(one)));
                 }
             }
         }
+        return all(recorded).compose(written -> resolveByCoordinators(open));
+    }
+
+    private Future<?> resolveByCoordinators(List<Open> open) {
         if (open.isEmpty()) {
             return Future.succeededFuture();
         }

@@ -2,6 +2,8 @@ package io.millrace.coordinator.transaction.restore;
 
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
+import io.millrace.common.TopicId;
+import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.runtime.CoordinatorDirectory;
 import io.millrace.coordinator.transaction.ListTransactions;
 import io.millrace.coordinator.transaction.ListTransactions.Listed;
@@ -12,7 +14,8 @@ import io.millrace.coordinator.transaction.service.TransactionService;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
-import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.SkippedMarkers;
+import io.millrace.metadata.SoftDeletedTopic;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.List;
@@ -57,19 +60,45 @@ public record TransactionResolver(
                 });
     }
 
-    /** Returns empty if the leader must ask again. Markers are skipped until the image has the topic. */
-    private Future<Optional<Resolution>> resolve(ClusterImage image, Query query, Optional<Listed> listed) {
-        Optional<TopicRegistration> topic = image.topic(query.partition().topic());
-        if (topic.isEmpty() || listed.isEmpty()) {
-            return Future.succeededFuture(topic.map(exists -> Resolution.UNKNOWN));
+    /**
+     * Returns empty if the leader must ask again. Markers are skipped until the image has the topic.
+     *
+     * @param before the image from before the transaction was listed
+     */
+    private Future<Optional<Resolution>> resolve(ClusterImage before, Query query, Optional<Listed> listed) {
+        ClusterImage image = cluster.newestImage();
+        int number = query.partition().partition();
+        SoftDeletedTopic deleted = before.topic(query.partition().topic())
+                .map(topic -> image.deletions().restored().get(topic.id()))
+                .orElse(null);
+        if (deleted == null) {
+            return Future.succeededFuture(Optional.empty());
+        }
+        TopicId topic = deleted.topic().id();
+        Optional<SkippedMarkers> recorded = Resolution.recorded(image, topic, number);
+        SkippedMarkers.Writer writer = new SkippedMarkers.Writer(number, query.producerId());
+        if (recorded.flatMap(markers -> markers.find(writer, image.deletions().epochBeforeRestore(topic, number)))
+                .isPresent()) {
+            return Future.succeededFuture(Optional.empty()); // The leader's next image has the outcome.
+        }
+        if (listed.isEmpty()) {
+            return Future.succeededFuture(Optional.of(Resolution.UNKNOWN));
         }
         String id = listed.get().transactionalId();
         Transaction known = listed.get().transaction();
+        TopicPartition former = new TopicPartition(deleted.topic().name(), number);
+        // A predecessor that ended after the deletion would have been recorded.
+        boolean first = recorded.filter(markers -> !markers.isFull()).isPresent()
+                && known.partitions().contains(former)
+                && deletions.mayPrecedeDeletion(topic, known.startedMs());
         Optional<Resolution> resolution = Resolution.of(
                 known,
-                query.partition(),
+                former,
+                !former.equals(query.partition()),
                 query.epoch(),
-                deletions.began(image, topic.get().id(), query.partition().partition(), id, known.startedMs()));
+                first
+                        ? Resolution.Began.BEFORE_DELETION
+                        : deletions.began(image, topic, number, id, known.startedMs()));
         return resolution.isPresent()
                 ? Future.succeededFuture(resolution)
                 // The new epoch fences the producer, as after a timeout.

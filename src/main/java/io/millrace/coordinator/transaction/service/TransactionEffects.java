@@ -18,6 +18,7 @@ import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.partition.transaction.TransactionMarker;
 import io.millrace.partition.transaction.TransactionMarkers;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,16 +36,33 @@ public final class TransactionEffects implements Effects {
     private static final Logger log = LoggerFactory.getLogger(TransactionEffects.class);
     private static final Backoff BACKOFF = new Backoff(20, 1_000);
 
+    /** Preserves the outcome of a transaction for the deleted topics that its markers cannot reach. */
+    @FunctionalInterface
+    public interface Outcomes {
+        /**
+         * Returns whether the transaction may complete. If not, the caller must retry.
+         *
+         * @param shard the coordinator's partition
+         */
+        Future<Boolean> record(ClusterImage image, TransactionMarker marker, long startedMs, TopicPartition shard);
+    }
+
     private final Vertx vertx;
     private final ClusterView cluster;
     private final TransactionMarkers markers;
+    private final Outcomes skipped;
     private final ProducerIdService producerIds;
 
     public TransactionEffects(
-            Vertx vertx, ClusterView cluster, TransactionMarkers markers, ProducerIdService producerIds) {
+            Vertx vertx,
+            ClusterView cluster,
+            TransactionMarkers markers,
+            Outcomes skipped,
+            ProducerIdService producerIds) {
         this.vertx = vertx;
         this.cluster = cluster;
         this.markers = markers;
+        this.skipped = skipped;
         this.producerIds = producerIds;
     }
 
@@ -69,42 +87,56 @@ public final class TransactionEffects implements Effects {
                 wanted.commit(),
                 (short) wanted.transactionVersion(),
                 remainingPartitions);
-        markers.write(marker).onComplete(written -> {
-            List<TopicPartition> stillLeft = written.succeeded()
-                    ? remainingPartitions(wanted, remainingPartitions, written.result(), shard)
-                    : remainingPartitions;
-            if (written.failed()) {
-                log.error("Failed to write the transaction markers of '{}'", wanted.transactionalId(), written.cause());
-            }
-            if (stillLeft.isEmpty()) {
-                submitWithRetry(
-                        new MarkersWritten(wanted.transactionalId(), wanted.producer()), shard, BACKOFF.initialMs());
-            } else {
-                vertx.setTimer(pauseMs, later -> write(wanted, stillLeft, shard, BACKOFF.nextMs(pauseMs)));
-            }
-        });
+        markers.write(marker)
+                .compose(errors -> finishRound(wanted, marker, errors, shard))
+                .onComplete(written -> {
+                    List<TopicPartition> stillLeft = written.succeeded() ? written.result() : remainingPartitions;
+                    if (written.failed()) {
+                        log.error(
+                                "Failed to write the transaction markers of '{}'",
+                                wanted.transactionalId(),
+                                written.cause());
+                    }
+                    if (stillLeft.isEmpty()) {
+                        submitWithRetry(
+                                new MarkersWritten(wanted.transactionalId(), wanted.producer()),
+                                shard,
+                                BACKOFF.initialMs());
+                    } else {
+                        vertx.setTimer(pauseMs, later -> write(wanted, stillLeft, shard, BACKOFF.nextMs(pauseMs)));
+                    }
+                });
     }
 
-    private List<TopicPartition> remainingPartitions(
+    /** Returns the partitions for the next round. One image decides both which markers are skipped and which are recorded. */
+    private Future<List<TopicPartition>> finishRound(
             WriteMarkers wanted,
-            List<TopicPartition> asked,
+            TransactionMarker marker,
             List<Optional<OperationError>> refusals,
             ServingShard shard) {
+        ClusterImage image = cluster.image();
+        List<TopicPartition> asked = marker.partitions();
         List<TopicPartition> left = new ArrayList<>();
         for (int i = 0; i < asked.size(); i++) {
             TopicPartition partition = asked.get(i);
             Optional<OperationError> refusal = refusals.get(i);
-            if (refusal.isPresent() && !isMarkerObsolete(wanted, partition, refusal.get(), shard)) {
+            if (refusal.isPresent() && !isMarkerObsolete(image, wanted, partition, refusal.get(), shard)) {
                 log.debug("A transaction marker of '{}' is delayed: {}", wanted.transactionalId(), refusal.get());
                 left.add(partition);
             }
         }
-        return left;
+        return skipped.record(
+                        image, marker.withPartitions(wanted.partitions()), wanted.startedMs(), shard.topicPartition())
+                .map(recorded -> recorded ? left : asked);
     }
 
     /** Returns whether a rejected marker is no longer needed. */
     private boolean isMarkerObsolete(
-            WriteMarkers wanted, TopicPartition partition, OperationError operationError, ServingShard shard) {
+            ClusterImage image,
+            WriteMarkers wanted,
+            TopicPartition partition,
+            OperationError operationError,
+            ServingShard shard) {
         if (operationError.reason() == Reason.INVALID_PRODUCER_EPOCH
                 || operationError.reason() == Reason.TRANSACTION_COORDINATOR_FENCED) {
             log.warn(
@@ -115,7 +147,7 @@ public final class TransactionEffects implements Effects {
                     operationError.message());
             return true;
         }
-        return isDeleted(cluster.image(), partition, shard);
+        return isDeleted(image, partition, shard);
     }
 
     /**

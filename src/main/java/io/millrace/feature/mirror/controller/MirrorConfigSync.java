@@ -10,6 +10,7 @@ import io.millrace.metadata.EffectiveConfigs;
 import io.millrace.metadata.InternalTopicDefinition;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.GroupConfigChanged;
+import io.millrace.metadata.MirrorTopic;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.Decision;
 import java.util.ArrayList;
@@ -40,6 +41,8 @@ public final class MirrorConfigSync {
     /** A broker lists these only while they are set. */
     private static final Set<String> HOLD_KEYS = Set.of(HoldSettings.GROUPS_KEY, HoldSettings.MAX_BYTES_KEY);
 
+    private static final Map<String, Optional<String>> BUILT_IN = effective(BrokerConfig.defaults(), Map.of());
+
     private final BrokerConfig startup;
 
     MirrorConfigSync(BrokerConfig startup) {
@@ -50,10 +53,25 @@ public final class MirrorConfigSync {
         return with(image, Map.of(), topic, topic.configs().keySet());
     }
 
+    /** Returns what to remember of the source's configs, so that a change is also found after a restart. */
+    static Map<String, String> baseline(SourceTopic topic) {
+        Map<String, String> configs = new HashMap<>(topic.configs());
+        configs.entrySet()
+                .removeIf(config -> NEVER_SYNCED.contains(config.getKey())
+                        || !BUILT_IN.containsKey(config.getKey())
+                        || Optional.of(config.getValue()).equals(BUILT_IN.get(config.getKey())));
+        return configs;
+    }
+
     Map<String, String> syncedConfigs(ClusterImage image, TopicRegistration here, SourceTopic topic) {
         Set<String> follow = new TreeSet<>(ALWAYS_SYNCED);
         follow.addAll(topic.changed());
-        // A change is missed if it precedes a broker's first sync. The mirror must not get a limit without its hold.
+        Optional.ofNullable(image.mirrors().topics().get(here.id()))
+                .flatMap(MirrorTopic::sourceConfigs)
+                .filter(before -> !topic.configs().isEmpty())
+                .ifPresent(before -> follow.addAll(SourceTopic.changed(before, baseline(topic))));
+        // Without a baseline, a change is missed if it precedes a broker's first sync. The mirror must not get a limit
+        // without its hold.
         if ((follow.contains("retention.ms") || follow.contains("retention.bytes"))
                 && !here.overrides().containsKey(HoldSettings.GROUPS_KEY)) {
             HOLD_KEYS.stream().filter(topic.configs()::containsKey).forEach(follow::add);

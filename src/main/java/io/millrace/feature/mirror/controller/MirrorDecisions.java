@@ -8,6 +8,7 @@ import io.millrace.common.config.topic.ScheduleSettings;
 import io.millrace.common.memory.HeapAccount;
 import io.millrace.common.memory.HeapBudget;
 import io.millrace.common.memory.HeapUse;
+import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
@@ -267,14 +268,14 @@ public final class MirrorDecisions {
         }
         if (known != null && known.mirroring() && here != null) {
             return known.link().equals(link)
-                    ? syncWithSource(image, here, topic)
+                    ? syncWithSource(state, known, here, topic)
                     : Outcome.refused(
                             Reason.TOPIC_ALREADY_EXISTS,
                             topic.name() + " is already mirrored by link '" + known.link() + "'.");
         }
         if (here != null) {
             return existing
-                    ? convertToMirror(image, link, here, topic)
+                    ? convertToMirror(state, link, here, topic)
                     : Outcome.done(List.of()); // Promoted, so no longer a mirror.
         }
         return known != null && known.link().equals(link) && !existing
@@ -316,12 +317,20 @@ public final class MirrorDecisions {
                 .map(partitions -> List.of(
                         new TopicCreated(new TopicRegistration(
                                 topic.id(), topic.name(), configSync.initialConfigs(image, topic), partitions)),
-                        new MirrorTopicChanged(topic.id(), new MirrorTopic(link, true))));
+                        new MirrorTopicChanged(topic.id(), mirrorOf(state, link, topic))));
+    }
+
+    private static MirrorTopic mirrorOf(ClusterState state, String link, SourceTopic topic) {
+        MirrorTopic mirror = new MirrorTopic(link, true);
+        return state.isSupported(ChangeKind.MIRROR_SOURCE_CONFIGS)
+                ? mirror.withSourceConfigs(MirrorConfigSync.baseline(topic))
+                : mirror;
     }
 
     /** Turns a local topic into a mirror of the source, starting with its next leader epoch. */
     private Outcome<List<MetadataChange>> convertToMirror(
-            ClusterImage image, String link, TopicRegistration here, SourceTopic topic) {
+            ClusterState state, String link, TopicRegistration here, SourceTopic topic) {
+        ClusterImage image = state.image();
         if (topic.configs().containsKey(MirrorLink.TOPIC_CONFIG_KEY)) {
             return Outcome.refused(
                     Reason.POLICY_VIOLATION,
@@ -353,7 +362,7 @@ public final class MirrorDecisions {
                             .formatted(here.name(), here.partitions().size(), topic.partitions()));
         }
         List<MetadataChange> changes = new ArrayList<>();
-        changes.add(new MirrorTopicChanged(here.id(), new MirrorTopic(link, true)));
+        changes.add(new MirrorTopicChanged(here.id(), mirrorOf(state, link, topic)));
         here.partitions()
                 .forEach(partition -> changes.add(
                         new PartitionChanged(here.id(), partition.withEpochAfter(partition.leaderEpoch()))));
@@ -368,12 +377,17 @@ public final class MirrorDecisions {
     }
 
     private Outcome<List<MetadataChange>> syncWithSource(
-            ClusterImage image, TopicRegistration here, SourceTopic topic) {
+            ClusterState state, MirrorTopic known, TopicRegistration here, SourceTopic topic) {
+        ClusterImage image = state.image();
+        MirrorTopic synced = topic.configs().isEmpty() ? known : mirrorOf(state, known.link(), topic);
         Map<String, String> overrides = configSync.syncedConfigs(image, here, topic);
         return addPartitions(image, here, topic.partitions()).map(added -> {
             List<MetadataChange> changes = new ArrayList<>(added);
             if (!overrides.equals(here.overrides())) {
                 changes.add(new TopicConfigChanged(here.id(), overrides));
+            }
+            if (!synced.equals(known)) {
+                changes.add(new MirrorTopicChanged(here.id(), synced));
             }
             return changes;
         });

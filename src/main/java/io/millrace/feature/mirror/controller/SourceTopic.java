@@ -1,7 +1,9 @@
 package io.millrace.feature.mirror.controller;
 
 import io.millrace.common.TopicId;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -20,5 +22,13 @@ public record SourceTopic(
     public SourceTopic {
         configs = Map.copyOf(configs);
         changed = Set.copyOf(changed);
+    }
+
+    /** Returns the names of the configs that differ. */
+    public static Set<String> changed(Map<String, String> before, Map<String, String> now) {
+        Set<String> names = new HashSet<>(before.keySet());
+        names.addAll(now.keySet());
+        names.removeIf(name -> Objects.equals(before.get(name), now.get(name)));
+        return names;
     }
 }

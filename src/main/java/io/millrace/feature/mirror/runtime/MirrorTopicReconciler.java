@@ -9,10 +9,8 @@ import io.millrace.metadata.runtime.MetadataCommands;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -95,6 +93,10 @@ final class MirrorTopicReconciler {
                     });
         }
         return all.onSuccess(done -> {
+            // A change that was not committed must be found again.
+            now.replaceAll((topic, configs) -> refused.containsKey("") || refused.containsKey(topic)
+                    ? before.getOrDefault(topic, configs)
+                    : configs);
             seen.put(link, now);
             found.stream()
                     .filter(topic -> topic.settings().isEmpty())
@@ -116,13 +118,7 @@ final class MirrorTopicReconciler {
     }
 
     private static Set<String> changed(@Nullable Map<String, String> before, Map<String, String> now) {
-        if (before == null || now.isEmpty() || before.equals(now)) {
-            return Set.of();
-        }
-        Set<String> names = new HashSet<>(before.keySet());
-        names.addAll(now.keySet());
-        names.removeIf(name -> Objects.equals(before.get(name), now.get(name)));
-        return names;
+        return before == null || now.isEmpty() ? Set.of() : SourceTopic.changed(before, now);
     }
 
     /** Too many new partitions in one commit would block other work for too long. */

@@ -155,7 +155,7 @@ public final class LogAdoption {
 
     private static boolean belongsToKnownTopic(ClusterState state, TopicId id, String topic) {
         return !state.deletedTopics().containsKey(id)
-                && !state.image().deletions().isPurgeRequested(id)
+                && !state.image().deletions().isPurgeRequested(id, topic)
                 && !topic.equals(KAFKA_METADATA_LOG);
     }
 

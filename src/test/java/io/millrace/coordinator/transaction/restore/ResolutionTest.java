@@ -36,7 +36,7 @@ class ResolutionTest {
         Transaction known = transaction(state, epoch, version, includesPartition);
 
         for (Began began : Began.values()) {
-            assertThat(Resolution.of(known, ORDERS, (short) 5, began)).contains(expected);
+            assertThat(Resolution.of(known, ORDERS, false, (short) 5, began)).contains(expected);
         }
     }
 
@@ -60,7 +60,16 @@ class ResolutionTest {
             TransactionState state, boolean includesPartition, Began began, Resolution expected) {
         Transaction known = transaction(state, (short) 5, 0, includesPartition);
 
-        assertThat(Resolution.of(known, ORDERS, (short) 5, began)).isEqualTo(Optional.ofNullable(expected));
+        assertThat(Resolution.of(known, ORDERS, false, (short) 5, began)).isEqualTo(Optional.ofNullable(expected));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0", "2"})
+    void aTransactionThatCannotReachItsRenamedTopicIsAbortedAsAWhole(int version) {
+        Transaction known = transaction(TransactionState.ONGOING, (short) 5, version, true);
+
+        assertThat(Resolution.of(known, ORDERS, true, (short) 5, Began.BEFORE_DELETION))
+                .isEmpty();
     }
 
     private static Transaction transaction(

@@ -10,6 +10,7 @@ import io.millrace.common.memory.HeapBudget;
 import io.millrace.common.memory.HeapUse;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.BrokerRegistration.Endpoint;
+import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.BrokerRegistered;
@@ -218,6 +219,29 @@ class MirrorDecisionsTest {
 
         assertThat(loaded.image().topic(ID)).contains(topic(mirrored));
         assertThat(loaded.deletedTopics()).isEqualTo(again.deletedTopics());
+    }
+
+    @Test
+    void followsTheChangesThatNoPollHasSeenAndKeepsLocalOverrides() {
+        ClusterState finalized = linked.apply(List.of(new MetadataChange.FeatureLevelRaised(ChangeKind.HIGHEST)));
+        ClusterState created = mirror(finalized, orders(ID, 1, Map.of("retention.ms", "1000", "segment.ms", "5000")))
+                .apply(List.of(new MetadataChange.TopicConfigChanged(
+                        ID, Map.of("retention.ms", "1000", "segment.ms", "7000"))));
+        ClusterState restarted = mirror(ClusterState.empty(1).apply(created.toChanges()), orders(ID, 1, Map.of()));
+
+        ClusterState synced = mirror(
+                restarted,
+                orders(ID, 1, Map.of("retention.ms", "-1", "segment.ms", "5000", "retention.hold.groups", "billing")));
+
+        assertThat(topic(synced).overrides())
+                .isEqualTo(Map.of("retention.ms", "-1", "segment.ms", "7000", "retention.hold.groups", "billing"));
+    }
+
+    @Test
+    void recordsNoSourceConfigsBeforeTheUpgradeIsFinalized() {
+        ClusterState state = mirror(linked, orders(ID, 1, Map.of("retention.ms", "1000")));
+
+        assertThat(state.toChanges()).noneMatch(change -> change.kind().requiresFinalization());
     }
 
     @Test
