@@ -148,6 +148,9 @@ public final class SegmentSwap {
             source.close();
             scheduleDeletion(source);
         }
+        for (LogSegment merged : sources.subList(1, sources.size())) {
+            state.producers().snapshots().delete(merged.baseOffset()); // No segment starts at this offset any longer.
+        }
         LOG.info(
                 "{}: compacted {} from offset {} into {} bytes",
                 state.topicPartition(),

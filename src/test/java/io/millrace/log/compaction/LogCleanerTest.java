@@ -55,6 +55,23 @@ class LogCleanerTest {
     }
 
     @Test
+    void deletesTheProducerSnapshotsOfMergedSegments() throws Exception {
+        try (CompactedLog log = new CompactedLog(directory, CompactedLog.config(), CompactedLog.START_MS)) {
+            for (int round = 0; round < 10; round++) {
+                fill(log, "a");
+                log.compact(MAP_BYTES);
+            }
+
+            try (Stream<Path> files = Files.list(log.partitionDirectory())) {
+                assertThat(files.filter(file -> file.toString().endsWith(".snapshot"))
+                                .toList())
+                        .isNotEmpty()
+                        .hasSizeLessThanOrEqualTo(log.log().segmentCount());
+            }
+        }
+    }
+
+    @Test
     void compactsALogThatStartsInsideItsLastSealedBatch() throws Exception {
         String[] keys = {"a", "b", "c", "d", "e", "f", "g", "g"};
         try (CompactedLog log = new CompactedLog(directory, CompactedLog.config(), CompactedLog.START_MS)) {
