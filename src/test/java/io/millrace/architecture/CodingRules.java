@@ -47,6 +47,7 @@ final class CodingRules {
             "feature.queues.http.queue.QueueCountsResource",
             "feature.queues.partition.SharePartitionLoader",
             "feature.queues.partition.ShareStateWriter",
+            "feature.queues.state.ShareStateTrimmer",
             "feature.tiering.identity.RefreshingCredentials",
             "feature.schedules.delivery.Dispatcher",
             "feature.schedules.http.LeaderRequests",

@@ -153,7 +153,7 @@ final class ShareCoordination {
                 heap,
                 delayPages,
                 vertx.createSharedWorkerExecutor("millrace-share-keys", broker.networkInstances()));
-        new ShareStateTrimmer(hosting.directory(), offsets, MAX_STATE_RECORDS).start(vertx);
+        new ShareStateTrimmer(hosting.directory(), offsets, clock, MAX_STATE_RECORDS).start(vertx);
         BlockingRecords records = new BlockingRecords(peers, cluster);
         LeaderCounts counts = new LeaderCounts(peers, cluster);
         ShareService shares = TimedWait.await(

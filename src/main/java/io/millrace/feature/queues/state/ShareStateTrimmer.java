@@ -1,5 +1,6 @@
 package io.millrace.feature.queues.state;
 
+import io.millrace.common.Clock;
 import io.millrace.common.Outcome;
 import io.millrace.common.TimestampOffset;
 import io.millrace.common.TopicId;
@@ -14,20 +15,25 @@ import io.millrace.partition.service.OffsetService.OffsetQuery;
 import io.millrace.partition.service.PartitionRef;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.time.Duration;
 import java.util.OptionalLong;
 
 /**
- * Bounds the size of {@code __share_group_state}. When a partition that this broker leads grows too long, it rewrites
- * all states and deletes the earlier records. Confined to the context that started it.
+ * Bounds the size of {@code __share_group_state}. When a partition that this broker leads grows too long or too old, it
+ * rewrites all states and deletes the earlier records. Confined to the context that started it.
  */
 public final class ShareStateTrimmer {
     private static final long INTERVAL_MS = 60_000;
+    /** A quiet partition would otherwise gain a segment every week, for years. */
+    static final long MAX_AGE_MS = Duration.ofDays(7).toMillis();
+
     private static final int DELETION_MS = 30_000;
     private static final int STATES_AT_ONCE = 200;
     private static final int ANY_EPOCH = -1;
 
     private final CoordinatorDirectory<ShareEvent> shards;
     private final OffsetService offsets;
+    private final Clock clock;
     private final long maxRecords;
     private long round;
 
@@ -36,7 +42,9 @@ public final class ShareStateTrimmer {
      *
      * @param maxRecords the number of records above which a partition is trimmed
      */
-    public ShareStateTrimmer(CoordinatorDirectory<ShareEvent> shards, OffsetService offsets, long maxRecords) {
+    public ShareStateTrimmer(
+            CoordinatorDirectory<ShareEvent> shards, OffsetService offsets, Clock clock, long maxRecords) {
+        this.clock = clock;
         this.shards = shards;
         this.offsets = offsets;
         this.maxRecords = maxRecords;
@@ -63,13 +71,25 @@ public final class ShareStateTrimmer {
                 InternalTopics.SHARE_GROUP_STATE,
                 shard.topicPartition().partition(),
                 ANY_EPOCH);
+        return endIfDue(partition)
+                .compose(
+                        end -> end.isPresent() ? shorten(shard, partition, end.getAsLong()) : Future.succeededFuture());
+    }
+
+    /** Returns the high watermark of a partition that is due for trimming. */
+    Future<OptionalLong> endIfDue(PartitionRef partition) {
         Future<OptionalLong> start = find(partition, new OffsetQuery.Earliest());
         Future<OptionalLong> end = find(partition, new OffsetQuery.Latest(FetchIsolation.HIGH_WATERMARK));
-        return Future.all(start, end).compose(found -> {
-            boolean isLong = start.result().isPresent()
-                    && end.result().isPresent()
-                    && end.result().getAsLong() - start.result().getAsLong() > maxRecords;
-            return isLong ? shorten(shard, partition, end.result().getAsLong()) : Future.succeededFuture();
+        Future<OptionalLong> firstRecent =
+                find(partition, new OffsetQuery.AtTimestamp(clock.nowMs() - MAX_AGE_MS, FetchIsolation.HIGH_WATERMARK));
+        return Future.all(start, end, firstRecent).map(found -> {
+            if (start.result().isEmpty() || end.result().isEmpty()) {
+                return OptionalLong.empty();
+            }
+            long startOffset = start.result().getAsLong();
+            long records = end.result().getAsLong() - startOffset;
+            boolean hasOldRecords = records > 0 && firstRecent.result().orElse(startOffset) != startOffset;
+            return records > maxRecords || hasOldRecords ? end.result() : OptionalLong.empty();
         });
     }
 
