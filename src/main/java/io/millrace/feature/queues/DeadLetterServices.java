@@ -27,7 +27,7 @@ record DeadLetterServices(
                 services.config().nodeId());
         TimedWait.await("the DLQ writer to start", appends.serve());
         DeadLetterTopics topics = new DeadLetterTopics(services.cluster(), services.topics(), services.configs());
-        DeadLetterMetrics metrics = new DeadLetterMetrics();
+        DeadLetterMetrics metrics = new DeadLetterMetrics(clock);
         return new DeadLetterServices(
                 topics,
                 new DeadLetterWriter(topics, appends::append, clock, metrics),

@@ -1,7 +1,9 @@
 package io.millrace.feature.queues.dlq;
 
+import io.millrace.common.Clock;
 import io.millrace.common.metrics.Exposition;
 import io.millrace.common.metrics.MetricsSource;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
@@ -11,13 +13,22 @@ public final class DeadLetterMetrics implements MetricsSource {
     /** Further groups are counted together under an empty name. */
     private static final int MAX_GROUPS = 1_000;
 
+    /** A group without DLQ records for this long is dropped, since it may have been deleted. */
+    static final long IDLE_MS = Duration.ofDays(7).toMillis();
+
     private final Map<String, Meter> groups = new ConcurrentHashMap<>();
+    private final Clock clock;
+
+    public DeadLetterMetrics(Clock clock) {
+        this.clock = clock;
+    }
 
     /** The counters of one group. Thread-safe. */
     static final class Meter {
         private final LongAdder records = new LongAdder();
         private final LongAdder requests = new LongAdder();
         private final LongAdder failed = new LongAdder();
+        private volatile long usedMs;
 
         void produced(boolean written, int count) {
             requests.increment();
@@ -28,11 +39,17 @@ public final class DeadLetterMetrics implements MetricsSource {
     Meter of(String groupId) {
         Meter known = groups.get(groupId);
         String name = known != null || groups.size() < MAX_GROUPS ? groupId : "";
-        return groups.computeIfAbsent(name, id -> new Meter());
+        return groups.compute(name, (id, existing) -> {
+            Meter meter = existing == null ? new Meter() : existing;
+            meter.usedMs = clock.monotonicMs();
+            return meter;
+        });
     }
 
     @Override
     public void addTo(Exposition out) {
+        long limitMs = clock.monotonicMs() - IDLE_MS;
+        groups.values().removeIf(meter -> meter.usedMs < limitMs);
         out.counter(
                 "kafka_server_sharegroupmetrics_deadletterqueuerecordcount_total",
                 "DLQ records written by this broker, by group");

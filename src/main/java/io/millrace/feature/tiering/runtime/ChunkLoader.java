@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -233,6 +234,11 @@ final class ChunkLoader {
                             return manifest;
                         })
                         .recover(cause -> Future.failedFuture(UnreadableRecordsException.ofManifest(cause, mark))));
+    }
+
+    /** Drops the cached manifests of partitions. May be called from any thread. */
+    void forget(Predicate<PartitionId> gone) {
+        manifests.keySet().removeIf(gone);
     }
 
     /** Returns the footer that follows the records of a segment object. */

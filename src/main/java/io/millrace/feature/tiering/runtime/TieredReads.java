@@ -28,6 +28,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -235,6 +236,13 @@ public final class TieredReads implements ReadSource {
         if (!waits) {
             hosted.onRemoteRead();
         }
+    }
+
+    /** Drops what is cached in memory about partitions that no longer exist. */
+    void forget(Predicate<PartitionId> gone) {
+        ahead.keySet().removeIf(gone);
+        failures.keySet().removeIf(gone);
+        loader.forget(gone);
     }
 
     /** Checks whether unreadable ranges have recovered. Call periodically. */

@@ -230,6 +230,8 @@ public final class Tiering {
             requests.sample();
             credentials.maintain();
             uncachePurgedTopics();
+            reads.forget(partition ->
+                    dependencies.cluster().image().topic(partition.topicId()).isEmpty());
             if (health.outage().isPresent()) {
                 check();
             } else {

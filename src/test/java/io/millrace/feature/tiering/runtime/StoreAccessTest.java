@@ -3,9 +3,12 @@ package io.millrace.feature.tiering.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.millrace.common.PartitionId;
+import io.millrace.common.TopicId;
 import io.millrace.feature.tiering.FaultyStore;
 import io.millrace.feature.tiering.MemoryStore;
 import io.millrace.feature.tiering.StoreFault;
+import io.millrace.feature.tiering.format.Manifest;
 import io.millrace.feature.tiering.format.ObjectNames;
 import io.millrace.feature.tiering.s3.Checksums;
 import io.millrace.feature.tiering.s3.Credentials;
@@ -16,6 +19,11 @@ import io.millrace.feature.tiering.s3.StoreOptions;
 import io.millrace.feature.tiering.s3.StoreSettings;
 import io.millrace.feature.tiering.s3.TransferThrottle;
 import io.millrace.log.file.DestructionReason;
+import io.millrace.log.file.FileOpener;
+import io.millrace.log.file.OpenFiles;
+import io.millrace.log.remote.ChunkFiles;
+import io.millrace.metadata.RemoteLogRange;
+import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.ManualClock;
 import io.millrace.testkit.StoreServer;
@@ -23,10 +31,12 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What is wrong with one object is told from what is wrong with the store. */
 class StoreAccessTest {
@@ -66,6 +76,27 @@ class StoreAccessTest {
                         new Random(1),
                         StoreOptions.NONE),
                 clock);
+    }
+
+    @Test
+    void aManifestIsCachedUntilItsPartitionIsForgotten(@TempDir Path directory) {
+        PartitionId partition = new PartitionId(new TopicId(1, 2), 0);
+        RemoteLogRange range = new RemoteLogRange(0, 1, 1, 0, 0, 0, 0, 0);
+        memory.put(access.folder(partition) + ObjectNames.manifest(range), Buffer.buffer(Manifest.EMPTY.toBytes()));
+        ChunkLoader loader = new ChunkLoader(
+                access,
+                new RemoteTrafficMetrics(),
+                new ReadCache(clock, 1),
+                new BlockingPool(vertx, "files", 1),
+                new ChunkFiles(OpenFiles.unlimited(FileOpener.SYSTEM)),
+                directory,
+                vertx.getOrCreateContext());
+        Manifest first = loader.manifest(partition, range).await();
+        assertThat(loader.manifest(partition, range).await()).isSameAs(first);
+
+        loader.forget(partition::equals);
+
+        assertThat(loader.manifest(partition, range).await()).isEqualTo(first).isNotSameAs(first);
     }
 
     private void failsAlone(String word) {
