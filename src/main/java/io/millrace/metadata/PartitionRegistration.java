@@ -2,6 +2,7 @@ package io.millrace.metadata;
 
 import io.millrace.common.Invariants;
 import io.millrace.common.OperationError;
+import io.millrace.common.WrappingEpoch;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -56,6 +57,10 @@ public record PartitionRegistration(
     public PartitionRegistration(
             int partition, int leader, int leaderEpoch, int partitionEpoch, List<Integer> replicas, List<Integer> isr) {
         this(partition, leader, leaderEpoch, partitionEpoch, replicas, isr, List.of(), List.of());
+    }
+
+    public int nextPartitionEpoch() {
+        return WrappingEpoch.next(partitionEpoch);
     }
 
     public boolean hasLeader() {
@@ -159,7 +164,7 @@ public record PartitionRegistration(
     public PartitionRegistration withIsr(List<Integer> changed) {
         Invariants.check(!changed.isEmpty(), "the ISR of partition %d would be empty", partition);
         return new PartitionRegistration(
-                partition, leader, leaderEpoch, partitionEpoch + 1, replicas, changed, adding, removing, election);
+                partition, leader, leaderEpoch, nextPartitionEpoch(), replicas, changed, adding, removing, election);
     }
 
     /** Returns a copy with a new leader epoch and the given leader, which may be {@link #NO_LEADER}. */
@@ -173,7 +178,7 @@ public record PartitionRegistration(
                 partition,
                 elected,
                 leaderEpoch + 1,
-                partitionEpoch + 1,
+                nextPartitionEpoch(),
                 replicas,
                 changedIsr,
                 adding,
@@ -187,7 +192,7 @@ public record PartitionRegistration(
      */
     public PartitionRegistration withEpochAfter(int lastEpoch) {
         return new PartitionRegistration(
-                partition, leader, lastEpoch + 1, partitionEpoch + 1, replicas, isr, adding, removing, election);
+                partition, leader, lastEpoch + 1, nextPartitionEpoch(), replicas, isr, adding, removing, election);
     }
 
     /** Returns a copy with the given replicas. Increments the leader epoch if the leader changes or a replica is removed. */
@@ -201,6 +206,14 @@ public record PartitionRegistration(
                 changed.containsAll(changedIsr), "ISR %s is not a subset of the replicas %s", changedIsr, changed);
         int epoch = nowLeader == leader && changed.containsAll(replicas) ? leaderEpoch : leaderEpoch + 1;
         return new PartitionRegistration(
-                partition, nowLeader, epoch, partitionEpoch + 1, changed, changedIsr, nowAdding, nowRemoving, election);
+                partition,
+                nowLeader,
+                epoch,
+                nextPartitionEpoch(),
+                changed,
+                changedIsr,
+                nowAdding,
+                nowRemoving,
+                election);
     }
 }

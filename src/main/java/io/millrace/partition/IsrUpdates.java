@@ -1,6 +1,7 @@
 package io.millrace.partition;
 
 import io.millrace.common.OperationError;
+import io.millrace.common.WrappingEpoch;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.controller.proposal.IsrMember;
 import io.millrace.metadata.controller.proposal.IsrOutcome;
@@ -66,7 +67,7 @@ final class IsrUpdates {
     }
 
     void logChange(PartitionRegistration before, PartitionRegistration after) {
-        if (after.partitionEpoch() > before.partitionEpoch()
+        if (WrappingEpoch.isAfter(after.partitionEpoch(), before.partitionEpoch())
                 && after.leaderEpoch() == before.leaderEpoch()
                 && !after.isr().equals(before.isr())) {
             log.info(

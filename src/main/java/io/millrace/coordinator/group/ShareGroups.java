@@ -3,6 +3,7 @@ package io.millrace.coordinator.group;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
+import io.millrace.common.WrappingEpoch;
 import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.group.assignor.PartitionSet;
@@ -204,7 +205,7 @@ final class ShareGroups {
 
     private int nextHeartbeatMs(ShareGroup group, ShareMember member) {
         int usual = timings.heartbeatIntervalMs(group.groupId());
-        boolean waits = group.groupEpoch() > group.targetEpoch()
+        boolean waits = WrappingEpoch.isAfter(group.groupEpoch(), group.targetEpoch())
                 || (member.assigned().isEmpty()
                         && member.spec().topicNames().stream()
                                 .anyMatch(name -> catalog.byName(name).isPresent()));

@@ -3,6 +3,7 @@ package io.millrace.coordinator.group;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.TopicId;
+import io.millrace.common.WrappingEpoch;
 import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.group.command.AlterSharedTopics;
@@ -117,8 +118,8 @@ final class SharePartitionLifecycle {
         }
         if (!all.equals(group.initialized())) {
             decisionBuilder.emit(new ShareGroupEvent.StatesKept(group.groupId(), List.copyOf(all.values())));
-            if (group.targetEpoch()
-                    >= group.groupEpoch()) { // Otherwise the pending target assignment will include them.
+            // A pending target assignment will include them.
+            if (!WrappingEpoch.isAfter(group.groupEpoch(), group.targetEpoch())) {
                 epochs.bump(group, RebalanceCause.requested("share partitions were initialized"), decisionBuilder);
             }
         }

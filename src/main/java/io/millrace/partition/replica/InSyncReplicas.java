@@ -2,6 +2,7 @@ package io.millrace.partition.replica;
 
 import io.millrace.common.Invariants;
 import io.millrace.common.TopicId;
+import io.millrace.common.WrappingEpoch;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.controller.proposal.IsrMember;
 import io.millrace.metadata.controller.proposal.IsrProposal;
@@ -301,7 +302,7 @@ final class InSyncReplicas {
      */
     boolean updateRegistration(PartitionRegistration next, long leaderEnd) {
         if (next.leaderEpoch() != registration.leaderEpoch()
-                || next.partitionEpoch() <= registration.partitionEpoch()) {
+                || !WrappingEpoch.isAfter(next.partitionEpoch(), registration.partitionEpoch())) {
             return false;
         }
         followers = progressOf(next);

@@ -39,6 +39,19 @@ class LeaderStateTest {
     }
 
     @Test
+    void followsThePartitionEpochAcrossItsLimit() {
+        PartitionRegistration last = registration(Integer.MAX_VALUE, List.of(LEADER, 2));
+        LeaderState leader = new LeaderState(new TopicId(1, 2), last, () -> 1, node -> false, 10, 10, 0);
+        PartitionRegistration wrapped = last.withIsr(List.of(LEADER));
+
+        leader.updateRegistration(wrapped, 0);
+        leader.updateRegistration(last, 0);
+
+        assertThat(leader.registration()).isEqualTo(wrapped);
+        assertThat(wrapped.partitionEpoch()).isPositive();
+    }
+
+    @Test
     void doesNotReportAMoveWhenNothingMoreIsAcknowledged() {
         LeaderState leader = leader(List.of(LEADER), 10, 20);
         leader.onLocalProgress(20, 20, 0);

@@ -4,6 +4,7 @@ import io.millrace.common.Invariants;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
+import io.millrace.common.WrappingEpoch;
 import io.millrace.common.text.Amounts;
 import io.millrace.coordinator.HeapSizes;
 import io.millrace.coordinator.group.command.JoinGroup;
@@ -114,7 +115,7 @@ public final class ClassicGroup implements Group {
     ClassicGroupSnapshot emptySnapshot(long nowMs) {
         Invariants.check(members.isEmpty(), "group %s must be empty but has members", groupId);
         return new ClassicGroupSnapshot(
-                protocolType, generationId + 1, Optional.empty(), Optional.empty(), nowMs, List.of());
+                protocolType, WrappingEpoch.next(generationId), Optional.empty(), Optional.empty(), nowMs, List.of());
     }
 
     public void add(ClassicMember member, String joinProtocolType) {
@@ -129,7 +130,7 @@ public final class ClassicGroup implements Group {
 
     /** Starts the next generation with all current members. */
     void beginGeneration() {
-        generationId++;
+        generationId = WrappingEpoch.next(generationId);
         protocolName = ProtocolVotes.selectProtocol(members.all());
         readSubscriptions();
         members.pendingSyncs().clear();

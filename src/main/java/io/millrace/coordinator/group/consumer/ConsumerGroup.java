@@ -3,6 +3,7 @@ package io.millrace.coordinator.group.consumer;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.TopicId;
+import io.millrace.common.WrappingEpoch;
 import io.millrace.coordinator.group.assignor.PartitionSet;
 import io.millrace.coordinator.group.classic.ConsumerSubscription;
 import io.millrace.coordinator.group.command.OffsetCommit;
@@ -204,7 +205,7 @@ public final class ConsumerGroup implements Group {
 
     /** Returns the next group epoch. The first one is 2, as in Kafka. */
     int nextEpoch() {
-        return Math.max(1, groupEpoch) + 1;
+        return WrappingEpoch.next(Math.max(1, groupEpoch));
     }
 
     public int targetEpoch() {
@@ -213,7 +214,8 @@ public final class ConsumerGroup implements Group {
 
     /** Returns whether the target assignment is outdated and the assignment interval has elapsed. */
     boolean isTargetDue(long nowMs, int intervalMs) {
-        return groupEpoch > targetEpoch && (nowMs < targetComputedMs || nowMs - targetComputedMs >= intervalMs);
+        return WrappingEpoch.isAfter(groupEpoch, targetEpoch)
+                && (nowMs < targetComputedMs || nowMs - targetComputedMs >= intervalMs);
     }
 
     long metadataHash() {
@@ -230,7 +232,7 @@ public final class ConsumerGroup implements Group {
         if (members.isEmpty()) {
             return "Empty";
         }
-        if (groupEpoch > targetEpoch) {
+        if (WrappingEpoch.isAfter(groupEpoch, targetEpoch)) {
             return "Assigning";
         }
         boolean settled = members.values().stream()

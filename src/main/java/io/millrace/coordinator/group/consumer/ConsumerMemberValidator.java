@@ -3,6 +3,7 @@ package io.millrace.coordinator.group.consumer;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
+import io.millrace.common.WrappingEpoch;
 import io.millrace.coordinator.group.assignor.PartitionSet;
 import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.common.GroupErrors;
@@ -36,7 +37,8 @@ public final class ConsumerMemberValidator {
     static Outcome<ConsumerMember> validateCommit(ConsumerGroup group, String memberId, int memberEpoch) {
         Outcome<ConsumerMember> member = requireMember(group, memberId);
         return member instanceof Outcome.Done<ConsumerMember> known
-                        && known.value().assignment().memberEpoch() < memberEpoch
+                        && WrappingEpoch.isAfter(
+                                memberEpoch, known.value().assignment().memberEpoch())
                 ? validateMember(group, memberId, memberEpoch)
                 : member;
     }
@@ -47,7 +49,7 @@ public final class ConsumerMemberValidator {
         CurrentAssignment progress = member.assignment();
         OptionalInt since =
                 progress.since().of(position.topicId(), position.partition().partition());
-        boolean held = since.isPresent() && since.getAsInt() <= memberEpoch;
+        boolean held = since.isPresent() && !WrappingEpoch.isAfter(since.getAsInt(), memberEpoch);
         return held || memberEpoch == progress.memberEpoch()
                 ? Optional.empty()
                 : errorOf(validateMember(group, member.memberId(), memberEpoch));
@@ -89,7 +91,7 @@ public final class ConsumerMemberValidator {
             ConsumerMember member, int receivedEpoch, Optional<PartitionSet> owned) {
         CurrentAssignment progress = member.assignment();
         boolean lostAnswer = receivedEpoch == progress.previousEpoch()
-                && receivedEpoch < progress.memberEpoch()
+                && WrappingEpoch.isAfter(progress.memberEpoch(), receivedEpoch)
                 && owned.map(said -> said.minus(progress.assigned()).isEmpty()).orElse(false);
         if (receivedEpoch == progress.memberEpoch() || lostAnswer) {
             return Outcome.done(member);

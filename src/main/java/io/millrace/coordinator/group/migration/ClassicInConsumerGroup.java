@@ -3,6 +3,7 @@ package io.millrace.coordinator.group.migration;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
+import io.millrace.common.WrappingEpoch;
 import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.group.assignor.PartitionSet;
@@ -215,7 +216,7 @@ public final class ClassicInConsumerGroup {
 
     /** A member that has just joined and must first revoke partitions is not behind: it rejoins after revoking them. */
     private static boolean isBehind(ConsumerGroup group, ConsumerMember member) {
-        return group.groupEpoch() > member.assignment().memberEpoch()
+        return WrappingEpoch.isAfter(group.groupEpoch(), member.assignment().memberEpoch())
                 && member.assignment().phase() != ReconciliationState.UNREVOKED_PARTITIONS;
     }
 

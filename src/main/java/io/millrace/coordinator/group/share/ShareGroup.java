@@ -3,6 +3,7 @@ package io.millrace.coordinator.group.share;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.TopicId;
+import io.millrace.common.WrappingEpoch;
 import io.millrace.coordinator.HeapSizes;
 import io.millrace.coordinator.group.assignor.PartitionSet;
 import io.millrace.coordinator.group.command.OffsetCommit;
@@ -201,7 +202,7 @@ public final class ShareGroup implements Group {
 
     /** Returns the next group epoch. The first one is 2, as in Kafka. */
     public int nextEpoch() {
-        return Math.max(1, groupEpoch) + 1;
+        return WrappingEpoch.next(Math.max(1, groupEpoch));
     }
 
     public int targetEpoch() {
@@ -214,7 +215,8 @@ public final class ShareGroup implements Group {
 
     /** Returns whether the target assignment is outdated and the assignment interval has elapsed. */
     public boolean isTargetDue(long nowMs, int intervalMs) {
-        return groupEpoch > targetEpoch && (nowMs < targetComputedMs || nowMs - targetComputedMs >= intervalMs);
+        return WrappingEpoch.isAfter(groupEpoch, targetEpoch)
+                && (nowMs < targetComputedMs || nowMs - targetComputedMs >= intervalMs);
     }
 
     @Override

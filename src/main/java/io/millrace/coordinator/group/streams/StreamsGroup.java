@@ -2,6 +2,7 @@ package io.millrace.coordinator.group.streams;
 
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
+import io.millrace.common.WrappingEpoch;
 import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.command.OffsetFetch;
 import io.millrace.coordinator.group.command.StreamsGroupHeartbeat;
@@ -144,7 +145,7 @@ public final class StreamsGroup implements Group {
 
     /** Returns the next group epoch. The first one is 2, as in Kafka. */
     int nextEpoch() {
-        return Math.max(1, epochEvent.epoch()) + 1;
+        return WrappingEpoch.next(Math.max(1, epochEvent.epoch()));
     }
 
     int targetEpoch() {
@@ -168,7 +169,7 @@ public final class StreamsGroup implements Group {
 
     /** Returns whether the target assignment is outdated. */
     boolean isTargetOutdated() {
-        return epochEvent.epoch() > targetEpoch;
+        return WrappingEpoch.isAfter(epochEvent.epoch(), targetEpoch);
     }
 
     /** Returns whether the assignment interval has elapsed. */

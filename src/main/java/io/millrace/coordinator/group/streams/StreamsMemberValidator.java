@@ -3,6 +3,7 @@ package io.millrace.coordinator.group.streams;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
+import io.millrace.common.WrappingEpoch;
 import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.command.OffsetFetch;
 import io.millrace.coordinator.group.command.StreamsGroupHeartbeat;
@@ -48,7 +49,7 @@ final class StreamsMemberValidator {
     static Outcome<StreamsMember> validateEpoch(StreamsMember member, StreamsGroupHeartbeat heartbeat) {
         int received = heartbeat.memberEpoch();
         int epoch = member.assignment().memberEpoch();
-        boolean lostAnswer = received < epoch
+        boolean lostAnswer = WrappingEpoch.isAfter(epoch, received)
                 && received == member.assignment().previousEpoch()
                 && heartbeat
                         .owned()
@@ -79,7 +80,8 @@ final class StreamsMemberValidator {
                     Reason.UNSUPPORTED_VERSION,
                     "Members of streams group " + group.groupId() + " must use OffsetCommit version 9 or later."));
         }
-        return commit.generationId() > member.get().assignment().memberEpoch()
+        return WrappingEpoch.isAfter(
+                        commit.generationId(), member.get().assignment().memberEpoch())
                 ? Optional.of(staleEpochError(member.get(), commit.generationId()))
                 : Optional.empty();
     }
@@ -99,7 +101,7 @@ final class StreamsMemberValidator {
                 .map(part -> new TaskId(part.id(), position.partition().partition()))
                 .flatMap(task ->
                         Optional.ofNullable(member.get().assignment().since().get(task)))
-                .filter(since -> since <= commit.generationId())
+                .filter(since -> !WrappingEpoch.isAfter(since, commit.generationId()))
                 .isPresent();
         return held ? Optional.empty() : Optional.of(staleEpochError(member.get(), commit.generationId()));
     }

@@ -96,7 +96,7 @@ public final class ReplicaPlacement {
                 before.partition(),
                 leader,
                 before.leaderEpoch() + 1,
-                before.partitionEpoch() + 1,
+                before.nextPartitionEpoch(),
                 replicas,
                 replicas.stream().filter(planner::isActive).toList());
     }

@@ -144,7 +144,7 @@ public record TopicRestorePlan(
                 before.partition(),
                 leader.nodeId(),
                 before.leaderEpoch() + 1,
-                before.partitionEpoch() + 1,
+                before.nextPartitionEpoch(),
                 replicas,
                 complete.isEmpty()
                         ? List.of(leader.nodeId())

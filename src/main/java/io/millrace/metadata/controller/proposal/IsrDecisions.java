@@ -4,6 +4,7 @@ import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.PartitionId;
 import io.millrace.common.TopicId;
+import io.millrace.common.WrappingEpoch;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterState;
@@ -163,7 +164,7 @@ public final class IsrDecisions {
     private static boolean isRetry(IsrProposal proposal, PartitionRegistration current, List<Integer> isr) {
         return current.leader() == proposal.leader()
                 && current.leaderEpoch() == proposal.leaderEpoch()
-                && current.partitionEpoch() == proposal.partitionEpoch() + 1
+                && current.partitionEpoch() == WrappingEpoch.next(proposal.partitionEpoch())
                 && current.isr().equals(isr);
     }
 

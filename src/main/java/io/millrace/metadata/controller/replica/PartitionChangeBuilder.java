@@ -112,7 +112,7 @@ public final class PartitionChangeBuilder {
 
     /** Returns the registration with the next partition epoch, even if nothing else has changed. */
     public PartitionRegistration build() {
-        return build(before.partitionEpoch() + 1);
+        return build(before.nextPartitionEpoch());
     }
 
     public Optional<PartitionRegistration> buildIfChanged() {
