@@ -16,6 +16,7 @@ import io.millrace.testkit.FatJarCluster;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.NetworkNamespaces;
 import io.millrace.testkit.NodePlace;
+import io.millrace.testkit.ResourceUse;
 import io.millrace.testkit.TestBroker;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -99,7 +100,7 @@ public final class FaultCluster implements AutoCloseable {
         for (int node = 1; node <= size; node++) {
             NodePlace place = networks.place(node);
             if (!gear.isEmpty()) {
-                place = place.withEnvironment(Vitals.ENVIRONMENT);
+                place = place.withEnvironment(ResourceUse.ENVIRONMENT);
             }
             if (gear.contains(Gear.CLOCK)) {
                 clocks.add(new ClockShift(Files.createDirectories(home.resolve("clock-" + node))));
@@ -128,7 +129,7 @@ public final class FaultCluster implements AutoCloseable {
             node(node)
                     .set("log.dirs", logDirs(node).stream().map(Path::toString).collect(Collectors.joining(",")));
             if (!gear.isEmpty()) {
-                node(node).setJvmOptions(Vitals.JVM_OPTIONS.toArray(String[]::new));
+                node(node).setJvmOptions(ResourceUse.JVM_OPTIONS.toArray(String[]::new));
             }
         }
     }

@@ -5,30 +5,19 @@ import io.millrace.testkit.Await;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.ResidentMemory;
+import io.millrace.testkit.ResourceUse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** What each node takes of its machine, watched while nothing is wrong and the load is steady. Owned by one thread. */
 final class Vitals {
-    /** Makes the whole heap resident from the start. Otherwise the first use of its pages looks like a native leak. */
-    static final List<String> JVM_OPTIONS = List.of("-Xms256m", "-XX:+AlwaysPreTouch");
-
-    /**
-     * Makes glibc return the free memory at the top of its arenas, which {@code System.trim_native_heap} leaves resident. By default, the
-     * threshold rises to twice the largest freed block, and one arena after another then keeps megabytes. That looks like a native leak.
-     */
-    static final Map<String, String> ENVIRONMENT = Map.of("MALLOC_TRIM_THRESHOLD_", "131072");
-
     private static final Duration INTERVAL = Duration.ofSeconds(10);
     private static final double MEGABYTE = 1 << 20;
 
@@ -64,16 +53,20 @@ final class Vitals {
 
     private void sample(int id, FatJarNode node) throws IOException {
         long pid = node.process().pid();
-        collectGarbage(pid); // What is left is needed; what is not may lie there for hours.
+        ResourceUse.collectGarbage(pid, "GC.run"); // What is left is needed; what is not may lie there for hours.
         long residentBytes = ResidentMemory.bytesOf(pid);
-        note(id, "threads", 5, count(Path.of("/proc/" + pid + "/task")));
+        note(id, "threads", 5, ResourceUse.threads(pid));
         note(id, "open files beside records", 20, filesBesideRecords(pid));
         String figures = new HttpProbe(node.http()).get("/metrics").body();
-        double codeBytes = figure(figures, "jvm_memory_bytes_used\\{area=\"nonheap\"\\}");
+        double codeBytes = ResourceUse.metric(figures, "jvm_memory_bytes_used\\{area=\"nonheap\"\\}");
         note(id, "classes and code MB", 10, codeBytes / MEGABYTE);
         note(id, "other resident MB", 10, (residentBytes - codeBytes) / MEGABYTE);
-        note(id, "heap MB", 10, figure(figures, "jvm_memory_bytes_used\\{area=\"heap\"\\}") / MEGABYTE);
-        note(id, "direct MB", 5, figure(figures, "jvm_buffer_pool_used_bytes\\{pool=\"direct\"\\}") / MEGABYTE);
+        note(id, "heap MB", 10, ResourceUse.metric(figures, "jvm_memory_bytes_used\\{area=\"heap\"\\}") / MEGABYTE);
+        note(
+                id,
+                "direct MB",
+                5,
+                ResourceUse.metric(figures, "jvm_buffer_pool_used_bytes\\{pool=\"direct\"\\}") / MEGABYTE);
         note(
                 id,
                 "journal KB",
@@ -82,7 +75,7 @@ final class Vitals {
         for (String topic : INTERNAL) {
             long sizeBytes = 0;
             for (Path logDir : cluster.logDirs(id)) {
-                sizeBytes += sizeOf(logDir, topic);
+                sizeBytes += ResourceUse.topicBytes(logDir, topic);
             }
             note(id, topic + " MB", 5, sizeBytes / MEGABYTE);
         }
@@ -91,24 +84,6 @@ final class Vitals {
     private void note(int node, String what, double least, double value) {
         String name = "node " + node + ": " + what;
         growths.computeIfAbsent(name, none -> new Growth(name, least)).add(value);
-    }
-
-    private static double figure(String figures, String name) {
-        Matcher found = Pattern.compile("(?m)^" + name + " (\\S+)$").matcher(figures);
-        if (!found.find()) {
-            throw new AssertionError("no " + name + " in /metrics");
-        }
-        return Double.parseDouble(found.group(1));
-    }
-
-    /** Also returns freed native memory to the OS, where the JVM supports that. */
-    private static void collectGarbage(long pid) throws IOException {
-        Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
-        Process asked = new ProcessBuilder(jcmd.toString(), Long.toString(pid), "GC.run\nSystem.trim_native_heap")
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        Await.until("node " + pid + " has collected its garbage", () -> !asked.isAlive());
     }
 
     /** Each full segment of a topic that keeps everything is a file more. */
@@ -124,26 +99,5 @@ final class Vitals {
         } catch (IOException closed) {
             return true; // Meanwhile.
         }
-    }
-
-    private static double count(Path directory) throws IOException {
-        try (Stream<Path> entries = Files.list(directory)) {
-            return (double) entries.count();
-        }
-    }
-
-    private static long sizeOf(Path logDir, String topic) throws IOException {
-        List<Path> partitions;
-        try (Stream<Path> entries = Files.list(logDir)) {
-            partitions = entries.filter(entry -> entry.getFileName().toString().startsWith(topic + "-"))
-                    .toList();
-        }
-        List<Path> files = new ArrayList<>();
-        for (Path partition : partitions) {
-            try (Stream<Path> entries = Files.list(partition)) {
-                files.addAll(entries.toList());
-            }
-        }
-        return files.stream().mapToLong(file -> file.toFile().length()).sum(); // Some are removed meanwhile.
     }
 }

@@ -25,11 +25,11 @@ public final class ChildProcess implements AutoCloseable {
     private final ProcessOutput stdout;
     private final ProcessOutput stderr;
 
-    private ChildProcess(String name, Process process, Consumer<String> listener) {
+    private ChildProcess(String name, Process process, Consumer<String> listener, Consumer<String> errorListener) {
         this.name = name;
         this.process = process;
         this.stdout = new ProcessOutput(name, process.getInputStream(), listener);
-        this.stderr = new ProcessOutput(name, process.getErrorStream(), line -> {});
+        this.stderr = new ProcessOutput(name, process.getErrorStream(), errorListener);
     }
 
     /** Starts {@code command}; {@code name} is what failures call it. */
@@ -39,15 +39,26 @@ public final class ChildProcess implements AutoCloseable {
 
     /** Starts {@code command}, of which {@code listener} is told each line of the standard output at once, on a thread for that. */
     public static ChildProcess start(String name, List<String> command, Consumer<String> listener) throws IOException {
-        return start(name, builder(command), listener);
+        return start(name, builder(command), listener, line -> {});
     }
 
     /** Starts {@code command} in a directory and with more environment variables. */
     public static ChildProcess start(String name, List<String> command, Path directory, Map<String, String> environment)
             throws IOException {
+        return start(name, command, directory, environment, line -> {});
+    }
+
+    /** The same, with a listener for the lines of both output streams. */
+    static ChildProcess start(
+            String name,
+            List<String> command,
+            Path directory,
+            Map<String, String> environment,
+            Consumer<String> listener)
+            throws IOException {
         ProcessBuilder builder = builder(command).directory(directory.toFile());
         builder.environment().putAll(environment);
-        return start(name, builder, line -> {});
+        return start(name, builder, listener, listener);
     }
 
     /** The developer's own profiles must not point a command at a real cluster. */
@@ -59,10 +70,11 @@ public final class ChildProcess implements AutoCloseable {
         return builder;
     }
 
-    private static ChildProcess start(String name, ProcessBuilder builder, Consumer<String> listener)
+    private static ChildProcess start(
+            String name, ProcessBuilder builder, Consumer<String> listener, Consumer<String> errorListener)
             throws IOException {
         FastTier.checkMayRun(builder.command().get(0));
-        return new ChildProcess(name, ExitCleanup.start(builder), listener);
+        return new ChildProcess(name, ExitCleanup.start(builder), listener, errorListener);
     }
 
     /** Runs a short command and returns whether its exit code was 0. */
@@ -74,7 +86,7 @@ public final class ChildProcess implements AutoCloseable {
 
     /** Wraps a command that is already running on a thread of this JVM. */
     static ChildProcess of(String name, InProcessCommand command) {
-        return new ChildProcess(name, command, line -> {});
+        return new ChildProcess(name, command, line -> {}, line -> {});
     }
 
     /** The command line prefix of a Java program that runs on the JDK of the tests. */

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Our broker, as users run it: {@code java -jar target/millrace.jar start}. Owned by one test thread. */
@@ -28,6 +29,7 @@ public final class FatJarNode implements TestBroker {
     private final Map<String, String> settings = new TreeMap<>();
     private Path jar = JAR;
     private List<String> jvmOptions = List.of();
+    private Consumer<String> outputListener = line -> {};
     private @Nullable ChildProcess process;
     private double readySeconds;
     private boolean dev;
@@ -50,16 +52,22 @@ public final class FatJarNode implements TestBroker {
 
     /** Runs the jar with any arguments, for commands other than a node that becomes ready. */
     public static ChildProcess run(Path directory, String... arguments) throws IOException {
-        return run(JAR, List.of(), NodePlace.LOOPBACK, directory, arguments);
+        return run(JAR, List.of(), NodePlace.LOOPBACK, directory, line -> {}, arguments);
     }
 
     private static ChildProcess run(
-            Path jar, List<String> jvmOptions, NodePlace place, Path directory, String... arguments)
+            Path jar,
+            List<String> jvmOptions,
+            NodePlace place,
+            Path directory,
+            Consumer<String> listener,
+            String... arguments)
             throws IOException {
         List<String> command = new ArrayList<>(place.commandPrefix());
         command.addAll(javaCommand(jar, jvmOptions));
         command.addAll(List.of(arguments));
-        return ChildProcess.start("millrace " + String.join(" ", arguments), command, directory, place.environment());
+        return ChildProcess.start(
+                "millrace " + String.join(" ", arguments), command, directory, place.environment(), listener);
     }
 
     /** The command line that runs a jar, up to the jar's own arguments. */
@@ -101,6 +109,11 @@ public final class FatJarNode implements TestBroker {
         jvmOptions = List.of(options);
     }
 
+    /** Passes each line of its output to a listener, from its next start on. */
+    public void setOutputListener(Consumer<String> listener) {
+        outputListener = listener;
+    }
+
     /** The arguments of the start command, for tests in which it is expected to be refused. */
     public String[] startArguments() {
         List<String> arguments = new ArrayList<>(dev ? List.of("start", "--dev") : List.of("start"));
@@ -118,7 +131,7 @@ public final class FatJarNode implements TestBroker {
 
     /** Starts the process without waiting for it, for nodes that become ready only together. */
     public void launch() throws IOException {
-        process = run(jar, jvmOptions, place, home, startArguments());
+        process = run(jar, jvmOptions, place, home, outputListener, startArguments());
     }
 
     public void awaitReady(Duration patience) throws InterruptedException {

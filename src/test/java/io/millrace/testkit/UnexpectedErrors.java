@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The ERROR lines that match none of the expected patterns, one of each kind. Thread-safe because every access holds the monitor. */
-final class UnexpectedErrors {
+public final class UnexpectedErrors {
     private static final Pattern TEXT = Pattern.compile("\\d\\d:\\d\\d:\\d\\d\\.\\d{3} ERROR (\\S+: .*)");
     private static final Pattern JSON = Pattern.compile("^\\{.*\"level\":\"ERROR\".*");
     private static final int MAX_KINDS = 20;
@@ -21,12 +21,12 @@ final class UnexpectedErrors {
     /** The output after the first error, which includes its stack trace. */
     private final List<String> followingLines = new ArrayList<>();
 
-    UnexpectedErrors(String... expected) {
+    public UnexpectedErrors(String... expected) {
         this.expected = Arrays.stream(expected).map(Pattern::compile).toList();
     }
 
     /** Takes any line of a broker's output, in either log format. */
-    synchronized void onOutput(String line) {
+    public synchronized void onOutput(String line) {
         if (!firstOfKind.isEmpty() && followingLines.size() < MAX_FOLLOWING_LINES && !line.contains("ERROR")) {
             followingLines.add(line);
         }
@@ -49,7 +49,7 @@ final class UnexpectedErrors {
     }
 
     /** Reports the errors since the previous call. */
-    synchronized void failIfAny() {
+    public synchronized void failIfAny() {
         if (!firstOfKind.isEmpty()) {
             String errors = String.join("\nERROR ", firstOfKind.values()) + "\n" + String.join("\n", followingLines);
             firstOfKind.clear();

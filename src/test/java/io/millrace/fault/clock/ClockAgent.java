@@ -1,6 +1,7 @@
 package io.millrace.fault.clock;
 
 import static net.bytebuddy.matcher.ElementMatchers.named;
+import static net.bytebuddy.matcher.ElementMatchers.namedOneOf;
 
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
@@ -21,14 +22,19 @@ public final class ClockAgent {
      * @param shiftFile eight bytes that say by how many milliseconds to shift; {@link ClockShift} writes them
      */
     public static void premain(String shiftFile, Instrumentation instrumentation) throws IOException {
-        Shift.follow(Path.of(shiftFile));
-        new AgentBuilder.Default()
+        shift(Path.of(shiftFile), "io.millrace.common.SystemClock", "com.hazelcast.internal.util.Clock")
+                .installOn(instrumentation);
+    }
+
+    /** Returns an agent, not yet installed, that shifts the given clock classes. */
+    public static AgentBuilder shift(Path shiftFile, String... clocks) throws IOException {
+        Shift.follow(shiftFile);
+        return new AgentBuilder.Default()
                 .disableClassFormatChanges()
                 .with(AgentBuilder.RedefinitionStrategy.RETRANSFORMATION)
-                .type(named("io.millrace.common.SystemClock").or(named("com.hazelcast.internal.util.Clock")))
+                .type(namedOneOf(clocks))
                 .transform((builder, type, loader, module, domain) -> builder.visit(
-                        Advice.to(Shifting.class).on(named("nowMs").or(named("currentTimeMillis")))))
-                .installOn(instrumentation);
+                        Advice.to(Shifting.class).on(named("nowMs").or(named("currentTimeMillis")))));
     }
 
     /** Added at the end of each method that tells the time. */

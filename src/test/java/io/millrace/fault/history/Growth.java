@@ -30,6 +30,11 @@ public final class Growth {
         samples.add(sample);
     }
 
+    /** Whether there are enough samples for a verdict. */
+    public boolean hasEnoughSamples() {
+        return samples.size() >= LEAST_SAMPLES;
+    }
+
     /** Whether it goes on growing. */
     public boolean goesOn() {
         double[] lows = lows();
@@ -45,7 +50,7 @@ public final class Growth {
     }
 
     private double[] lows() {
-        if (samples.size() < LEAST_SAMPLES) {
+        if (!hasEnoughSamples()) {
             return new double[0];
         }
         double[] lows = new double[PARTS];

@@ -1,0 +1,114 @@
+package io.millrace.ageing;
+
+import static io.millrace.ageing.Activity.require;
+
+import io.millrace.testkit.ClientSession;
+import io.millrace.testkit.Clients;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.ListGroupsOptions;
+import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.GroupState;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * Topics, producers and groups that come and go under ever new names. What does not expire is deleted by its prefix, so that a failed round
+ * leaves nothing behind. Each method is the round of one activity.
+ */
+final class PassingClients {
+    private static final String TOPIC_PREFIX = "passing-";
+    private static final String SHARE_PREFIX = "workers-";
+
+    private final AgeingCluster cluster;
+    private final CheckedRecords records;
+    private final Admin admin;
+
+    PassingClients(AgeingCluster cluster, CheckedRecords records) {
+        this.cluster = cluster;
+        this.records = records;
+        this.admin = cluster.admin();
+    }
+
+    /** Creates a topic, writes and reads it with new clients, and deletes it. Its logs are kept for a day. */
+    void topic(long number, Random random) throws Exception {
+        String topic = TOPIC_PREFIX + number;
+        admin.createTopics(List.of(cluster.newTopic(topic, 1 + random.nextInt(2), Map.of())))
+                .all()
+                .get();
+        try (var producer = Clients.producer(cluster.bootstrap(), Map.of("client.id", topic, "linger.ms", 0));
+                var consumer = Clients.consumer(
+                        cluster.bootstrap(), Map.of("client.id", topic, "group.id", topic, "fetch.max.wait.ms", 20))) {
+            producer.send(new ProducerRecord<>(topic, 0, cluster.clock().nowMs(), "key", topic))
+                    .get();
+            TopicPartition partition = new TopicPartition(topic, 0);
+            consumer.assign(List.of(partition));
+            consumer.seek(partition, 0);
+            require(
+                    "the record of " + topic,
+                    ClientSession.poll(consumer, 1).get(0).value(),
+                    topic);
+            consumer.commitSync();
+        }
+        admin.deleteTopics(admin.listTopics().names().get().stream()
+                        .filter(name -> name.startsWith(TOPIC_PREFIX))
+                        .toList())
+                .all()
+                .get();
+    }
+
+    /** A new group commits offsets. Most groups are left to expire, and some members vanish without leaving. */
+    void group(long number, Random random) throws Exception {
+        String group = "group-" + number;
+        int fate = random.nextInt(4);
+        member(group, number % 2 == 0 ? "classic" : "consumer", fate != 0);
+        if (fate == 1) {
+            admin.deleteConsumerGroups(List.of(group)).all().get();
+        }
+    }
+
+    /** Joins a group, checks some records and commits them. */
+    private void member(String group, String protocol, boolean leaves) {
+        Map<String, Object> configs = new HashMap<>(memberConfigs(group));
+        configs.putAll(
+                Map.of("group.protocol", protocol, "auto.offset.reset", "earliest", "max.partition.fetch.bytes", 1));
+        var consumer = Clients.consumer(cluster.bootstrap(), configs);
+        try {
+            consumer.subscribe(List.of(CheckedRecords.RETAINED));
+            ClientSession.poll(consumer, 1).forEach(records::check);
+            consumer.commitSync();
+
+        } finally {
+            consumer.close(CloseOptions.groupMembershipOperation(
+                    leaves
+                            ? CloseOptions.GroupMembershipOperation.LEAVE_GROUP
+                            : CloseOptions.GroupMembershipOperation.REMAIN_IN_GROUP));
+        }
+    }
+
+    /** A new share group takes some records. Share groups do not expire, so it is deleted. */
+    void shareGroup(long number, Random random) throws Exception {
+        Map<String, Object> configs = new HashMap<>(memberConfigs(SHARE_PREFIX + number));
+        configs.put("share.acknowledgement.mode", "explicit");
+        try (var worker = Clients.shareConsumer(cluster.bootstrap(), configs)) {
+            worker.subscribe(List.of(CheckedRecords.RETAINED));
+            LastingGroups.work(worker, records, random);
+        }
+        admin.deleteShareGroups(admin.listGroups(ListGroupsOptions.forShareGroups()).all().get().stream()
+                        .filter(group -> group.groupState().equals(Optional.of(GroupState.EMPTY)))
+                        .map(GroupListing::groupId)
+                        .filter(name -> name.startsWith(SHARE_PREFIX))
+                        .toList())
+                .all()
+                .get();
+    }
+
+    private static Map<String, Object> memberConfigs(String group) {
+        return Map.of("group.id", group, "client.id", group, "fetch.max.wait.ms", 100, "max.poll.records", 20);
+    }
+}
