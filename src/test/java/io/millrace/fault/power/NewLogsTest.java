@@ -13,8 +13,15 @@ import io.millrace.log.PartitionLog;
 import io.millrace.log.directory.LogManager;
 import io.millrace.log.file.PartitionMetadataFile;
 import io.millrace.log.producer.AppendOrigin;
+import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.MetadataChange;
+import io.millrace.metadata.MetadataDelta;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.server.bootstrap.NewLogFsync;
 import io.millrace.testkit.ManualClock;
 import io.millrace.testkit.Seeds;
+import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -23,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -102,6 +110,36 @@ class NewLogsTest {
         logs = open(directory);
         PartitionLog log = logs.log(new TopicPartition("orders", 0)).orElseThrow();
         assertThat(log.lastRecordEpoch()).isEqualTo(EPOCH);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRestartFsyncsEmptyLogsOnlyAfterACrash(boolean crashed) throws IOException {
+        create("orders", 10);
+        Path directory = logs.onlineDirectories().get(0);
+        logs.close();
+        if (crashed) {
+            Files.delete(directory.resolve(".kafka_cleanshutdown"));
+        }
+        logs = open(directory);
+        List<PartitionRegistration> partitions = IntStream.range(0, 10)
+                .mapToObj(number -> new PartitionRegistration(number, 1, 0, 0, List.of(1), List.of(1)))
+                .toList();
+        ClusterState empty = ClusterState.empty(1);
+        ClusterState loaded = empty.apply(
+                List.of(new MetadataChange.TopicCreated(new TopicRegistration(ID, "orders", Map.of(), partitions))));
+        long before = fsyncs();
+
+        Vertx vertx = Vertx.vertx();
+        try {
+            new NewLogFsync(vertx, 1, logs)
+                    .onImage(MetadataDelta.between(empty.image(), loaded.image()))
+                    .await();
+        } finally {
+            vertx.close().await();
+        }
+
+        assertThat(fsyncs() - before).isEqualTo(crashed ? 10 + 1 : 0);
     }
 
     @Test
