@@ -111,11 +111,26 @@ public final class HostedPartition {
     }
 
     /**
+     * Returns an error if another replica may have become the leader while this broker was paused or isolated, so that its offsets
+     * may be stale. Normally empty, and also on the last running broker. Any thread.
+     */
+    public Optional<OperationError> staleMetadataError() {
+        return state.isSoleReplica()
+                ? Optional.empty()
+                : owner().ports().staleMetadataError().get();
+    }
+
+    /** Returns an error if this leader cannot tell whether records beyond its log end exist. Normally empty. Any thread. */
+    public Optional<OperationError> unknownEndError() {
+        return isolationError().or(this::staleMetadataError);
+    }
+
+    /**
      * Returns an error if this leader cannot tell where an epoch later than its own ends, because it is isolated from
      * the quorum and may have been replaced. Normally empty. Any thread.
      */
     public Optional<OperationError> unknownEpochError(int leaderEpoch) {
-        return leaderEpoch > snapshot.leaderEpoch() ? isolationError() : Optional.empty();
+        return leaderEpoch > snapshot.leaderEpoch() ? unknownEndError() : Optional.empty();
     }
 
     /** Returns the {@link #isolationError} if the owner is stalled, and so cannot reject an append itself. Any thread. */

@@ -17,6 +17,8 @@ import java.util.function.Supplier;
  * @param withdrawals removes a replica with a failing disk from the ISR
  * @param isolationError returns an error while this broker cannot commit because it is isolated from the quorum; normally
  *     empty; called on any thread for every append
+ * @param staleMetadataError returns an error while other brokers may lead this broker's partitions without its knowledge;
+ *     normally empty; called on any thread
  * @param demoted tests whether a broker is demoted; called on any thread
  * @param handingOver tests whether this broker may lose its leaderships before it learns of that; called on any thread
  */
@@ -25,6 +27,7 @@ public record ReplicaPorts(
         FollowerListener followers,
         IsrWithdrawals withdrawals,
         Supplier<Optional<OperationError>> isolationError,
+        Supplier<Optional<OperationError>> staleMetadataError,
         IntPredicate demoted,
         BooleanSupplier handingOver) {
     /** Creates the ports for a cluster that demotes no broker. */
@@ -33,7 +36,7 @@ public record ReplicaPorts(
             FollowerListener followers,
             IsrWithdrawals withdrawals,
             Supplier<Optional<OperationError>> isolationError) {
-        this(isrChanges, followers, withdrawals, isolationError, nodeId -> false, () -> false);
+        this(isrChanges, followers, withdrawals, isolationError, isolationError, nodeId -> false, () -> false);
     }
 
     /** Returns the ports of a standalone broker, which never fetches or changes an ISR. */

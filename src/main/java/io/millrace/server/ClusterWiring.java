@@ -39,6 +39,7 @@ final class ClusterWiring {
     private final ClusterResources clusterResources;
     private final MajorityMonitor majority;
     private final StaleLeaderGuard staleLeader;
+    private final StaleAclGuard rights;
     private final ReplicationWiring replication;
     private final PartitionWiring partitions;
     private final BrokerLifecycle lifecycle;
@@ -56,22 +57,23 @@ final class ClusterWiring {
         metadata.subscribe(majority);
         metadata.subscribe(StrayLogs.inFirstImage(
                 broker.vertx(), broker.nodeId(), broker.resources().logs()));
-        this.replication = new ReplicationWiring(
-                broker,
-                metadata.controller(),
-                open,
-                clusterResources,
-                orStaleLeader(majority),
-                staleLeader::isHandingOver);
-        StaleAclGuard rights = new StaleAclGuard(
+        this.rights = new StaleAclGuard(
                 broker.vertx(),
                 broker.clock(),
                 clusterResources.membership(),
                 metadata.controller(),
                 majority,
                 metadata.controller(),
-                broker.config().aclsEnabled());
-        rights.start();
+                broker.config().aclsEnabled(),
+                broker.config().cluster().failureDetection().demotionTimeoutMs());
+        this.replication = new ReplicationWiring(
+                broker,
+                metadata.controller(),
+                open,
+                clusterResources,
+                orStaleLeader(majority),
+                orStaleLeader(rights::staleMetadataError),
+                staleLeader::isHandingOver);
         this.partitions = new PartitionWiring(
                 broker,
                 metadata,
@@ -119,6 +121,11 @@ final class ClusterWiring {
                 broker.resources().logs(),
                 metadata.controller()));
         metadata.subscribe(lifecycle);
+    }
+
+    /** Starts tracking whether the metadata may be stale. Call once it accepts commands. */
+    void watchMetadata() {
+        rights.start();
     }
 
     /** Makes replication stop before everything started so far. */

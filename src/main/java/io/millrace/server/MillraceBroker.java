@@ -276,6 +276,7 @@ public final class MillraceBroker implements RunningNode {
         partitions.subscribeInventory();
         member.ifPresent(wiring -> wiring.subscribe(peers));
         metadata.start();
+        member.ifPresent(ClusterWiring::watchMetadata);
 
         coordinators.stopFirst();
         member.ifPresent(ClusterWiring::stopReplicationFirst);

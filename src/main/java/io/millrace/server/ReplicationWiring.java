@@ -47,6 +47,7 @@ final class ReplicationWiring {
             OpenPartitions open,
             ClusterResources part,
             Supplier<Optional<OperationError>> majority,
+            Supplier<Optional<OperationError>> staleMetadataError,
             BooleanSupplier handingOver) {
         Vertx vertx = broker.vertx();
         BrokerConfig config = broker.config();
@@ -80,6 +81,7 @@ final class ReplicationWiring {
                         fetchers,
                         new CommittedIsrWithdrawals(cluster, config),
                         majority,
+                        staleMetadataError,
                         nodeId -> cluster.newestImage().isDemoted(nodeId),
                         handingOver),
                 workers::contextOn);

@@ -77,6 +77,7 @@ final class SteppedOwner implements AutoCloseable {
                     return Future.succeededFuture();
                 },
                 isolation::get,
+                isolation::get,
                 nodeId -> false,
                 handingOver::get);
     }

@@ -90,9 +90,11 @@ public final class CoordinatorShard<E> {
      * committed, or with an error if this shard cannot serve.
      */
     public <R> Future<Outcome<R>> submit(Command<R> command) {
-        PendingReply<R> reply = PendingReply.toCaller(vertx, command);
-        Optional<OperationError> stalled =
-                Optional.ofNullable(servedPartition).flatMap(HostedPartition::stalledLeaderError);
+        Optional<HostedPartition> served = Optional.ofNullable(servedPartition);
+        boolean mayBeReplaced =
+                served.flatMap(HostedPartition::staleMetadataError).isPresent();
+        PendingReply<R> reply = PendingReply.toCaller(vertx, mayBeReplaced || command.needsLeadershipCheck());
+        Optional<OperationError> stalled = served.flatMap(HostedPartition::stalledLeaderError);
         if (stalled.isPresent()) { // The command would wait for a hung disk, although another broker has taken over.
             reply.reject(ShardErrors.unconfirmed(shard, stalled.get()));
             return reply.future();
@@ -113,7 +115,7 @@ public final class CoordinatorShard<E> {
      * queue limit: there is only one for each effect in flight or metadata update.
      */
     public <R> Future<Outcome<R>> submitInternal(Command<R> command) {
-        PendingReply<R> reply = PendingReply.toCaller(vertx, command);
+        PendingReply<R> reply = PendingReply.toCaller(vertx, command.needsLeadershipCheck());
         waiting.incrementAndGet();
         inbox.add(new QueuedCommand<>(command, reply));
         wake();

@@ -23,9 +23,8 @@ final class PendingReply<R> implements ReplyToken<R> {
     }
 
     /** Creates a reply that completes on the current context. */
-    static <R> PendingReply<R> toCaller(Vertx vertx, Command<R> command) {
-        return new PendingReply<>(
-                ((ContextInternal) vertx.getOrCreateContext()).promise(), command.needsLeadershipCheck());
+    static <R> PendingReply<R> toCaller(Vertx vertx, boolean needsLeadershipCheck) {
+        return new PendingReply<>(((ContextInternal) vertx.getOrCreateContext()).promise(), needsLeadershipCheck);
     }
 
     /** See {@link Command#needsLeadershipCheck}. */

@@ -22,7 +22,7 @@ public final class ReplicaState {
     private final PartitionLog log;
     private final IntPredicate demoted;
 
-    private PartitionLeadership partitionLeadership;
+    private volatile PartitionLeadership partitionLeadership;
     private volatile ReplicaRole role;
     private final TruncationGuard truncationGuard;
 
@@ -52,6 +52,11 @@ public final class ReplicaState {
      */
     private long initialHighWatermark(PartitionLeadership partitionLeadership) {
         return partitionLeadership.isSoleReplica() ? log.flushedEnd().offset() : log.highWatermark();
+    }
+
+    /** Any thread. */
+    public boolean isSoleReplica() {
+        return partitionLeadership.isSoleReplica();
     }
 
     private ReplicaRole roleIn(PartitionLeadership partitionLeadership, long highWatermark, long nowMs) {

@@ -434,7 +434,7 @@ final class FetchPass {
      */
     private static OperationError outOfRange(HostedPartition hosted, PartitionSnapshot snapshot, PartitionRead read) {
         Optional<OperationError> separated =
-                read.offset() > snapshot.logEnd().offset() ? hosted.isolationError() : Optional.empty();
+                read.offset() > snapshot.logEnd().offset() ? hosted.unknownEndError() : Optional.empty();
         return separated.isPresent()
                 ? separated.get()
                 : new OperationError(

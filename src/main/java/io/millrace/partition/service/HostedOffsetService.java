@@ -32,6 +32,11 @@ public final class HostedOffsetService implements OffsetService {
     /** Matches Kafka's remote.list.offsets.request.timeout.ms. */
     private static final long REMOTE_TIMEOUT_SECONDS = 30;
 
+    /** A broker that was paused or isolated usually catches up within this many retries, and the client then sees no error. */
+    private static final int CATCH_UP_RETRIES = 20;
+
+    private static final long CATCH_UP_RETRY_MS = 100;
+
     private final Vertx vertx;
     private final PartitionLookup lookup;
     private final BlockingPool coldReads;
@@ -65,10 +70,28 @@ public final class HostedOffsetService implements OffsetService {
 
     @Override
     public Future<Outcome<TimestampOffset>> find(PartitionRef partition, OffsetQuery query) {
+        return find(partition, query, CATCH_UP_RETRIES);
+    }
+
+    private Future<Outcome<TimestampOffset>> find(PartitionRef partition, OffsetQuery query, int retriesLeft) {
         Outcome<HostedPartition> served = lookup.resolveOffsets(partition);
-        return served instanceof Outcome.Done<HostedPartition> done
-                ? find(done.value(), query)
-                : Future.succeededFuture(served.map(hosted -> NONE));
+        if (!(served instanceof Outcome.Done<HostedPartition> done)) {
+            return Future.succeededFuture(served.map(hosted -> NONE));
+        }
+        Optional<OperationError> stale = dependsOnEnd(query) ? done.value().staleMetadataError() : Optional.empty();
+        if (stale.isEmpty()) {
+            return find(done.value(), query);
+        }
+        return retriesLeft == 0
+                ? Future.succeededFuture(new Outcome.Refused<>(stale.get()))
+                : vertx.timer(CATCH_UP_RETRY_MS).compose(later -> find(partition, query, retriesLeft - 1));
+    }
+
+    /** A stale start offset does no harm, so consumers can still begin to fetch from an isolated broker. */
+    private static boolean dependsOnEnd(OffsetQuery query) {
+        return query instanceof OffsetQuery.Latest
+                || query instanceof OffsetQuery.MaxTimestamp
+                || query instanceof OffsetQuery.AtTimestamp;
     }
 
     private Future<Outcome<TimestampOffset>> find(HostedPartition hosted, OffsetQuery query) {
@@ -140,6 +163,10 @@ public final class HostedOffsetService implements OffsetService {
 
     private Future<Outcome<TimestampOffset>> find(
             HostedPartition hosted, OffsetQuery query, PartitionSnapshot snapshot) {
+        if (snapshot.clientError().isPresent()) { // The leadership has ended since the partition was resolved.
+            return Future.succeededFuture(
+                    new Outcome.Refused<>(snapshot.clientError().get()));
+        }
         FetchIsolation isolation = isolationOf(query);
         long bound = FetchPass.bound(isolation, snapshot).offset();
         // Checks the high watermark, not the isolation bound: a transaction opened before this epoch can hold that back

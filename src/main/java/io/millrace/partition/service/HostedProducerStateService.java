@@ -1,6 +1,7 @@
 package io.millrace.partition.service;
 
 import io.millrace.common.ActiveProducer;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.metadata.ClusterView;
 import io.millrace.partition.HostedPartition;
@@ -37,6 +38,10 @@ public final class HostedProducerStateService implements ProducerStateService {
 
     private <T> Future<Outcome<T>> query(PartitionRef partition, Function<HostedPartition, Future<Outcome<T>>> query) {
         Optional<HostedPartition> hosted = lookup.hosted(partition.topicId(), partition.topic(), partition.partition());
+        Optional<OperationError> stale = hosted.flatMap(HostedPartition::staleMetadataError);
+        if (stale.isPresent()) {
+            return Future.succeededFuture(new Outcome.Refused<>(stale.get()));
+        }
         return hosted.isPresent()
                 ? query.apply(hosted.get())
                 : Future.succeededFuture(new Outcome.Refused<>(

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,7 +27,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Tracks whether this broker's credentials and ACLs may be stale because a majority could have changed them without it.
  * This is the case while the broker is partitioned or after a long process pause, until a commit of its own proves that
- * it has caught up. Stopped brokers change nothing, so the last survivor of a cluster is not stale.
+ * it has caught up. Stopped brokers change nothing, so the last survivor of a cluster is not stale. The same holds for its
+ * leaderships, which a shorter pause can already end.
  *
  * <p>Thread-safe because the published state is volatile; {@link #check} is confined to one context.
  */
@@ -47,6 +49,11 @@ public final class StaleAclGuard implements Supplier<Optional<OperationError>> {
             "this broker has lost contact with the quorum, so its credentials and ACLs may be stale:"
                     + " refresh metadata from another broker"));
 
+    private static final Optional<OperationError> STALE_METADATA_ERROR = Optional.of(new OperationError(
+            OperationError.Reason.SEPARATED,
+            "this broker was paused or isolated and has not caught up yet, so leadership may have moved:"
+                    + " refresh metadata from another broker"));
+
     private final Vertx vertx;
     private final Clock clock;
     private final Membership membership;
@@ -54,6 +61,14 @@ public final class StaleAclGuard implements Supplier<Optional<OperationError>> {
     private final MajorityMonitor majority;
     private final MetadataCommands metadata;
     private final boolean aclsEnabled;
+    private final long pauseMs;
+
+    private volatile long lastCheckMs;
+
+    /** Counts the checks that found a pause or an isolation. A commit covers only those before its submission. */
+    private final AtomicLong interruptions = new AtomicLong();
+
+    private volatile long coveredInterruptions;
 
     /** Cleared by a commit that proves this broker has caught up. */
     private volatile boolean mayBeBehind;
@@ -67,7 +82,12 @@ public final class StaleAclGuard implements Supplier<Optional<OperationError>> {
     private boolean wasLongIsolated;
     private boolean requestInFlight;
 
-    /** @param aclsEnabled whether ACLs are enforced */
+    /**
+     * Creates the guard without starting it.
+     *
+     * @param aclsEnabled whether ACLs are enforced
+     * @param demotionTimeoutMs the shortest pause after which other brokers may lead this broker's partitions
+     */
     public StaleAclGuard(
             Vertx vertx,
             Clock clock,
@@ -75,7 +95,8 @@ public final class StaleAclGuard implements Supplier<Optional<OperationError>> {
             ClusterView cluster,
             MajorityMonitor majority,
             MetadataCommands metadata,
-            boolean aclsEnabled) {
+            boolean aclsEnabled,
+            long demotionTimeoutMs) {
         this.vertx = vertx;
         this.clock = clock;
         this.membership = membership;
@@ -83,10 +104,13 @@ public final class StaleAclGuard implements Supplier<Optional<OperationError>> {
         this.majority = majority;
         this.metadata = metadata;
         this.aclsEnabled = aclsEnabled;
+        this.pauseMs = Math.max(demotionTimeoutMs, 2 * CHECK_INTERVAL_MS);
+        this.lastCheckMs = clock.monotonicMs();
     }
 
-    /** Checks periodically until Vert.x is closed. */
+    /** Checks periodically until Vert.x is closed. Call once the metadata accepts commands. */
     public void start() {
+        lastCheckMs = clock.monotonicMs();
         vertx.setPeriodic(CHECK_INTERVAL_MS, ignored -> check());
     }
 
@@ -104,31 +128,44 @@ public final class StaleAclGuard implements Supplier<Optional<OperationError>> {
         return majority.isPartitioned() && !isSurvivor ? majority.get() : Optional.empty();
     }
 
+    /** Returns an error while other brokers may lead this broker's partitions without its knowledge; normally empty. */
+    public Optional<OperationError> staleMetadataError() {
+        if (majority.isPartitioned()) {
+            return minorityError();
+        }
+        return wasPaused() || !isCaughtUp() ? STALE_METADATA_ERROR : majority.get();
+    }
+
+    private boolean wasPaused() {
+        return clock.monotonicMs() - lastCheckMs >= pauseMs;
+    }
+
     private boolean usesAccessControl() {
         return aclsEnabled || cluster.image().security().hasCredentials();
     }
 
     /** Runs one check. The future completes when its requests have completed. */
     Future<?> check() {
+        long nowMs = clock.monotonicMs();
         boolean isOut = majority.get().isPresent();
         mayBeBehind |= isOut;
-        if (requestInFlight || !mayBeBehind) {
+        if (isOut || wasPaused()) {
+            interruptions.incrementAndGet();
+        }
+        lastCheckMs = nowMs; // After the count, so that readers see one of the two.
+        if (requestInFlight || isCaughtUp()) {
             return Future.succeededFuture();
         }
         if (majority.isPartitioned()) {
-            long beganMs = clock.monotonicMs();
             return trackRequest(
-                    vertx.executeBlocking(membership::stopped, false).onSuccess(stopped -> evaluate(stopped, beganMs)));
+                    vertx.executeBlocking(membership::stopped, false).onSuccess(stopped -> evaluate(stopped, nowMs)));
         }
         isSurvivor = false;
-        if (isOut) {
-            return Future.succeededFuture();
-        }
-        if (usesAccessControl()) {
-            return trackRequest(catchUp());
-        }
-        onCaughtUp();
-        return Future.succeededFuture();
+        return isOut ? Future.succeededFuture() : trackRequest(catchUp());
+    }
+
+    private boolean isCaughtUp() {
+        return coveredInterruptions == interruptions.get();
     }
 
     private Future<?> trackRequest(Future<?> question) {
@@ -164,17 +201,19 @@ public final class StaleAclGuard implements Supplier<Optional<OperationError>> {
     /** The no-op rewrites the feature level, so the cluster must have recorded one. */
     private Future<?> catchUp() {
         boolean confirms = cluster.featureLevel() >= ChangeKind.LEADER_EPOCH_CHECKS.number();
+        long covered = interruptions.get();
         return metadata.submit(state ->
                         new Decision<>(confirms ? List.of(FeatureLevelDecisions.noOpChange(state)) : List.of(), true))
                 .timeout(COMMIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .onSuccess(outcome -> {
-                    if (outcome instanceof Outcome.Done) {
+                    if (outcome instanceof Outcome.Done && covered == interruptions.get()) {
                         onCaughtUp();
                     }
                 });
     }
 
     private void onCaughtUp() {
+        coveredInterruptions = interruptions.get();
         mayBeBehind = false;
         isolatedSinceMs = OptionalLong.empty();
         wasLongIsolated = false;

@@ -11,6 +11,7 @@ import io.millrace.metadata.runtime.MetadataCommands;
 import io.millrace.testkit.FakeCluster;
 import io.millrace.testkit.ManualClock;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Optional;
@@ -26,14 +27,14 @@ class StaleAclGuardTest {
     private ClusterState state = ClusterState.empty(-1);
     private final MajorityMonitor majority = new MajorityMonitor(members, () -> state.image(), processPauseDetector);
     private boolean commits = true;
+    private Future<Void> committed = Future.succeededFuture();
 
     private final MetadataCommands metadata = new MetadataCommands() {
         @Override
         public <R> Future<Outcome<R>> submit(Command<R> command) {
-            return Future.succeededFuture(
-                    commits
-                            ? Outcome.done(command.decide(state).reply())
-                            : Outcome.refused(OperationError.Reason.SEPARATED, "no majority"));
+            return committed.map(done -> commits
+                    ? Outcome.done(command.decide(state).reply())
+                    : Outcome.refused(OperationError.Reason.SEPARATED, "no majority"));
         }
     };
 
@@ -168,12 +169,79 @@ class StaleAclGuardTest {
         assertThat(guard.minorityError()).as("the last running broker").isEmpty();
     }
 
+    @Test
+    void leadershipsStayUnconfirmedAfterAPauseUntilACommitHoweverLongThatTakes() {
+        StaleAclGuard guard = among(3, false);
+        commits = false;
+        clock.advanceMs(12_000);
+        assertThat(guard.staleMetadataError()).as("before the first check").isPresent();
+
+        for (int second = 0; second < 60; second++) {
+            processPauseDetector.tick();
+            guard.check().await();
+            clock.advanceMs(1_000);
+        }
+
+        assertThat(majority.get()).isEmpty();
+        assertThat(guard.staleMetadataError()).isPresent();
+        commits = true;
+        guard.check().await();
+        assertThat(guard.staleMetadataError()).isEmpty();
+    }
+
+    @Test
+    void aPauseThatSufficesOnlyForADemotionLeavesTheAclsValid() {
+        StaleAclGuard guard = among(3, true);
+
+        clock.advanceMs(2_000);
+
+        assertThat(guard.staleMetadataError()).isPresent();
+        assertThat(guard.get()).isEmpty();
+        guard.check().await();
+        assertThat(guard.staleMetadataError()).isEmpty();
+    }
+
+    @Test
+    void aCommitFromBeforeAPauseConfirmsNothing() {
+        StaleAclGuard guard = among(3, false);
+        Promise<Void> slowCommit = Promise.promise();
+        committed = slowCommit.future();
+        clock.advanceMs(2_000);
+        Future<?> first = guard.check();
+        clock.advanceMs(2_000);
+        guard.check().await();
+
+        slowCommit.complete();
+        first.await();
+
+        assertThat(guard.staleMetadataError()).isPresent();
+    }
+
+    @Test
+    void leadershipsStayUnconfirmedAfterAnIsolationExceptOnTheLastRunningBroker() {
+        StaleAclGuard guard = among(3, false);
+        members.leave(2);
+        members.leave(3);
+        guard.check().await();
+        assertThat(guard.staleMetadataError()).as("isolated").isPresent();
+
+        commits = false;
+        members.join(2, new UUID(2, 2));
+        guard.check().await();
+        assertThat(guard.staleMetadataError()).as("a member again").isPresent();
+
+        members.stop(2);
+        members.stop(3);
+        guard.check().await();
+        assertThat(guard.staleMetadataError()).as("the last running broker").isEmpty();
+    }
+
     private StaleAclGuard among(int nodes, boolean hasRules) {
         for (int node = 1; node <= nodes; node++) {
             state = state.apply(
                     List.of(new BrokerRegistered(new BrokerRegistration(node, List.of(), Optional.empty()))));
             members.join(node, new UUID(node, node));
         }
-        return new StaleAclGuard(vertx, clock, members, () -> state.image(), majority, metadata, hasRules);
+        return new StaleAclGuard(vertx, clock, members, () -> state.image(), majority, metadata, hasRules, 2_000);
     }
 }

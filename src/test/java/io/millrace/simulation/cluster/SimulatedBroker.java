@@ -144,6 +144,7 @@ public final class SimulatedBroker {
                         fetchers,
                         new CommittedIsrWithdrawals(metadata, config),
                         quorum::isolationError,
+                        quorum::isolationError,
                         node -> metadata.newestImage().isDemoted(node),
                         () -> false);
         owners = new PartitionVerticles(vertx, background, config, clock, partitions, ports, process::contextOn);

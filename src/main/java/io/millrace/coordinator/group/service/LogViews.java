@@ -146,7 +146,8 @@ public final class LogViews {
         return image.topic(toPartitionOffset.partition().topic())
                 .flatMap(topic -> directory
                         .find(image.logIdOf(topic), partition)
-                        .filter(hosted -> hosted.snapshot().clientError().isEmpty())
+                        .filter(hosted -> hosted.staleMetadataError().isEmpty()
+                                && hosted.snapshot().clientError().isEmpty())
                         .flatMap(hosted -> inspect(hosted, nextToRead(topic, partition, toPartitionOffset.offset())))
                         .map(found -> withDeletedGap(found, topic, partition, toPartitionOffset.offset())));
     }

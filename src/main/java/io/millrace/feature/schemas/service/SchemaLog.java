@@ -1,6 +1,7 @@
 package io.millrace.feature.schemas.service;
 
 import io.millrace.cluster.rpc.PeerCalls;
+import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.log.record.RecordSlice;
@@ -100,6 +101,10 @@ public final class SchemaLog {
         if (hosted.isEmpty()) {
             return Future.succeededFuture(
                     Outcome.refused(Reason.NOT_LEADER, "Broker " + nodeId + " has no replica of " + TOPIC + "."));
+        }
+        Optional<OperationError> stale = hosted.get().staleMetadataError();
+        if (question.offset() == SchemaLogRpc.AT_END && stale.isPresent()) {
+            return Future.succeededFuture(new Outcome.Refused<>(stale.get()));
         }
         PartitionSnapshot snapshot = hosted.get().snapshot();
         if (question.offset() == SchemaLogRpc.AT_END && snapshot.isHighWatermarkBehind()) {

@@ -125,6 +125,7 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData, Lis
                 new PartitionRef(TopicId.ZERO, topic, partition.partitionIndex(), partition.currentLeaderEpoch());
         return offsets.find(ref, query(timestamp, isolation)).onSuccess(outcome -> {
             fill(version, slot, outcome);
+            IsolatedBroker.redirectIfRejected(context, List.of(outcome));
             lookups.add(
                     new TopicPartition(topic, partition.partitionIndex()),
                     context.clientId(),
