@@ -6,6 +6,7 @@ import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
 import java.io.IOException;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Marker;
 
 /**
- * Logs a library's ERROR at WARN if it only follows from a lost connection or a departed broker. Nobody needs to act on
+ * Logs a library's ERROR at WARN if it only follows from a lost connection or a change of members. Nobody needs to act on
  * it: senders retry, and the broker reports a failure that lasts itself. Stateless.
  */
 final class TransientErrorFilter extends TurboFilter {
@@ -24,7 +25,6 @@ final class TransientErrorFilter extends TurboFilter {
             "com.hazelcast.core.HazelcastInstanceNotActiveException",
             "com.hazelcast.core.MemberLeftException",
             "com.hazelcast.core.OperationTimeoutException",
-            "com.hazelcast.spi.exception.ResponseAlreadySentException", // A call ran again after a member had left.
             "com.hazelcast.spi.exception.RetryableHazelcastException",
             "com.hazelcast.spi.exception.TargetDisconnectedException",
             IOException.class.getName(),
@@ -42,13 +42,17 @@ final class TransientErrorFilter extends TurboFilter {
         if (!logger.startsWith("com.hazelcast.") && !logger.startsWith("io.vertx.spi.cluster.hazelcast.")) {
             return logger.startsWith("io.vertx.") && thrown instanceof IOException;
         }
-        return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
-                        .limit(MAX_CAUSES)
-                        .anyMatch(TransientErrorFilter::isMemberFailure)
-                || isOfOutdatedMigration(logger, thrown)
-                || isOfOutdatedMemberList(logger, thrown)
-                || isOfEarlyQueryCacheScan(thrown)
-                || (thrown == null && message != null && message.endsWith(NOT_JOINED));
+        if (thrown == null) {
+            // Members reject the migration steps and partition tables of a master that has left, and its successor
+            // starts again.
+            return logger.startsWith("com.hazelcast.internal.partition.")
+                    || (message != null && message.endsWith(NOT_JOINED));
+        }
+        List<Throwable> causes = Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES)
+                .toList();
+        return causes.stream().anyMatch(TransientErrorFilter::isMemberFailure)
+                || causes.stream().allMatch(TransientErrorFilter::isInternal);
     }
 
     private static boolean isMemberFailure(Throwable thrown) {
@@ -56,23 +60,18 @@ final class TransientErrorFilter extends TurboFilter {
                 .anyMatch(type -> MEMBER_FAILURES.contains(type.getName()));
     }
 
-    /** Members reject the migration steps and partition tables of a master that has left, and its successor starts again. */
-    private static boolean isOfOutdatedMigration(String logger, @Nullable Throwable thrown) {
-        return logger.startsWith("com.hazelcast.internal.partition.")
-                && (thrown == null || thrown instanceof IllegalStateException);
-    }
-
-    /** Members reject the claims and member lists of one that they have removed. It then leaves, and merges again. */
-    private static boolean isOfOutdatedMemberList(String logger, @Nullable Throwable thrown) {
-        return logger.startsWith("com.hazelcast.internal.cluster.impl.operations.")
-                && (thrown instanceof IllegalArgumentException || thrown instanceof IllegalStateException);
-    }
-
-    /** On a slow machine, Hazelcast can scan its query caches before it has set them up. The broker uses none. */
-    private static boolean isOfEarlyQueryCacheScan(@Nullable Throwable thrown) {
-        return thrown instanceof NullPointerException
-                && Stream.of(thrown.getStackTrace())
-                        .anyMatch(frame -> frame.getClassName().endsWith(".AccumulatorScannerTask"));
+    /**
+     * Returns whether Hazelcast has failed on its own state, as it does in many ways while members join, leave or stop. That excludes a
+     * failure of the JVM, of the broker's code, and of data that a member cannot read.
+     */
+    private static boolean isInternal(Throwable thrown) {
+        List<String> classes = Stream.of(thrown.getStackTrace())
+                .map(StackTraceElement::getClassName)
+                .toList();
+        return thrown instanceof RuntimeException
+                && !thrown.getClass().getName().startsWith("com.hazelcast.nio.serialization.")
+                && classes.stream().anyMatch(name -> name.startsWith("com.hazelcast."))
+                && classes.stream().noneMatch(name -> name.startsWith("io.millrace."));
     }
 
     @Override

@@ -17,9 +17,11 @@ import com.hazelcast.spi.exception.TargetDisconnectedException;
 import com.hazelcast.spi.exception.TargetNotMemberException;
 import java.io.IOException;
 import java.net.SocketException;
+import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,6 +30,7 @@ class TransientErrorFilterTest {
     private static final String CONNECTION = "io.vertx.core.net.impl.ConnectionBase";
     private static final String CLUSTER_MANAGER = "io.vertx.spi.cluster.hazelcast.HazelcastClusterManager";
     private static final String MIGRATIONS = "com.hazelcast.internal.partition.InternalPartitionService";
+    private static final String OPERATION = "com.hazelcast.internal.cluster.impl.operations.FetchMembersViewOp";
     private static final String HAZELCAST = "com.hazelcast.internal.cluster.ClusterService";
 
     @Test
@@ -46,12 +49,11 @@ class TransientErrorFilterTest {
                         new HazelcastInstanceNotActiveException(),
                         new OperationTimeoutException("no heartbeat"),
                         new TargetDisconnectedException("closed"),
-                        new ResponseAlreadySentException("already received"),
                         new RejectedExecutionException()))
                 .allSatisfy(thrown -> assertThat(levelsOfError(CLUSTER_MANAGER, Level.ERROR, thrown))
                         .containsExactly(Level.WARN));
-        assertThat(levelsOfError(MIGRATIONS, Level.ERROR, new IllegalStateException("Caller is not master node!")))
-                .containsExactly(Level.WARN);
+        assertThat(TransientErrorFilter.isTransient(MIGRATIONS, "The partition table is outdated", null))
+                .isTrue();
         assertThat(TransientErrorFilter.isTransient(
                         HAZELCAST, "[127.0.0.1]:5701 [dev] [5.7.0] Could not join cluster. Shutting down now!", null))
                 .isTrue();
@@ -61,33 +63,40 @@ class TransientErrorFilterTest {
     @ValueSource(strings = {HAZELCAST, CLUSTER_MANAGER, MIGRATIONS})
     void keepsHazelcastsOtherErrors(String logger) {
         assertThat(List.of(
-                        new OutOfMemoryError(),
-                        new NullPointerException(),
-                        new HazelcastSerializationException(new ClassNotFoundException())))
+                        inHazelcast(new OutOfMemoryError()),
+                        inHazelcast(new HazelcastException(inHazelcast(new OutOfMemoryError()))),
+                        thrownIn(new NullPointerException(), "io.millrace.cluster.Listener", OPERATION),
+                        thrownIn(new IllegalArgumentException(), OPERATION, "io.millrace.cluster.Caller"),
+                        inHazelcast(new HazelcastException(new NullPointerException("of the broker"))),
+                        inHazelcast(new HazelcastSerializationException("unknown class"))))
                 .allSatisfy(thrown ->
                         assertThat(levelsOfError(logger, Level.ERROR, thrown)).containsExactly(Level.ERROR));
         assertThat(TransientErrorFilter.isTransient(HAZELCAST, "Terminating socket acceptor thread...", null))
                 .isFalse();
     }
 
-    @Test
-    void logsAScanOfQueryCachesThatDoNotExistYetAsAWarning() {
-        NullPointerException early = new NullPointerException();
-        early.setStackTrace(new StackTraceElement[] {
-            new StackTraceElement(
-                    "com.hazelcast.map.impl.querycache.accumulator.AccumulatorScannerTask", "run", null, 1)
-        });
-
-        assertThat(levelsOfError(HAZELCAST, Level.ERROR, early)).containsExactly(Level.WARN);
+    @ParameterizedTest
+    @ValueSource(strings = {HAZELCAST, CLUSTER_MANAGER, MIGRATIONS, OPERATION})
+    void logsFailuresOnHazelcastsOwnStateAsWarnings(String logger) {
+        assertThat(List.of(
+                        new IllegalStateException("Caller is not master node!"),
+                        new IllegalArgumentException("claims mastership but it is not a member!"),
+                        new ResponseAlreadySentException("already received"),
+                        new NullPointerException("a service that has not started"),
+                        new ConcurrentModificationException()))
+                .allSatisfy(thrown -> assertThat(levelsOfError(logger, Level.ERROR, inHazelcast(thrown)))
+                        .containsExactly(Level.WARN));
     }
 
-    @Test
-    void logsTheClaimOfARemovedMemberAsAWarning() {
-        assertThat(levelsOfError(
-                        "com.hazelcast.internal.cluster.impl.operations.FetchMembersViewOp",
-                        Level.ERROR,
-                        new IllegalArgumentException("claims mastership but it is not a member!")))
-                .containsExactly(Level.WARN);
+    private static Throwable inHazelcast(Throwable thrown) {
+        return thrownIn(thrown, OPERATION, "java.lang.Thread");
+    }
+
+    private static Throwable thrownIn(Throwable thrown, String... classes) {
+        thrown.setStackTrace(Stream.of(classes)
+                .map(name -> new StackTraceElement(name, "run", null, 1))
+                .toArray(StackTraceElement[]::new));
+        return thrown;
     }
 
     @Test
