@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -166,8 +167,13 @@ public final class BackupDirectory implements AutoCloseable {
     }
 
     public static boolean isSegment(Path file) {
+        return baseOffset(file).isPresent();
+    }
+
+    /** Returns the base offset of a segment, or empty for any other file. */
+    public static OptionalLong baseOffset(Path file) {
         String name = String.valueOf(file.getFileName());
-        return name.endsWith(LogFiles.RECORDS) && LogFiles.offsetOf(name).isPresent();
+        return name.endsWith(LogFiles.RECORDS) ? LogFiles.offsetOf(name) : OptionalLong.empty();
     }
 
     /** Returns the segments that a broker would load although no manifest lists them. */

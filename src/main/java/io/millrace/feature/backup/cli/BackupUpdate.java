@@ -1,7 +1,6 @@
 package io.millrace.feature.backup.cli;
 
 import io.millrace.common.Clock;
-import io.millrace.common.file.FileRanges;
 import io.millrace.common.text.Amounts;
 import io.millrace.feature.backup.source.BackupResource;
 import io.millrace.feature.backup.source.SnapshotListing;
@@ -10,8 +9,6 @@ import io.millrace.log.backup.BackupException;
 import io.millrace.log.backup.Manifest;
 import io.millrace.log.backup.Progress;
 import io.millrace.log.backup.Verification;
-import io.millrace.log.remote.BatchScan;
-import io.millrace.log.remote.CorruptChunkException;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.file.FileStore;
@@ -239,25 +236,7 @@ final class BackupUpdate implements AutoCloseable {
             }
         }
         if (BackupDirectory.isSegment(file)) {
-            requireValidBatches(wanted, file, start);
-        }
-    }
-
-    /** Otherwise corruption on the broker's disk would replace a good copy. */
-    private static void requireValidBatches(SnapshotListing.File segment, Path file, long start) throws IOException {
-        try {
-            new BatchScan()
-                    .run(
-                            (into, at) -> FileRanges.read(file, at, into),
-                            start,
-                            segment.sizeBytes(),
-                            segment.name(),
-                            (batch, at, bytes) -> {});
-        } catch (CorruptChunkException corrupt) {
-            throw new BackupException(
-                    "The broker has corrupt records: " + corrupt.getMessage()
-                            + ". Restore an earlier backup, or remove those records with kafka-delete-records.sh or by purging their topic. To save the rest first, stop the broker and copy its data directories.",
-                    corrupt);
+            new SegmentCheck(backup, snapshot.listing(), wanted).requireValid(file, start);
         }
     }
 

@@ -1,0 +1,72 @@
+package io.millrace.feature.backup;
+
+import static io.millrace.feature.backup.Backups.backUp;
+import static io.millrace.feature.backup.Backups.createTopic;
+import static io.millrace.feature.backup.Backups.failure;
+import static io.millrace.feature.backup.Backups.http;
+import static io.millrace.feature.backup.Backups.produce;
+import static io.millrace.feature.backup.Backups.run;
+import static io.millrace.feature.backup.Backups.values;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.millrace.testkit.Await;
+import io.millrace.testkit.Clients;
+import io.millrace.testkit.HttpNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CorruptSegmentBackupTest {
+    /** A segment holds two of these. */
+    private static final int VALUE_BYTES = 400_000;
+
+    @Test
+    void followingTheErrorsLetsTheBackupSucceed(@TempDir Path home) throws Exception {
+        Path data = home.resolve("data");
+        Path target = home.resolve("backup");
+        try (HttpNode node = HttpNode.start(data)) {
+            createTopic(node.bootstrap(), "orders", 1, Map.of("segment.bytes", "1048576"));
+            createTopic(node.bootstrap(), "deleted", 1, Map.of());
+            produce(node.bootstrap(), "orders", values(0, 4, VALUE_BYTES));
+            produce(node.bootstrap(), "deleted", values(0, 1, 10));
+        }
+        Path sealed = corruptLastBatch(data.resolve("orders-0/00000000000000000000.log"));
+        Path active = corruptLastBatch(data.resolve("orders-0/00000000000000000002.log"));
+        corruptLastBatch(data.resolve("deleted-0/00000000000000000000.log"));
+
+        try (HttpNode node = HttpNode.start(data, "log.retention.check.interval.ms", "50");
+                Admin admin = Clients.admin(node.bootstrap())) {
+            assertThat(node.http().delete("/admin/topics/deleted").status()).isEqualTo(200);
+            assertThat(failure(http(node), target)).contains("deleted-0", "at offset 0", "--purge");
+            run(0, "topic", "delete", "deleted", "--purge", "--yes", "-b", node.bootstrap(), "--http", http(node));
+
+            assertThat(failure(http(node), target)).contains("orders-0 at offset 1", "records before offset 2");
+            deleteBefore(admin, 2, sealed);
+
+            assertThat(failure(http(node), target)).contains("orders-0 at offset 3", "delete all its records");
+            deleteBefore(admin, -1, active);
+
+            backUp(http(node), target);
+        }
+        Backups.verify(target);
+    }
+
+    private static void deleteBefore(Admin admin, long offset, Path segment) throws Exception {
+        admin.deleteRecords(Map.of(new TopicPartition("orders", 0), RecordsToDelete.beforeOffset(offset)))
+                .all()
+                .get();
+        Await.until("the segment is deleted", () -> Files.notExists(segment));
+    }
+
+    private static Path corruptLastBatch(Path segment) throws IOException {
+        byte[] bytes = Files.readAllBytes(segment);
+        bytes[bytes.length - 1] ^= 1;
+        return Files.write(segment, bytes);
+    }
+}
