@@ -34,6 +34,13 @@ public interface Feature {
     default void validate(BrokerConfig config) throws ConfigException {}
 
     /**
+     * Rejects a config with which the log directories cannot start, before any feature changes them.
+     *
+     * @throws IOException with a user-facing message
+     */
+    default void checkDirectories(BrokerConfig config, Clock clock) throws IOException {}
+
+    /**
      * Prepares the log directories of a starting broker, before it reads them.
      *
      * @throws IOException with a user-facing message, if the broker must not start

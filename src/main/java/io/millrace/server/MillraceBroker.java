@@ -120,27 +120,33 @@ public final class MillraceBroker implements RunningNode {
         config.trailingCommentsWarning().ifPresent(log::warn);
         UnauthenticatedPorts.warning(config).ifPresent(log::warn);
         ForeignFiles.check(config.logDirs());
+        // A start that fails on its config, such as on its keys, must leave the directories as they were: one may be a
+        // backup.
+        MillraceBroker broker = new MillraceBroker(config, clock, exit);
+        for (Feature feature : Features.all()) {
+            feature.checkDirectories(config, clock);
+        }
         for (Feature feature : Features.all()) {
             feature.prepareDirectories(config, clock);
         }
         NativeCodecs.prepare(config.logDirs());
         boolean alone = config.cluster().isStandalone();
-        return start(config, clock, exit, alone ? MillraceBroker::bootstrapStandalone : MillraceBroker::joinCluster);
+        return start(broker, exit, alone ? MillraceBroker::bootstrapStandalone : MillraceBroker::joinCluster);
     }
 
     /** Starts a clustered broker over a cluster connection that is already open. */
     static MillraceBroker start(BrokerConfig config, Clock clock, ClusterLink link) throws IOException {
-        return start(config, clock, SHARED_PROCESS, broker -> {
+        return start(new MillraceBroker(config, clock, SHARED_PROCESS), SHARED_PROCESS, broker -> {
             broker.listenForHttp(link.vertx());
             ClusterAddress own = ClusterAddress.of(InetAddress.getLoopbackAddress(), 0);
             return broker.bootstrap().clustered(link, own);
         });
     }
 
-    private static MillraceBroker start(
-            BrokerConfig config, Clock clock, Consumer<String> exit, Bootstrapper bootstrapper) throws IOException {
-        while (true) {
-            MillraceBroker broker = new MillraceBroker(config, clock, exit);
+    private static MillraceBroker start(MillraceBroker first, Consumer<String> exit, Bootstrapper bootstrapper)
+            throws IOException {
+        BrokerConfig config = first.config;
+        for (MillraceBroker broker = first; ; broker = new MillraceBroker(config, first.clock, exit)) {
             broker.heapMonitor.start();
             broker.steps.done("the heap monitor", broker.heapMonitor::close);
             broker.steps.done("the metrics registry", broker.telemetry::close);

@@ -19,6 +19,11 @@ public final class BackupFeature implements Feature {
     }
 
     @Override
+    public void checkDirectories(BrokerConfig config, Clock clock) throws IOException {
+        BackupStartup.check(config);
+    }
+
+    @Override
     public void prepareDirectories(BrokerConfig config, Clock clock) throws IOException {
         BackupStartup.prepare(config, clock);
     }

@@ -40,6 +40,11 @@ public final class TieringFeature implements Feature {
     }
 
     @Override
+    public void checkDirectories(BrokerConfig config, Clock clock) throws IOException {
+        RemoteLogCatchUp.check(config, clock);
+    }
+
+    @Override
     public void prepareDirectories(BrokerConfig config, Clock clock) throws IOException {
         RemoteLogCatchUp.run(config, clock);
     }

@@ -74,7 +74,7 @@ public final class BackupDirectory implements AutoCloseable {
     }
 
     /** Returns whether a backup has been begun in a directory, and no broker has used it since. */
-    static boolean isBackup(Path root) {
+    public static boolean isBackup(Path root) {
         // A version without backups leaves the manifest.
         return Files.isDirectory(root.resolve(STATE)) && !DirectoryScan.of(root).usedByMillrace();
     }

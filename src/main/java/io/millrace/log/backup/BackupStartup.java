@@ -9,14 +9,17 @@ import io.millrace.log.directory.DirectoryContents;
 import io.millrace.log.directory.DirectoryScan;
 import io.millrace.log.directory.MetaProperties;
 import java.io.IOException;
-import java.net.InetSocketAddress;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,11 +30,11 @@ public final class BackupStartup {
     private BackupStartup() {}
 
     /**
-     * Verifies a backup among the log directories, if there is one, and removes its manifest.
+     * Checks the config against a backup among the log directories, if there is one. Changes nothing.
      *
-     * @throws IOException with a user-facing message, if it is corrupt, would be mixed with other data, or does not fit the config
+     * @throws IOException with a user-facing message, if the backup would be mixed with other data, or does not fit the config
      */
-    public static void prepare(BrokerConfig config, Clock clock) throws IOException {
+    public static void check(BrokerConfig config) throws IOException {
         for (Path root : config.logDirs()) {
             if (BackupDirectory.isBackup(root)) {
                 if (!DirectoryContents.scan(config.logDirs().stream()
@@ -42,11 +45,27 @@ public final class BackupStartup {
                             root + " is a backup, which has all of a broker's data, but other directories in log.dirs"
                                     + " have data too. Remove either it or them from log.dirs, or replace them with empty directories.");
                 }
-                open(root, config, clock);
+                try (BackupDirectory backup = BackupDirectory.openToRead(root)) {
+                    OriginalBucket.requireOther(root, config.remoteStore());
+                    requireFittingConfig(backup, config);
+                }
             } else if (Files.exists(root.resolve(MetaProperties.FILE_NAME))) {
                 OriginalBucket.requireOther(root, config.remoteStore());
             } else if (Files.isReadable(root) && Files.isDirectory(root)) {
                 rejectNestedBackup(root);
+            }
+        }
+    }
+
+    /**
+     * Verifies a backup among the log directories, if there is one, and removes its manifest. Call after {@link #check}.
+     *
+     * @throws IOException with a user-facing message, if it is corrupt
+     */
+    public static void prepare(BrokerConfig config, Clock clock) throws IOException {
+        for (Path root : config.logDirs()) {
+            if (BackupDirectory.isBackup(root)) {
+                open(root, config, clock);
             }
         }
     }
@@ -64,8 +83,6 @@ public final class BackupStartup {
 
     private static void open(Path root, BrokerConfig config, Clock clock) throws IOException {
         try (BackupDirectory backup = BackupDirectory.openToWrite(root)) {
-            OriginalBucket.requireOther(root, config.remoteStore());
-            requireFittingConfig(backup, config);
             boolean takesOverBucket = Files.notExists(root.resolve(OriginalBucket.FILE_NAME));
             // By now, --listen may have renewed its certificate for this machine.
             Predicate<String> checked =
@@ -89,6 +106,11 @@ public final class BackupStartup {
     /** Rejects the usual mistakes of a first try while the directory is still a backup. */
     private static void requireFittingConfig(BackupDirectory backup, BrokerConfig config) throws IOException {
         Path root = backup.root();
+        if (!config.cluster().isStandalone()) {
+            throw new BackupException(
+                    root + " is a backup of a standalone broker, but the configuration is for a cluster."
+                            + " Start it as a standalone broker first.");
+        }
         if (config.remoteStore().isEmpty()
                 && !config.disablesRemoteStore()
                 && backup.manifest().stream()
@@ -104,16 +126,29 @@ public final class BackupStartup {
         if (nodeId != config.nodeId()) {
             throw new BackupException(root + " is a backup of broker " + nodeId + ". Set node.id=" + nodeId + ".");
         }
-        for (Listener listener : config.listeners()) {
-            requireFreePort(listener.host(), listener.port(), "listeners=");
-        }
-        requireFreePort(config.http().host(), config.http().port(), "http.port=");
+        requireFreePorts(config);
     }
 
-    private static void requireFreePort(String host, int port, String setting) {
-        if (port > 0) {
-            try (ServerSocket socket = new ServerSocket()) {
-                socket.bind(host.isEmpty() ? new InetSocketAddress(port) : new InetSocketAddress(host, port));
+    /** Holds all ports at once, because two of the broker's own can collide. */
+    private static void requireFreePorts(BrokerConfig config) throws IOException {
+        List<ServerSocket> bound = new ArrayList<>();
+        try {
+            for (Listener listener : config.listeners()) {
+                bind(listener.host(), listener.port(), "listeners=", bound);
+            }
+            Stream.concat(Stream.of(config.http()), config.http().forSchemaRegistry().stream())
+                    .forEach(http -> bind(http.host(), http.port(), http.portKey() + "=", bound));
+        } finally {
+            for (ServerSocket socket : bound) {
+                socket.close();
+            }
+        }
+    }
+
+    private static void bind(String host, int port, String setting, List<ServerSocket> bound) {
+        if (port >= 0) {
+            try {
+                bound.add(new ServerSocket(port, 0, host.isEmpty() ? null : InetAddress.getByName(host)));
             } catch (IOException unavailable) {
                 throw new ListenException(host + ":" + port, setting, unavailable);
             }

@@ -7,6 +7,8 @@ import io.millrace.common.config.ConfigException;
 import io.millrace.common.config.ConfigSource;
 import io.millrace.common.config.Listener;
 import io.millrace.common.text.FileErrorMessages;
+import io.millrace.log.backup.BackupDirectory;
+import io.millrace.log.backup.BackupStartup;
 import io.millrace.security.keys.UnusableKeysException;
 import io.millrace.security.own.GeneratedSecrets;
 import io.millrace.server.address.LocalAddresses;
@@ -72,6 +74,9 @@ public record SecureListenerSetup(String host, int port) {
             throw new ConfigException(
                     "--listen generates a certificate, but ssl.keystore is already configured. To use that"
                             + " keystore, set listeners=SASL_SSL://" + host + ":" + port + " instead of --listen.");
+        }
+        if (BackupDirectory.isBackup(config.primaryLogDir())) { // The new certificate replaces a file of the backup.
+            BackupStartup.check(config.with("listeners", "PLAINTEXT://" + host + ":" + port));
         }
         GeneratedSecrets secrets = new GeneratedSecrets(config.primaryLogDir().resolve("secrets"));
         try {

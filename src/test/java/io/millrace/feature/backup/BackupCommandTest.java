@@ -11,6 +11,9 @@ import static io.millrace.feature.backup.Backups.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.millrace.common.SystemClock;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.server.port.SecureListenerSetup;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.ChildProcess;
 import io.millrace.testkit.CommittedReader;
@@ -19,11 +22,15 @@ import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.InProcessCommand;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -36,6 +43,7 @@ import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -85,6 +93,46 @@ class BackupCommandTest {
             assertThat(target.resolve("secrets/node.pem")).hasContent("key");
             assertThat(failure(http(restored), target)).contains("is the data directory of a broker");
         }
+    }
+
+    @Test
+    void aStartThatFailsOnItsConfigLeavesTheBackupAsItWas() throws Exception {
+        try (HttpNode node = HttpNode.start(data)) {
+            backUp(http(node), target);
+        }
+        Map<Path, Integer> before = contentHashes(target);
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            String port = Integer.toString(taken.getLocalPort());
+            String missing = home.resolve("missing.p12").toString();
+            Map<String, ThrowingCallable> starts = Map.of(
+                    "missing.p12",
+                    () -> HttpNode.start(target, "ssl.keystore.location", missing, "listeners", "SSL://127.0.0.1:0"),
+                    "schema.registry.port",
+                    () -> HttpNode.start(target, "schema.registry.port", port),
+                    "is for a cluster",
+                    () -> HttpNode.start(target, "cluster", "127.0.0.1:" + port),
+                    "listeners=",
+                    () -> SecureListenerSetup.of("127.0.0.1:" + port)
+                            .prepare(
+                                    BrokerConfig.defaults().with("log.dirs", target.toString()), SystemClock.INSTANCE));
+
+            starts.forEach((cause, start) -> {
+                assertThatThrownBy(start).hasMessageContaining(cause);
+                assertThat(contentHashes(target)).as(cause).isEqualTo(before);
+            });
+        }
+    }
+
+    private static Map<Path, Integer> contentHashes(Path directory) {
+        Map<Path, Integer> hashes = new HashMap<>();
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                hashes.put(file, Arrays.hashCode(Files.readAllBytes(file)));
+            }
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+        return hashes;
     }
 
     @Test
@@ -182,7 +230,8 @@ class BackupCommandTest {
 
         flipLastByte(data.resolve(SEGMENT));
         try (HttpNode node = HttpNode.start(data)) {
-            assertThat(failure(http(node), target)).contains("corrupt records", SEGMENT);
+            assertThat(failure(http(node), target))
+                    .contains("corrupt records in orders-0", "replace that file with " + target.resolve(SEGMENT));
         }
         Files.move(data.resolve("orders-0"), home.resolve("lost"));
         try (HttpNode node = HttpNode.start(data)) {

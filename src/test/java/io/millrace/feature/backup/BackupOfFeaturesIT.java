@@ -61,6 +61,7 @@ class BackupOfFeaturesIT {
             Files.delete(marker);
             assertThatThrownBy(() -> HttpNode.start(target, bucket))
                     .hasMessageContaining("A running cluster cannot be restored");
+            assertThat(target.resolve("millrace.backup/manifest")).exists();
             node.kill();
             for (String key : store.keys()) {
                 if (key.contains("/p/")) {

@@ -284,6 +284,7 @@ class BackupDirectoryTest {
     }
 
     private static void prepare(BrokerConfig config) throws IOException {
+        BackupStartup.check(config);
         BackupStartup.prepare(config, SystemClock.INSTANCE);
     }
 

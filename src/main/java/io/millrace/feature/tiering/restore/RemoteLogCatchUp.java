@@ -12,6 +12,7 @@ import io.millrace.metadata.EffectiveConfigs;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.TierChanged;
 import io.millrace.metadata.RemoteLogRange;
+import io.millrace.metadata.log.FileMetadataLog;
 import io.millrace.metadata.log.MetadataLogOrigin;
 import io.millrace.metadata.log.StandaloneClusterStore;
 import io.millrace.metadata.store.ClusterStore;
@@ -36,17 +37,31 @@ public final class RemoteLogCatchUp {
 
     private RemoteLogCatchUp() {}
 
+    /** Fails as {@link #run} would if the bucket is unreadable or in use, but changes nothing. */
+    public static void check(BrokerConfig config, Clock clock) throws IOException {
+        if (isNeeded(config)) {
+            changes(
+                    config,
+                    FileMetadataLog.read(config.primaryLogDir(), true).state().image(),
+                    clock);
+        }
+    }
+
+    private static boolean isNeeded(BrokerConfig config) {
+        Path primary = config.primaryLogDir();
+        return config.remoteStore().isPresent()
+                && config.cluster().isStandalone()
+                && Files.exists(primary.resolve(MetadataLogOrigin.RESTORED_FILE))
+                && StandaloneClusterStore.exists(primary)
+                && !DirectoryScan.of(primary).usedByMillrace();
+    }
+
     /** Does nothing unless a standalone broker with a bucket is the first to use a backup. */
     public static void run(BrokerConfig config, Clock clock) throws IOException {
-        Path primary = config.primaryLogDir();
-        if (config.remoteStore().isEmpty()
-                || !config.cluster().isStandalone()
-                || !Files.exists(primary.resolve(MetadataLogOrigin.RESTORED_FILE))
-                || !StandaloneClusterStore.exists(primary)
-                || DirectoryScan.of(primary).usedByMillrace()) {
+        if (!isNeeded(config)) {
             return;
         }
-        try (ClusterStore store = StandaloneClusterStore.open(primary, config.nodeId())) {
+        try (ClusterStore store = StandaloneClusterStore.open(config.primaryLogDir(), config.nodeId())) {
             ClusterImage image = store.state().image();
             List<MetadataChange> changes = changes(config, image, clock);
             if (!changes.isEmpty()) {
