@@ -45,8 +45,7 @@ class IdempotentHttpIT {
     private static final int REQUESTS = 10_000;
     private static final int CLIENTS = 32;
 
-    private final HttpClient http =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final HttpClient http = HttpClient.newHttpClient();
     private final AtomicInteger next = new AtomicInteger();
     private final AtomicInteger failures = new AtomicInteger();
     private final Map<Integer, String> responses = new ConcurrentHashMap<>();

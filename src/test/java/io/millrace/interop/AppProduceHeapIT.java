@@ -29,8 +29,7 @@ class AppProduceHeapIT {
                     .headers("Content-Type", "application/json", "Idempotency-Key", "k")
                     .POST(HttpRequest.BodyPublishers.ofString(body))
                     .build();
-            HttpClient client =
-                    HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+            HttpClient client = HttpClient.newHttpClient();
 
             var responses = Stream.generate(() -> client.sendAsync(request, HttpResponse.BodyHandlers.discarding()))
                     .limit(40)

@@ -72,8 +72,7 @@ class EveryRouteOnEveryNodeTest {
             Map.entry("configs", new JsonObject()),
             Map.entry("records", new JsonArray().add(new JsonObject().put("value", 1))));
 
-    private final HttpClient client =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final HttpClient client = HttpClient.newHttpClient();
 
     /** What must not depend on the node: the status, the error code, and the top-level fields. */
     private record Shape(int status, Object errorCode, Set<String> fields) {}

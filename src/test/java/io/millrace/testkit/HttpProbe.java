@@ -28,26 +28,19 @@ public final class HttpProbe {
 
     /** A client of the server at {@code base}, such as {@code http://127.0.0.1:8080}. */
     public HttpProbe(String base) {
-        this(
-                base,
-                HttpClient.Version.HTTP_1_1,
-                !Boolean.getBoolean("contract.record")); // Recording may run an older version.
+        this(base, !Boolean.getBoolean("contract.record")); // Recording may run an older version.
     }
 
-    private HttpProbe(String base, HttpClient.Version version, boolean validates) {
+    private HttpProbe(String base, boolean validates) {
         this.validates = validates;
         this.base = base;
-        this.client = HttpClient.newBuilder().version(version).build();
-    }
-
-    /** The same that wishes for HTTP/2 in its first request, as Java's client does by itself. */
-    public HttpProbe overHttp2() {
-        return new HttpProbe(base, HttpClient.Version.HTTP_2, validates);
+        this.client =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     }
 
     /** Returns a client for a server that is not a broker of this build, such as an older version or a test's own routes. */
     public static HttpProbe unvalidated(String base) {
-        return new HttpProbe(base, HttpClient.Version.HTTP_1_1, false);
+        return new HttpProbe(base, false);
     }
 
     /** Where the server is. */

@@ -193,7 +193,7 @@ public final class BrokerHttpClient {
     }
 
     private HttpClient client() {
-        // An upgrade to HTTP/2 sometimes fails with a framing error if the first response is large.
+        // Brokers up to 0.4 accept an upgrade to HTTP/2, which sometimes fails if the first response is large.
         HttpClient.Builder client =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT);
         List<KeySource> trusted = trustedCertificates();

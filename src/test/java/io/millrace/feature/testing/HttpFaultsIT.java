@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.testkit.Await;
 import io.millrace.testkit.FatJarNode;
+import io.millrace.testkit.Http2Probe;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.RequiresFeature;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.StreamResetException;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -16,6 +19,7 @@ import java.net.http.WebSocket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -25,7 +29,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Java's HttpClient meets injected faults in the application API. */
@@ -62,17 +65,6 @@ class HttpFaultsIT {
                 .build();
     }
 
-    private static HttpClient connect(HttpClient.Version version) throws Exception {
-        HttpClient client = HttpClient.newBuilder().version(version).build();
-        assertThat(client.send(
-                                HttpRequest.newBuilder(URI.create(node.http() + "/ready"))
-                                        .build(),
-                                HttpResponse.BodyHandlers.discarding())
-                        .version())
-                .isEqualTo(version);
-        return client;
-    }
-
     @Test
     void errorRejectsOnlyTheSelectedRequests() {
         api.inject("{'action':'disconnect','topic':'orders','client_id':'of-kafka'}");
@@ -95,28 +87,43 @@ class HttpFaultsIT {
         assertThat(api.values("orders")).containsExactly("one");
     }
 
-    @ParameterizedTest
-    @EnumSource(HttpClient.Version.class)
-    void disconnectStoresNothingAndLostAckStoresOnce(HttpClient.Version version) throws Exception {
-        HttpClient client = connect(version);
-        HttpRequest request = post(ORDERS + "/records", "one");
+    @Test
+    void disconnectStoresNothingAndLostAckStoresOnce() throws Exception {
+        HttpClient client = HttpClient.newHttpClient();
+
+        produceThroughFaults(
+                IOException.class,
+                () -> client.send(post(ORDERS + "/records", "one"), HttpResponse.BodyHandlers.ofString())
+                        .statusCode());
+    }
+
+    @Test
+    void overHttp2TheyResetOnlyTheStream() throws Exception {
+        try (Http2Probe client = new Http2Probe(node.http())) {
+            produceThroughFaults(
+                    StreamResetException.class,
+                    () -> client.send(HttpMethod.POST, ORDERS + "/records", "one", "Idempotency-Key", "key")
+                            .await()
+                            .status());
+        }
+    }
+
+    private static void produceThroughFaults(Class<? extends Exception> failure, Callable<Integer> produce)
+            throws Exception {
         api.inject("{'action':'disconnect','api':'HttpProduce','times':1}");
         api.inject("{'action':'lose_ack','api':'Http','times':1}");
 
-        assertThatThrownBy(() -> client.send(request, HttpResponse.BodyHandlers.ofString()))
-                .isInstanceOf(IOException.class);
+        assertThatThrownBy(produce::call).isInstanceOf(failure);
         assertThat(api.values("orders")).isEmpty();
-        assertThatThrownBy(() -> client.send(request, HttpResponse.BodyHandlers.ofString()))
-                .isInstanceOf(IOException.class);
+        assertThatThrownBy(produce::call).isInstanceOf(failure);
         assertThat(api.values("orders")).containsExactly("one");
-        assertThat(client.send(request, HttpResponse.BodyHandlers.ofString()).statusCode())
-                .isEqualTo(200);
+        assertThat(produce.call()).isEqualTo(200);
         assertThat(api.values("orders")).containsExactly("one");
     }
 
     @Test
     void delayHoldsRequestsAndWebSocketsUntilItIsRemoved() throws Exception {
-        HttpClient client = connect(HttpClient.Version.HTTP_1_1);
+        HttpClient client = HttpClient.newHttpClient();
         String fault = api.inject("{'action':'delay','api':'Http','delay_ms':600000}");
         var produced = client.sendAsync(post(ORDERS + "/records", "one"), HttpResponse.BodyHandlers.ofString());
         CompletableFuture<WebSocket> socket = client.newWebSocketBuilder()
@@ -146,18 +153,19 @@ class HttpFaultsIT {
     @Test
     @RequiresFeature("queues")
     void oneHttp2ConnectionCarriesHundredsOfPolls() throws Exception {
-        HttpClient client = connect(HttpClient.Version.HTTP_2);
-        String fault = api.inject("{'action':'delay','api':'HttpReceive','group':'workers','delay_ms':600000}");
+        try (Http2Probe client = new Http2Probe(node.http())) {
+            String fault = api.inject("{'action':'delay','api':'HttpReceive','group':'workers','delay_ms':600000}");
 
-        var polls = Stream.generate(() -> client.sendAsync(
-                        post(ORDERS + "/queues/workers/receive?wait_ms=0", ""), HttpResponse.BodyHandlers.ofString()))
-                .limit(300)
-                .toList();
+            var polls = Stream.generate(
+                            () -> client.send(HttpMethod.POST, ORDERS + "/queues/workers/receive?wait_ms=0", ""))
+                    .limit(300)
+                    .toList();
 
-        Await.until("all polls are open", () -> api.hits(fault) == polls.size());
-        api.http.delete("/testing/faults");
-        for (var poll : polls) {
-            assertThat(poll.get().statusCode()).as(poll.get().body()).isEqualTo(200);
+            Await.until("all polls are open", () -> api.hits(fault) == polls.size());
+            api.http.delete("/testing/faults");
+            for (var poll : polls) {
+                assertThat(poll.await().status()).as(poll.await().body()).isEqualTo(200);
+            }
         }
     }
 

@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.Clients;
 import io.millrace.testkit.FatJarNode;
+import io.millrace.testkit.Http2Probe;
 import io.millrace.testkit.StoreServer;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import io.vertx.core.http.HttpMethod;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -67,16 +65,12 @@ class LocaleIT {
         }
     }
 
-    /** The upgrade from HTTP/1.1 converts header names to lower case. */
-    private static int statusOverHttp2(FatJarNode node) throws Exception {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(node.http() + "/health/live"))
-                .version(HttpClient.Version.HTTP_2)
-                .header("X-Client-Id", "orders")
-                .timeout(Await.PATIENCE)
-                .build();
-        return HttpClient.newHttpClient()
-                .send(request, HttpResponse.BodyHandlers.discarding())
-                .statusCode();
+    private static int statusOverHttp2(FatJarNode node) {
+        try (Http2Probe http = new Http2Probe(node.http())) {
+            return http.send(HttpMethod.GET, "/health/live", "", "X-Client-Id", "orders")
+                    .await()
+                    .status();
+        }
     }
 
     private static String inPersian(String key) {

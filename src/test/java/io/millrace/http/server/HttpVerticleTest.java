@@ -21,6 +21,7 @@ import io.millrace.security.quota.QuotaKind;
 import io.millrace.security.quota.QuotaMeters;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.FreePorts;
+import io.millrace.testkit.Http2Probe;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.HttpProbe.Answer;
 import io.millrace.testkit.StubRoutes;
@@ -31,6 +32,7 @@ import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.SocketAddress;
@@ -39,7 +41,6 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
-import java.net.http.HttpClient.Version;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -289,14 +290,13 @@ class HttpVerticleTest {
     @ValueSource(strings = {"/nothing", "/things/one?color=red", "/things"})
     void refusesOverHttp2AsOverHttp1(String target) {
         open();
-        HttpProbe second = http.overHttp2();
+        try (Http2Probe second = new Http2Probe(http.uri().toString())) {
+            Http2Probe.Response response =
+                    second.send(HttpMethod.GET, target, "").await();
 
-        for (int time = 0; time < 2; time++) {
-            Answer answer = second.get(target);
-
-            assertThat(answer.response().version()).isEqualTo(Version.HTTP_2);
-            assertThat(answer.status()).isEqualTo(http.get(target).status());
-            assertThat(answer.body()).isEqualTo(http.get(target).body());
+            assertThat(response.version()).isEqualTo(HttpVersion.HTTP_2);
+            assertThat(response.status()).isEqualTo(http.get(target).status());
+            assertThat(response.body()).isEqualTo(http.get(target).body());
         }
     }
 

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.interop.security.ProviderTokens.Case;
 import io.millrace.interop.security.ProviderTokens.Result;
 import io.millrace.testkit.FatJarNode;
+import io.millrace.testkit.Http2Probe;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.OAuthNode;
 import io.millrace.testkit.WireClient;
 import io.millrace.testkit.WireLogin;
+import io.vertx.core.http.HttpMethod;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
@@ -17,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.CreateAclsRequestData;
@@ -44,7 +47,7 @@ class TokenMatrixIT {
     private final HttpClient webSockets = HttpClient.newHttpClient();
     private final FatJarNode node;
     private final HttpProbe http1;
-    private final HttpProbe http2;
+    private final Http2Probe http2;
 
     TokenMatrixIT(@TempDir Path home) throws Exception {
         node = new FatJarNode(home, tokens.publish(home.resolve("keys.json")));
@@ -53,7 +56,7 @@ class TokenMatrixIT {
         node.set("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
         node.set("super.users", "User:root");
         http1 = HttpProbe.unvalidated(node.http());
-        http2 = http1.overHttp2();
+        http2 = new Http2Probe(node.http());
     }
 
     @BeforeAll
@@ -83,6 +86,7 @@ class TokenMatrixIT {
 
     @AfterAll
     void stop() {
+        http2.close();
         node.close();
     }
 
@@ -94,12 +98,10 @@ class TokenMatrixIT {
     @MethodSource("cases")
     void everyProtocolAgrees(Case given) throws Exception {
         assertThat(overKafka(given.token())).as("Kafka").isEqualTo(given.expected());
-        assertThat(overHttp(http1, HttpClient.Version.HTTP_1_1, given.token()))
+        assertThat(overHttp(this::statusOverHttp1, given.token()))
                 .as("HTTP/1.1")
                 .isEqualTo(given.expected());
-        assertThat(overHttp(http2, HttpClient.Version.HTTP_2, given.token()))
-                .as("HTTP/2")
-                .isEqualTo(given.expected());
+        assertThat(overHttp(this::statusOverHttp2, given.token())).as("HTTP/2").isEqualTo(given.expected());
         assertThat(overWebSocket(given.token())).as("WebSocket").isEqualTo(given.expected());
     }
 
@@ -113,16 +115,21 @@ class TokenMatrixIT {
         }
     }
 
-    private Result overHttp(HttpProbe http, HttpClient.Version version, String token) throws JoseException {
-        // A valid request upgrades the connection, and resets the delay after failed logins.
-        describe(http, tokens.keycloak(Map.of()));
-        HttpProbe.Answer answer = describe(http, token);
-        assertThat(answer.response().version()).isEqualTo(version);
-        return ofStatus(answer.status());
+    private Result overHttp(ToIntFunction<String> statusOf, String token) throws JoseException {
+        // A valid request resets the delay after failed logins.
+        assertThat(statusOf.applyAsInt(tokens.keycloak(Map.of()))).isNotEqualTo(401);
+        return ofStatus(statusOf.applyAsInt(token));
     }
 
-    private static HttpProbe.Answer describe(HttpProbe http, String token) {
-        return http.send("GET", "/topics/orders", "", "", "Authorization", "Bearer " + token);
+    private int statusOverHttp1(String token) {
+        return http1.send("GET", "/topics/orders", "", "", "Authorization", "Bearer " + token)
+                .status();
+    }
+
+    private int statusOverHttp2(String token) {
+        return http2.send(HttpMethod.GET, "/topics/orders", "", "Authorization", "Bearer " + token)
+                .await()
+                .status();
     }
 
     private Result overWebSocket(String token) throws Exception {

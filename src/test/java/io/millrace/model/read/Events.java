@@ -17,8 +17,7 @@ import java.util.concurrent.Future;
 
 /** Server-Sent Events that are polled without blocking, because a stream that skips records stays open. Thread-safe. */
 final class Events implements Flow.Subscriber<String>, AutoCloseable {
-    private static final HttpClient CLIENT =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
     private final Queue<EventStream.Event> events = new ConcurrentLinkedQueue<>();
     private final Map<String, String> fields = new ConcurrentHashMap<>();

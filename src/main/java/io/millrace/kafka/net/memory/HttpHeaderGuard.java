@@ -3,6 +3,8 @@ package io.millrace.kafka.net.memory;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpRequestDecoder;
 import io.netty.handler.codec.http.LastHttpContent;
@@ -107,8 +109,19 @@ public final class HttpHeaderGuard extends ChannelInboundHandlerAdapter {
             inBody = !(message instanceof LastHttpContent);
             if (message instanceof HttpRequest request) {
                 largestBytes = Math.max(largestBytes, sizeOf(request));
+                ignoreUpgradeToHttp2(request.headers());
             }
             context.fireChannelRead(message);
+        }
+
+        /**
+         * Java's HttpClient and curl can fail if a large response closely follows the upgrade, which RFC 9113 has deprecated.
+         * Vert.x has no option that declines it but keeps HTTP/2 with prior knowledge.
+         */
+        private static void ignoreUpgradeToHttp2(HttpHeaders headers) {
+            if (headers.contains(HttpHeaderNames.UPGRADE, "h2c", true)) {
+                headers.remove(HttpHeaderNames.UPGRADE);
+            }
         }
 
         private static long sizeOf(HttpRequest request) {
