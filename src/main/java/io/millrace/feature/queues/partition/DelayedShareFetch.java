@@ -176,8 +176,8 @@ final class DelayedShareFetch {
         }
         return share.orElseThrow()
                 .map(known -> params.maxWaitMs() <= 0 && found.isEmpty()
-                        ? known.fetchInTurn(memberId, remainingLimits())
-                        : known.fetch(memberId, remainingLimits(), host.config()))
+                        ? known.fetcher().fetchInTurn(memberId, remainingLimits())
+                        : known.fetcher().fetch(memberId, remainingLimits(), host.config()))
                 .orElseGet(() -> Future.succeededFuture(Optional.empty()));
     }
 
@@ -246,7 +246,7 @@ final class DelayedShareFetch {
                     && host.find(place) instanceof Outcome.Done<Optional<HostedSharePartition>> done
                     && done.value().isPresent()) {
                 HostedSharePartition share = done.value().get();
-                (minBytes > 1 ? share.next() : share.end())
+                (minBytes > 1 ? share.fetcher().next() : share.fetcher().end())
                         .ifPresent(offset -> reads.add(share.read(offset, maxBytes)));
             }
         }

@@ -89,7 +89,7 @@ final class HostedShareGroup {
     void open(String memberId, String client, ShareSession session) {
         if (sessions.isEmpty()) {
             // Delays and requests for counts keep partitions loaded while an empty group is reset.
-            partitions.served().forEach(HostedSharePartition::checkBeforeFetching);
+            partitions.served().forEach(share -> share.fetcher().checkBeforeFetching());
         }
         deadLetterState.remember(memberId, client);
         sessions.put(memberId, session);
@@ -191,7 +191,7 @@ final class HostedShareGroup {
         List<ShareFetchResult> errors = new ArrayList<>();
         for (PartitionId partition : fetched) {
             served(partition)
-                    .map(share -> share.bound().map(bound -> new OperationError(Reason.THROTTLED, bound)))
+                    .map(share -> share.fetcher().bound().map(bound -> new OperationError(Reason.THROTTLED, bound)))
                     .orElseGet(() -> Optional.of(partitions.loading(partition)))
                     .ifPresent(error -> errors.add(ShareFetchResult.refused(partition, error)));
         }
@@ -209,7 +209,12 @@ final class HostedShareGroup {
                             .map(endMs -> Math.max(0, endMs - nowMs))
                             .findFirst()
                             .orElse(0);
-                    return new SharePartitionStatus(share.partitionId(), census, leftMs, names, share.orderingStats());
+                    return new SharePartitionStatus(
+                            share.partitionId(),
+                            census,
+                            leftMs,
+                            names,
+                            share.fetcher().orderingStats());
                 })
                 .toList();
     }

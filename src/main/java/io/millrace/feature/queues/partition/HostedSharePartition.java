@@ -11,13 +11,10 @@ import io.millrace.common.config.group.ShareConfig;
 import io.millrace.feature.queues.coordinator.Acknowledgement;
 import io.millrace.feature.queues.coordinator.Acknowledgement.AcknowledgeType;
 import io.millrace.feature.queues.coordinator.AcquiredRun;
-import io.millrace.feature.queues.coordinator.KeyOrderingStats;
-import io.millrace.feature.queues.coordinator.LockOwners;
 import io.millrace.feature.queues.coordinator.ShareCounts;
 import io.millrace.feature.queues.coordinator.ShareLimits;
 import io.millrace.feature.queues.coordinator.SharePartition;
 import io.millrace.feature.queues.coordinator.SharePartitionStats;
-import io.millrace.feature.queues.request.ShareFetchParams;
 import io.millrace.feature.queues.request.ShareFetchResult;
 import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
@@ -33,21 +30,17 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A share-partition that this broker leads. Reads records from the log and acquires them for consumers. Owned by the
- * group's {@link HostedShareGroup}. Only one read runs at a time, so that the same records are not read for two consumers.
+ * A share-partition that this broker leads. Applies acknowledgements, timeouts and changes of the log to the state of its
+ * records, which its {@link ShareFetcher} acquires. Owned by the group's {@link HostedShareGroup}.
  */
 final class HostedSharePartition {
     private static final Logger log = LoggerFactory.getLogger(HostedSharePartition.class);
     private static final int ANY_EPOCH = -1;
     private static final long UNREADABLE_MS = 500;
-
-    /** Ends the search through a view whose topic grows as fast as it is read. */
-    private static final int MAX_READS_PER_FETCH = 100;
 
     private final PartitionId partitionId;
     private final String topic;
@@ -55,15 +48,10 @@ final class HostedSharePartition {
     private final ShareStateWriter writes;
     private final ShareServices services;
     private final ShareDeadLetterWriter deadLetterWriter;
-    private final DeliveryLimitReporter limitReporter;
-    private final UnorderedReader unordered;
+    private final ShareFetcher fetcher;
     private final HostedShareGroup host;
-    /** Null unless the group is ordered by key. */
-    private @Nullable KeyOrderedReader ordered;
 
     private boolean abandoned;
-    private boolean reading;
-    private Future<Optional<ShareFetchResult>> latestFetch = Future.succeededFuture(Optional.empty());
 
     HostedSharePartition(
             HostedShareGroup host,
@@ -77,14 +65,16 @@ final class HostedSharePartition {
         this.writes = writes;
         this.services = host.services();
         this.host = host;
-        this.unordered = new UnorderedReader(host, this, partition);
         this.deadLetterWriter = new ShareDeadLetterWriter(host, this, partition, writes);
-        this.limitReporter = new DeliveryLimitReporter(host, source(), partition.endOffset());
-        partition.setLimitListener(limitReporter);
+        this.fetcher = new ShareFetcher(host, this, partition, writes);
     }
 
     PartitionId partitionId() {
         return partitionId;
+    }
+
+    ShareFetcher fetcher() {
+        return fetcher;
     }
 
     TopicPartition source() {
@@ -104,41 +94,8 @@ final class HostedSharePartition {
         return deadLetterWriter.pending() || partition.nextTimeoutMs().isPresent();
     }
 
-    /**
-     * Returns the offset at which a fetch waits for the log, or empty if earlier records must be handled first or a read is in
-     * progress.
-     */
-    OptionalLong end() {
-        OptionalLong next = next();
-        return ordered != null || next.equals(OptionalLong.of(partition.endOffset())) ? next : OptionalLong.empty();
-    }
-
-    /** Returns the next offset to deliver, or empty if no record can be acquired or a read is in progress. */
-    OptionalLong next() {
-        if (reading) {
-            return OptionalLong.empty();
-        }
-        OptionalLong offset = ordered == null ? partition.nextOffset() : ordered.next();
-        return offset.isPresent() && admitsRead(offset.getAsLong()) ? offset : OptionalLong.empty();
-    }
-
-    /** Returns false for the offset of a new record if there is no heap to track it. */
-    boolean admitsRead(long offset) {
-        return offset < partition.endOffset() || host.heap().admitsRecords(partition.runCount());
-    }
-
-    /** Returns the heap of the delays, the recent read and the look-ahead. */
-    long indexBytes() {
-        return partition.delayHeapBytes() + unordered.heapBytes() + (ordered == null ? 0 : ordered.heapBytes());
-    }
-
-    /** See {@link ShareBounds#reached}. */
-    Optional<String> bound() {
-        return new ShareBounds(host, this, partition).reached(ordered != null && ordered.isFull());
-    }
-
     LeaderCounts.Report counts() {
-        return new LeaderCounts.Report(partition.counts(), stats().archiving(), bound());
+        return new LeaderCounts.Report(partition.counts(), stats().archiving(), fetcher.bound());
     }
 
     /** Like {@link #counts}, but applies retention first, and fails while a new leader does not know its high watermark. */
@@ -179,70 +136,6 @@ final class HostedSharePartition {
     PartitionRead read(long offset, int maxBytes) {
         return new PartitionRead(
                 partitionId.topicId(), topic, partitionId.partition(), offset, maxBytes, ANY_EPOCH, ANY_EPOCH);
-    }
-
-    /** Acquires the currently available records for a member. The result is empty if there are none. */
-    Future<Optional<ShareFetchResult>> fetch(String memberId, ShareFetchParams params, ShareConfig config) {
-        if (!reading) {
-            configure(config);
-        }
-        if (ordered != null) {
-            ordered.addConsumer(LockOwners.consumerOf(memberId), config.lockMs());
-        }
-        OptionalLong next = next();
-        if (next.isEmpty()) {
-            return Future.succeededFuture(Optional.empty());
-        }
-        long offset = next.getAsLong();
-        reading = true;
-        limitReporter.beforeFetch(partition.endOffset());
-        Future<Optional<ShareFetchResult>> result = ordered != null
-                ? ordered.fetch(memberId, params)
-                : unordered.fetch(memberId, params, offset, isolation(config));
-        latestFetch = result;
-        return result.onComplete(done -> {
-            reading = false;
-            latestFetch = Future.succeededFuture(); // The result can hold records.
-            writes.begin();
-            host.scheduleCheck(msUntilTimeout()); // The new locks can expire before a delay that the timer is set for.
-        });
-    }
-
-    /**
-     * Like {@link #fetch}, for a request that does not wait for records. The partition must not look empty to it, so it takes its
-     * turn after the reads of other requests, and continues past deleted, aborted and filtered records.
-     */
-    Future<Optional<ShareFetchResult>> fetchInTurn(String memberId, ShareFetchParams params) {
-        return fetchInTurn(memberId, params, MAX_READS_PER_FETCH);
-    }
-
-    private Future<Optional<ShareFetchResult>> fetchInTurn(String memberId, ShareFetchParams params, int readsLeft) {
-        if (abandoned || readsLeft == 0) {
-            return Future.succeededFuture(Optional.empty());
-        }
-        if (!latestFetch.isComplete()) {
-            // A read that fails can be slow, so the requests behind it share its error.
-            return latestFetch.compose(
-                    other -> other.flatMap(ShareFetchResult::error).isPresent()
-                            ? Future.succeededFuture(other)
-                            : fetchInTurn(memberId, params, readsLeft));
-        }
-        OptionalLong from = next();
-        return fetch(memberId, params, host.config())
-                .compose(result -> result.isEmpty() && !next().equals(from)
-                        ? fetchInTurn(memberId, params, readsLeft - 1)
-                        : Future.succeededFuture(result));
-    }
-
-    private void configure(ShareConfig config) {
-
-        partition.setLimits(limits(config));
-        if (!config.orderedByKey()) {
-            partition.stopOrdering();
-            ordered = null;
-        } else if (ordered == null || ordered.isolation() != isolation(config)) {
-            ordered = new KeyOrderedReader(host, this, partition.orderByKey(), isolation(config));
-        }
     }
 
     /** Reads from the log without waiting for new records. */
@@ -344,9 +237,7 @@ final class HostedSharePartition {
 
     /** Releases all records that a member has acquired. */
     void release(String memberId) {
-        if (ordered != null) {
-            ordered.removeConsumer(memberId);
-        }
+        fetcher.removeConsumer(memberId);
         partition.release(memberId);
         writes.begin();
         deadLetterWriter.begin();
@@ -375,7 +266,7 @@ final class HostedSharePartition {
         return msUntilTimeout();
     }
 
-    private OptionalLong msUntilTimeout() {
+    OptionalLong msUntilTimeout() {
         OptionalLong next = partition.nextTimeoutMs();
         return next.isPresent() ? OptionalLong.of(Math.max(1, next.getAsLong() - nowMs())) : next;
     }
@@ -420,10 +311,6 @@ final class HostedSharePartition {
         return partition.stats();
     }
 
-    Optional<KeyOrderingStats> orderingStats() {
-        return Optional.ofNullable(ordered).map(KeyOrderedReader::stats);
-    }
-
     /** Completes when all state changes so far are persisted. */
     Future<Optional<OperationError>> whenPersisted() {
         return writes.whenPersisted();
@@ -448,17 +335,5 @@ final class HostedSharePartition {
     /** See {@link ShareStateWriter#checkCurrent}. */
     Future<Void> checkCurrent() {
         return writes.checkCurrent();
-    }
-
-    /** Holds back fetches, as a read does, until the state is known to be current. A partition that is being read is in use. */
-    void checkBeforeFetching() {
-        if (!reading) {
-            reading = true;
-            latestFetch = checkCurrent().map(Optional.<ShareFetchResult>empty());
-            latestFetch.onComplete(checked -> {
-                reading = false;
-                host.wake();
-            });
-        }
     }
 }

@@ -106,7 +106,7 @@ final class KeyOrderedReader {
 
     private Future<Optional<OperationError>> scan(int wantedRecords, int scansLeft) {
         OptionalLong offset = ordering.nextScanOffset(wantedRecords, lookAheadLimit());
-        if (offset.isEmpty() || scansLeft == 0 || !share.admitsRead(offset.getAsLong())) {
+        if (offset.isEmpty() || scansLeft == 0 || !share.fetcher().admitsRead(offset.getAsLong())) {
             return Future.succeededFuture(Optional.empty());
         }
         return read(offset.getAsLong()).compose(error -> {

@@ -36,7 +36,7 @@ final class RecordWatch {
     Future<Void> begin(int maxWaitMs) {
         List<PartitionRead> reads = new ArrayList<>();
         for (HostedSharePartition share : loaded()) {
-            share.next().ifPresent(offset -> {
+            share.fetcher().next().ifPresent(offset -> {
                 offsets.put(share.partitionId(), offset);
                 reads.add(share.read(offset, 1));
             });
@@ -62,7 +62,7 @@ final class RecordWatch {
     /** Ends the watch if a partition now delivers from another offset. */
     void recheck() {
         for (HostedSharePartition share : loaded()) {
-            OptionalLong next = share.next();
+            OptionalLong next = share.fetcher().next();
             if (next.isPresent() && next.getAsLong() != offsets.getOrDefault(share.partitionId(), -1L)) {
                 end();
                 return;

@@ -32,7 +32,7 @@ record ShareBounds(HostedShareGroup host, HostedSharePartition share, ShareParti
             return Optional.of(
                     "the limit of its look-ahead (share.ordering=key). Complete the records of the blocking keys.");
         }
-        return share.admitsRead(partition.endOffset())
+        return share.fetcher().admitsRead(partition.endOffset())
                 ? Optional.empty()
                 : Optional.of(
                         "the broker's memory limit (heap.shares.max.bytes). Acknowledge records, or raise the limit.");

@@ -42,7 +42,7 @@ final class ShareGroupHeapAccount {
             bytes += SESSION_BYTES + (long) session.size() * PARTITION_IN_SESSION_BYTES;
         }
         for (HostedSharePartition share : partitions.served()) {
-            bytes += (long) share.runCount() * RUN_BYTES + share.indexBytes();
+            bytes += (long) share.runCount() * RUN_BYTES + share.fetcher().indexBytes();
         }
         heap.resize(bytes);
     }

@@ -153,7 +153,7 @@ final class ShareVerticle extends VerticleBase {
     }
 
     Optional<KeyOrderingStats> orderingStats(String groupId, PartitionId partition) {
-        return served(groupId, partition).flatMap(HostedSharePartition::orderingStats);
+        return served(groupId, partition).flatMap(share -> share.fetcher().orderingStats());
     }
 
     private Optional<HostedSharePartition> served(String groupId, PartitionId partition) {
