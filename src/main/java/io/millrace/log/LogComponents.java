@@ -35,14 +35,13 @@ public record LogComponents(
                 new LogFlusher(state),
                 roller,
                 truncation,
-                new LogTrimmer(state, reader, roller),
+                new LogTrimmer(state, reader, roller, truncation),
                 new SegmentSwap(state));
     }
 
     /** Brings the files in line with the log end after a failed truncation or append. Must succeed before they change again. */
     public void prepareChange() throws IOException {
-        state.failIfClosed();
-        truncation.finish();
+        truncation.prepareChange();
     }
 
     void releaseIdleResources() {

@@ -14,21 +14,34 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Deletes the head of a log, for retention and DeleteRecords. Owned by the partition's context. */
-final class LogTrimmer {
+public final class LogTrimmer {
     private static final Logger LOG = LoggerFactory.getLogger(LogTrimmer.class);
 
     private final LogState state;
     private final LogReader reader;
     private final LogRoller roller;
+    private final LogTruncation truncation;
 
-    LogTrimmer(LogState state, LogReader reader, LogRoller roller) {
+    LogTrimmer(LogState state, LogReader reader, LogRoller roller, LogTruncation truncation) {
         this.state = state;
         this.reader = reader;
         this.roller = roller;
+        this.truncation = truncation;
     }
 
-    /** As {@link PartitionLog#advanceLogStart}. */
-    long advanceLogStart(long offset) throws IOException {
+    /** Rolls the active segment if {@code max.compaction.lag.ms} requires it to become cleanable. */
+    public void rollForCompaction() throws IOException {
+        truncation.prepareChange();
+        roller.rollForCompaction();
+    }
+
+    /**
+     * Advances the log start offset (DeleteRecords, retention). Segments entirely below it are deleted later.
+     *
+     * @return the new log start offset, which is unchanged if {@code offset} is not above it
+     */
+    public long advanceLogStart(long offset) throws IOException {
+        truncation.prepareChange();
         if (offset > state.logStartOffset()) {
             preserveProducers(offset);
             state.advanceLogStart(offset);
@@ -59,8 +72,27 @@ final class LogTrimmer {
         }
     }
 
-    /** As {@link PartitionLog#applyRetention}. */
-    int applyRetention(long highWatermark, long copiedEnd, RetentionHold hold) throws IOException {
+    /**
+     * Applies size and time retention, rolling if necessary. Only segments entirely below {@code highWatermark} are
+     * deleted.
+     *
+     * @return the number of segments deleted
+     */
+    public int applyRetention(long highWatermark) throws IOException {
+        return applyRetention(highWatermark, 0);
+    }
+
+    /**
+     * Applies retention to a log whose segments below {@code copiedEnd} are in tiered storage. If the topic is tiered,
+     * no other segments are deleted.
+     */
+    public int applyRetention(long highWatermark, long copiedEnd) throws IOException {
+        return applyRetention(highWatermark, copiedEnd, RetentionHold.NONE);
+    }
+
+    /** Applies retention, keeping the expired segments that {@code hold} still needs. */
+    public int applyRetention(long highWatermark, long copiedEnd, RetentionHold hold) throws IOException {
+        truncation.prepareChange();
         LogPosition end = state.logEnd();
         rollForUpload(end, highWatermark);
         int expired = Retention.deletableCount(

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * <p>The log end, the segment list and the leader epochs change together in memory. The files follow in steps that can be repeated, in an
  * order that a crash may interrupt. If a step fails, {@link #finish} continues with it before the log changes again.
  */
-final class LogTruncation {
+public final class LogTruncation {
     private static final Logger LOG = LoggerFactory.getLogger(LogTruncation.class);
     private static final Comparator<LogSegment> OLDEST_FIRST = Comparator.comparingLong(LogSegment::baseOffset);
     private static final Comparator<LogSegment> NEWEST_FIRST = OLDEST_FIRST.reversed();
@@ -47,8 +47,9 @@ final class LogTruncation {
         this.roller = roller;
     }
 
-    /** Removes all batches that contain offsets at or after {@code offsetExclusive}. */
-    void truncateTo(long offsetExclusive, DestructionReason reason) throws IOException {
+    /** Durably removes all batches that contain offsets at or after {@code offsetExclusive}. The log end may have moved even if this fails. */
+    public void truncateTo(long offsetExclusive, DestructionReason reason) throws IOException {
+        prepareChange();
         LogPosition end = state.logEnd();
         if (offsetExclusive >= end.offset()) {
             state.epochs().truncateFromEnd(end.offset()); // Drops an epoch without records, which no leader knows.
@@ -64,8 +65,9 @@ final class LogTruncation {
         truncateAt(kept, position, endAt(kept, position, offsetExclusive), reason);
     }
 
-    /** As {@link PartitionLog#truncateAtCorruption}. */
-    void truncateAtCorruption() throws IOException {
+    /** Truncates the log at its first corruption. Call only if other replicas have the records. */
+    public void truncateAtCorruption() throws IOException {
+        prepareChange();
         long offset = state.corruption().first().orElseThrow().offset();
         LOG.info(
                 "{}: truncating from offset {} to {}, where the corruption begins",
@@ -90,8 +92,8 @@ final class LogTruncation {
         }
     }
 
-    /** As {@link PartitionLog#acceptGap}. */
-    void acceptGap() throws IOException {
+    /** Gives up the records in the {@link CorruptionTracker#gap}, if there is one, because the partition continues with this log. */
+    public void acceptGap() throws IOException {
         LogCorruption gap = state.corruption().gap().orElse(null);
         if (gap == null) {
             return;
@@ -209,8 +211,9 @@ final class LogTruncation {
         }
     }
 
-    /** As {@link PartitionLog#truncateFullyAndStartAt}. */
-    void truncateFullyAndStartAt(long offset, DestructionReason reason) throws IOException {
+    /** Removes all batches and restarts the log at {@code offset}, as for a follower whose log ends before the leader's log start offset. */
+    public void truncateFullyAndStartAt(long offset, DestructionReason reason) throws IOException {
+        prepareChange();
         state.wal().revoke();
         LogSegment fresh = newSegment(offset);
         boolean forward = offset
@@ -237,6 +240,12 @@ final class LogTruncation {
         remaining.add(state.segments().active().records()::trim);
         remaining.add(this::rollBackIndexes);
         remaining.add(this::rollBackState);
+    }
+
+    /** See {@link LogComponents#prepareChange}. */
+    void prepareChange() throws IOException {
+        state.failIfClosed();
+        finish();
     }
 
     /** Runs the remaining steps of a truncation or rollback, if there are any. */

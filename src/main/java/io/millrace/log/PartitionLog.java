@@ -1,7 +1,6 @@
 package io.millrace.log;
 
 import io.millrace.common.AbortedTransaction;
-import io.millrace.common.ActiveProducer;
 import io.millrace.common.EpochEnd;
 import io.millrace.common.Invariants;
 import io.millrace.common.Outcome;
@@ -9,12 +8,9 @@ import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.config.TopicConfig;
 import io.millrace.common.file.FileReplacement;
-import io.millrace.log.file.DestructionReason;
 import io.millrace.log.file.LogFiles;
 import io.millrace.log.file.PartitionMetadataFile;
 import io.millrace.log.producer.AppendOrigin;
-import io.millrace.log.producer.ProducerStateManager;
-import io.millrace.log.producer.RestorePoint;
 import io.millrace.log.record.RecordSlice;
 import io.millrace.log.segment.LogSegment;
 import io.millrace.log.segment.Retention;
@@ -32,13 +28,14 @@ import java.util.OptionalLong;
  *
  * <p>Owned by the partition's context, on which all mutating methods must be called. Methods marked <em>any thread</em>
  * read state that the owner has published. Operations other than appending, reading and replication are reached through
- * {@link #lookup}, {@link #timeline}, {@link #corruption} and {@link #swap}. Invariant: {@code log start offset <= flushed
- * end offset <= log end offset}.
+ * {@link #lookup}, {@link #timeline}, {@link #corruption}, {@link #swap}, {@link #trimmer}, {@link #truncation} and {@link
+ * #producers}. Invariant: {@code log start offset <= flushed end offset <= log end offset}.
  */
 public final class PartitionLog {
     /** Replaced as a whole when the log moves to another directory. */
     private volatile LogComponents components;
 
+    private final LogProducers producers = new LogProducers(this);
     private final OptionalLong firstMissing;
     private volatile long fullyReplicatedOffset;
 
@@ -324,6 +321,21 @@ public final class PartitionLog {
         return components.swap();
     }
 
+    /** Returns the deletion of the oldest records. Like {@link #lookup}, it must not be cached. */
+    public LogTrimmer trimmer() {
+        return components.trimmer();
+    }
+
+    /** Returns the deletion of the newest records. Like {@link #lookup}, it must not be cached. */
+    public LogTruncation truncation() {
+        return components.truncation();
+    }
+
+    /** Returns the state of the idempotent and transactional producers. */
+    public LogProducers producers() {
+        return producers;
+    }
+
     /** End offset of the largest epoch that is not above {@code leaderEpoch} (KIP-101, KIP-279). Any thread. */
     public Optional<EpochEnd> endOffsetForEpoch(int leaderEpoch) {
         return components
@@ -370,97 +382,6 @@ public final class PartitionLog {
         }
     }
 
-    /** Returns whether this producer and epoch have an open transaction in this log. */
-    public boolean inTransaction(long producerId, short producerEpoch) {
-        return components.state().producers().inTransaction(producerId, producerEpoch);
-    }
-
-    /**
-     * Limits how far the producer state from before a restore decides about new batches.
-     *
-     * @param deletedEpoch the leader epoch in which the partition was last deleted, or -1
-     */
-    public void restoredAfter(int deletedEpoch, boolean renamed) {
-        components
-                .state()
-                .producers()
-                .restorePoint(new RestorePoint(offsetAfter(deletedEpoch), renamed, new StoredRecords(this)));
-    }
-
-    private long offsetAfter(int leaderEpoch) {
-        return leaderEpoch < 0
-                ? 0
-                : endOffsetForEpoch(leaderEpoch)
-                        .map(EpochEnd::endOffsetExclusive)
-                        .orElse(logEnd().offset());
-    }
-
-    /** Returns whether this log has state for a producer, against which it validates sequence numbers. */
-    public boolean hasProducer(long producerId) throws IOException {
-        return components.state().producers().knowsSequence(producerId);
-    }
-
-    /** Returns this log's state for a producer, if there is any. */
-    public Optional<ActiveProducer> findProducer(long producerId) throws IOException {
-        return components.state().producers().findProducer(producerId);
-    }
-
-    /** See {@link ProducerStateManager#activeProducers}. */
-    public List<ActiveProducer> activeProducers() {
-        return components.state().producers().activeProducers();
-    }
-
-    /** Returns an upper bound on the allocated producer IDs that this log has state for, or -1 if there are none. */
-    public long highestProducerId() {
-        return components.state().producers().highestProducerId();
-    }
-
-    /** Expires producers that have been idle for {@code producer.id.expiration.ms}. */
-    public void expireProducers() {
-        components.state().producers().expire(components.state().nowMs());
-        components.state().refreshFirstUnstable(components.reader());
-    }
-
-    /** Rolls the active segment if {@code max.compaction.lag.ms} requires it to become cleanable. */
-    public void rollForCompaction() throws IOException {
-        components.prepareChange();
-        components.roller().rollForCompaction();
-    }
-
-    /**
-     * Advances the log start offset (DeleteRecords, retention). Segments entirely below it are deleted later.
-     *
-     * @return the new log start offset, which is unchanged if {@code offset} is not above it
-     */
-    public long advanceLogStart(long offset) throws IOException {
-        components.prepareChange();
-        return components.trimmer().advanceLogStart(offset);
-    }
-
-    /**
-     * Applies size and time retention, rolling if necessary. Only segments entirely below {@code highWatermark} are
-     * deleted.
-     *
-     * @return the number of segments deleted
-     */
-    public int applyRetention(long highWatermark) throws IOException {
-        return applyRetention(highWatermark, 0);
-    }
-
-    /**
-     * Applies retention to a log whose segments below {@code copiedEnd} are in tiered storage. If the topic is tiered,
-     * no other segments are deleted.
-     */
-    public int applyRetention(long highWatermark, long copiedEnd) throws IOException {
-        return applyRetention(highWatermark, copiedEnd, RetentionHold.NONE);
-    }
-
-    /** Applies retention, keeping the expired segments that {@code hold} still needs. */
-    public int applyRetention(long highWatermark, long copiedEnd, RetentionHold hold) throws IOException {
-        components.prepareChange();
-        return components.trimmer().applyRetention(highWatermark, copiedEnd, hold);
-    }
-
     /**
      * Saves all batches from an offset on to a separate file, before they are truncated. The file is durable on return.
      *
@@ -470,32 +391,6 @@ public final class PartitionLog {
         components.prepareChange();
         return LogTailBackup.write(
                 this, name, offset, components.state().environment().opener());
-    }
-
-    /** Durably removes all batches at and after {@code offsetExclusive}. The log end may have moved even if this fails. */
-    public void truncateTo(long offsetExclusive, DestructionReason reason) throws IOException {
-        components.prepareChange();
-        components.truncation().truncateTo(offsetExclusive, reason);
-    }
-
-    /** Truncates the log at the first {@link #corruption}. Call only if other replicas have the records. */
-    public void truncateAtCorruption() throws IOException {
-        components.prepareChange();
-        components.truncation().truncateAtCorruption();
-    }
-
-    /** Gives up the records in the {@link CorruptionTracker#gap}, if there is one, because the partition continues with this log. */
-    public void acceptGap() throws IOException {
-        components.truncation().acceptGap();
-    }
-
-    /**
-     * Removes all batches and restarts the log at {@code offset}. Used by a follower whose log ends before the leader's
-     * log start offset.
-     */
-    public void truncateFullyAndStartAt(long offset, DestructionReason reason) throws IOException {
-        components.prepareChange();
-        components.truncation().truncateFullyAndStartAt(offset, reason);
     }
 
     /**

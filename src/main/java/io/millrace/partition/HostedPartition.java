@@ -202,7 +202,7 @@ public final class HostedPartition {
 
     /** Called at the start of a leader epoch. A mirror gets its markers from its source. */
     void resetRestoreGate(PartitionLeadership leadership) {
-        log.restoredAfter(leadership.epochBeforeRestore(), leadership.renamed());
+        log.producers().restoredAfter(leadership.epochBeforeRestore(), leadership.renamed());
         restoreGate = leadership.isLeader() && !leadership.followsSource() && !leadership.transactionsResolved()
                 ? RestoreGate.of(log, leadership.leaderEpoch(), leadership.epochBeforeRestore())
                 : RestoreGate.OPEN;

@@ -236,8 +236,10 @@ final class LeaderAppends {
     /** The log detects a sequence gap only for a producer that it knows. */
     private AppendOutcome appendInOrder(QueuedAppend append, Rejection earlier) throws IOException {
         if (earlier != Rejection.NONE
-                && !log.hasProducer(
-                        new RecordBatch().wrap(append.records(), append.start()).producerId())) {
+                && !log.producers()
+                        .hasProducer(new RecordBatch()
+                                .wrap(append.records(), append.start())
+                                .producerId())) {
             return rejected(new OperationError(
                     OperationError.Reason.OUT_OF_ORDER_SEQUENCE,
                     log.topicPartition() + ": the producer's first batch was rejected and must be retried first"));
@@ -261,7 +263,9 @@ final class LeaderAppends {
             return false;
         }
         RecordBatch batch = new RecordBatch().wrap(append.records(), append.start());
-        return batch.baseSequence() > 0 && !log.hasProducer(batch.producerId()) && !rejectedBatchTracker.isRetry(batch);
+        return batch.baseSequence() > 0
+                && !log.producers().hasProducer(batch.producerId())
+                && !rejectedBatchTracker.isRetry(batch);
     }
 
     /**

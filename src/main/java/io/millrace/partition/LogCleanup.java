@@ -63,7 +63,7 @@ final class LogCleanup {
             return Outcome.refused(OperationError.Reason.POLICY_VIOLATION, held.get());
         }
         try {
-            partitionLog.advanceLogStart(target);
+            partitionLog.trimmer().advanceLogStart(target);
             return Outcome.done(target);
         } catch (IOException failure) {
             return new Outcome.Refused<>(health.storageError("could not advance the log start offset", failure));
@@ -82,8 +82,12 @@ final class LogCleanup {
         }
         Optional<RemoteLogRange> remote = partition.remoteRange();
         try {
-            partitionLog.applyRetention(
-                    state.highWatermark(), holds.copiedEndOffset(remote), holds.localHold(remote, giveUpBefore));
+            partitionLog
+                    .trimmer()
+                    .applyRetention(
+                            state.highWatermark(),
+                            holds.copiedEndOffset(remote),
+                            holds.localHold(remote, giveUpBefore));
         } catch (IOException failure) {
             log.warn(
                     "{}: failed to apply retention in {}: {}",
@@ -98,7 +102,7 @@ final class LogCleanup {
 
     void expireProducers() {
         if (!state.down()) {
-            partitionLog.expireProducers();
+            partitionLog.producers().expireProducers();
         }
     }
 
@@ -117,7 +121,7 @@ final class LogCleanup {
         updateFullyReplicatedOffset();
         LogPosition lastStable = partition.snapshot().lastStable();
         try {
-            partitionLog.rollForCompaction();
+            partitionLog.trimmer().rollForCompaction();
             OptionalLong checkpoint = OptionalLong.of(partitionLog.swap().firstDirtyOffset());
             Optional<LiveRecords> live = holds.liveRecords();
             return live.isPresent()

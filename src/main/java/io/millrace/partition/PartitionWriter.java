@@ -120,7 +120,9 @@ final class PartitionWriter implements FlushMember {
     /** Returns the active producers, including those learned by replication. */
     Outcome<List<ActiveProducer>> activeProducers() {
         Optional<OperationError> down = state.clientError().filter(closed -> state.down());
-        return down.isPresent() ? new Outcome.Refused<>(down.get()) : Outcome.done(partitionLog.activeProducers());
+        return down.isPresent()
+                ? new Outcome.Refused<>(down.get())
+                : Outcome.done(partitionLog.producers().activeProducers());
     }
 
     Outcome<Optional<ActiveProducer>> findProducer(long producerId) {
@@ -128,7 +130,7 @@ final class PartitionWriter implements FlushMember {
         try {
             return down.isPresent()
                     ? new Outcome.Refused<>(down.get())
-                    : Outcome.done(partitionLog.findProducer(producerId));
+                    : Outcome.done(partitionLog.producers().findProducer(producerId));
         } catch (IOException failure) {
             return new Outcome.Refused<>(health.storageError("could not read the producer state", failure));
         }

@@ -103,7 +103,7 @@ final class RoleChanges {
     static void prepareLog(PartitionLog log, PartitionLeadership leadership, Optional<RemoteLogRange> remote)
             throws IOException {
         if (leadership.isLeader()) {
-            log.acceptGap();
+            log.truncation().acceptGap();
         }
         if (leadership.isLeader() && !leadership.followsSource()) {
             RemoteLogAlignment.alignWithRemote(log, remote);

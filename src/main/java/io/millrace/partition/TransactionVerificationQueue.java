@@ -73,7 +73,7 @@ final class TransactionVerificationQueue {
         Producer producer = new Producer(batch.producerId(), batch.producerEpoch());
         Queue queue = waiting.get(producer);
         if (queue == null) {
-            if (log.inTransaction(producer.id(), producer.epoch())) {
+            if (log.producers().inTransaction(producer.id(), producer.epoch())) {
                 return true;
             }
             queue = new Queue(transaction);
@@ -105,7 +105,7 @@ final class TransactionVerificationQueue {
     /** A producer whose state cannot be read is treated as new, which admits less; its append then reports the storage error. */
     private boolean isKnown(long producerId) {
         try {
-            return log.hasProducer(producerId);
+            return log.producers().hasProducer(producerId);
         } catch (IOException unreadable) {
             LOG.debug("{}: cannot read the state of producer {}", log.topicPartition(), producerId, unreadable);
             return false;

@@ -56,7 +56,7 @@ final class BenchLog implements AutoCloseable {
 
     /** Keeps the disk from filling up. */
     void forgetOldSegments() throws IOException {
-        log.applyRetention(log.logEnd().offset());
+        log.trimmer().applyRetention(log.logEnd().offset());
         manager.deleteExpiredFiles();
     }
 

@@ -47,7 +47,7 @@ class ConcurrentReadTest {
                 for (int i = 0; i < APPENDS; i++) {
                     fixture.append(3);
                     if (i % 100 == 0) {
-                        log.applyRetention(log.logEnd().offset());
+                        log.trimmer().applyRetention(log.logEnd().offset());
                         fixture.manager().deleteExpiredFiles();
                     }
                 }

@@ -37,7 +37,7 @@ public final class FlushRaces {
                 walRace("a checkpoint", FRAMES_PER_FILE, FLUSHED, (log, wal) -> WalControl.checkpoint(wal)),
                 walRace("the close of the WAL", 1, FLUSHED, (log, wal) -> wal.close()),
                 walRace("truncation", 1, REPLACEMENT, (log, wal) -> {
-                    log.log().truncateTo(log.log().logEnd().offset() - 1, TestFiles.BY_LEADER);
+                    log.log().truncation().truncateTo(log.log().logEnd().offset() - 1, TestFiles.BY_LEADER);
                     log.append("e", REPLACEMENT);
                     log.flush();
                 }),
@@ -111,7 +111,7 @@ public final class FlushRaces {
         FlushTicket ticket = log.log().prepareFlush();
         long count = log.log().logEnd().offset();
         Race.Task retention = () -> {
-            log.log().advanceLogStart(count - 1);
+            log.log().trimmer().advanceLogStart(count - 1);
             log.deleteSegments();
             log.removeDeletedFiles();
         };

@@ -62,7 +62,7 @@ class FullDiskStartupTest {
             fixture.append(fixture.batch(1, 800));
             fixture.config(config.with("retention.bytes", "0"));
 
-            assertThatThrownBy(() -> fixture.log().applyRetention(2)).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> fixture.log().trimmer().applyRetention(2)).isInstanceOf(IOException.class);
 
             assertThat(fixture.log().logStartOffset()).isOne();
         }

@@ -127,7 +127,7 @@ class InterruptedIoTest {
     void aFailedTruncationIsFinishedBeforeTheNextAppend(Condition condition) throws IOException {
         atEveryStep(
                 broker -> broker.disks(condition),
-                broker -> broker.log.truncateTo(4, TestFiles.BY_LEADER),
+                broker -> broker.log.truncation().truncateTo(4, TestFiles.BY_LEADER),
                 broker -> {
                     assertThat(broker.log.latestLeaderEpoch()).isEqualTo(1);
                     for (int i = 0; i < 4; i++) {
@@ -145,7 +145,7 @@ class InterruptedIoTest {
     void aCrashDuringATruncationLeavesAPrefixOfTheLog() throws IOException {
         atEveryStep(
                 broker -> broker.files.close(),
-                broker -> broker.log.truncateTo(4, TestFiles.BY_LEADER),
+                broker -> broker.log.truncation().truncateTo(4, TestFiles.BY_LEADER),
                 broker -> {},
                 broker -> assertThat(broker.log.logEnd().offset()).isBetween(4L, broker.interrupted ? 10L : 4L));
     }
@@ -180,7 +180,7 @@ class InterruptedIoTest {
         broker.log.setHighWatermark(11);
         broker.logs.checkpoint();
 
-        broker.log.truncateTo(10, TestFiles.BY_LEADER);
+        broker.log.truncation().truncateTo(10, TestFiles.BY_LEADER);
         broker.append(4, 1);
         broker.cutPower(0);
 

@@ -130,7 +130,7 @@ class LogCorruptionTest {
         log.restart(partition -> flip(partition.resolve(SEGMENT_45), 3 * batchBytes + 70));
         scrub(false);
 
-        log.log().truncateAtCorruption();
+        log.log().truncation().truncateAtCorruption();
         log.append(5);
 
         assertThat(log.log().corruption().first()).isEmpty();
@@ -144,8 +144,8 @@ class LogCorruptionTest {
         log.restart(partition -> flip(partition.resolve(SEGMENT_45), 100));
         scrub(false);
 
-        log.log().advanceLogStart(100);
-        log.log().applyRetention(log.log().logEnd().offset());
+        log.log().trimmer().advanceLogStart(100);
+        log.log().trimmer().applyRetention(log.log().logEnd().offset());
 
         assertThat(log.log().corruption().first()).isEmpty();
     }

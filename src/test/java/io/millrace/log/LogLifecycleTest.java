@@ -84,7 +84,7 @@ class LogLifecycleTest {
             fixture.log().append(batch, epoch, AppendOrigin.CLIENT);
         }
 
-        fixture.log().truncateTo(5, TestFiles.BY_LEADER);
+        fixture.log().truncation().truncateTo(5, TestFiles.BY_LEADER);
 
         assertThat(fixture.log().lookup().maxTimestamp()).contains(new TimestampOffset(LogFixture.START_MS + 30, 2, 1));
         assertThat(fixture.log().lookup().offsetForTimestamp(LogFixture.START_MS + 31))
@@ -96,7 +96,7 @@ class LogLifecycleTest {
         fixture.append(2);
         fixture.log().beginLeaderEpoch(5);
 
-        fixture.log().truncateTo(2, TestFiles.BY_LEADER);
+        fixture.log().truncation().truncateTo(2, TestFiles.BY_LEADER);
 
         assertThat(fixture.log().latestLeaderEpoch()).isZero();
     }
@@ -108,9 +108,9 @@ class LogLifecycleTest {
         fixture.log().append(fixture.producerBatch(PRODUCER, 0, 0, 1), 3, AppendOrigin.CLIENT);
         fixture.clock.advanceMs(11);
 
-        assertThat(fixture.log().applyRetention(3)).isOne();
+        assertThat(fixture.log().trimmer().applyRetention(3)).isOne();
 
-        assertThat(fixture.log().applyRetention(3)).isZero();
+        assertThat(fixture.log().trimmer().applyRetention(3)).isZero();
         assertThat(fixture.log().logStartOffset()).isEqualTo(3);
         assertThat(fixture.log().endOffsetForEpoch(3)).contains(new EpochEnd(3, 3));
         assertThat(reason(produce(0, 5))).isEqualTo(Reason.OUT_OF_ORDER_SEQUENCE);
@@ -124,17 +124,17 @@ class LogLifecycleTest {
         roll();
         roll();
         fixture.clock.advanceMs(10);
-        assertThat(fixture.log().applyRetention(2)).isZero();
+        assertThat(fixture.log().trimmer().applyRetention(2)).isZero();
 
-        fixture.log().advanceLogStart(1);
+        fixture.log().trimmer().advanceLogStart(1);
 
-        assertThat(fixture.log().applyRetention(2)).isOne();
+        assertThat(fixture.log().trimmer().applyRetention(2)).isOne();
     }
 
     @Test
     void restartsAtTheLogStartIfAllSegmentsAreGone() throws IOException {
         fixture.append(5);
-        fixture.log().advanceLogStart(4);
+        fixture.log().trimmer().advanceLogStart(4);
 
         fixture.restart(directory -> Files.delete(directory.resolve("00000000000000000000.log")));
 
@@ -149,7 +149,7 @@ class LogLifecycleTest {
         produce(1, 0);
         fixture.restart();
 
-        fixture.log().truncateTo(1, TestFiles.BY_LEADER);
+        fixture.log().truncation().truncateTo(1, TestFiles.BY_LEADER);
 
         assertThat(produce(0, 0)).isInstanceOf(AppendOutcome.Duplicate.class);
         assertThat(produce(0, 1)).isInstanceOf(AppendOutcome.Appended.class);
@@ -160,11 +160,11 @@ class LogLifecycleTest {
         beginTransaction(0);
         fixture.restart();
 
-        fixture.log().truncateFullyAndStartAt(0, TestFiles.BY_LEADER);
+        fixture.log().truncation().truncateFullyAndStartAt(0, TestFiles.BY_LEADER);
 
         assertThat(fixture.log().firstUnstable()).isEmpty();
         fixture.restart();
-        assertThat(fixture.log().activeProducers()).isEmpty();
+        assertThat(fixture.log().producers().activeProducers()).isEmpty();
     }
 
     @Test
@@ -200,10 +200,10 @@ class LogLifecycleTest {
         endTransaction(1, 0);
         fixture.log().onHighWatermark(3);
 
-        fixture.log().truncateTo(2, TestFiles.BY_LEADER);
+        fixture.log().truncation().truncateTo(2, TestFiles.BY_LEADER);
 
         assertThat(fixture.log().firstUnstable().map(LogPosition::offset)).contains(1L);
-        assertThat(fixture.log().inTransaction(PRODUCER, (short) 0)).isTrue();
+        assertThat(fixture.log().producers().inTransaction(PRODUCER, (short) 0)).isTrue();
         assertThat(fixture.log().abortedTransactions(0, 2)).isEmpty();
     }
 
@@ -214,7 +214,7 @@ class LogLifecycleTest {
 
         fixture.restart();
 
-        assertThat(fixture.log().hasProducer(PRODUCER)).isFalse();
+        assertThat(fixture.log().producers().hasProducer(PRODUCER)).isFalse();
     }
 
     @Test
@@ -224,7 +224,7 @@ class LogLifecycleTest {
         fixture.log().swap().setFirstDirtyOffset(2);
         fixture.restart();
         assertThat(fixture.log().swap().firstDirtyOffset()).isEqualTo(2);
-        fixture.log().truncateTo(1, TestFiles.BY_LEADER);
+        fixture.log().truncation().truncateTo(1, TestFiles.BY_LEADER);
         fixture.append(5);
         fixture.flush();
 

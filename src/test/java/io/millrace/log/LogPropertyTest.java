@@ -54,10 +54,10 @@ class LogPropertyTest {
         } else if (choice < 88) {
             truncate(random, log);
         } else if (choice < 92) {
-            log.applyRetention(end);
+            log.trimmer().applyRetention(end);
         } else if (choice < 95) {
             long start = log.logStartOffset();
-            log.advanceLogStart(start + (long) (random.nextDouble() * (end - start)));
+            log.trimmer().advanceLogStart(start + (long) (random.nextDouble() * (end - start)));
         } else if (choice < 98) {
             fixture.crash(copy, partition -> {});
         } else {
@@ -68,7 +68,7 @@ class LogPropertyTest {
     private void truncate(Random random, PartitionLog log) throws IOException {
         long start = log.logStartOffset();
         long target = start + (long) (random.nextDouble() * (end - start));
-        log.truncateTo(target, TestFiles.BY_LEADER);
+        log.truncation().truncateTo(target, TestFiles.BY_LEADER);
         if (target >= end) {
             return;
         }

@@ -38,7 +38,10 @@ public final class LogRaces {
             "retention",
             MANY_FILES,
             RacingLog::restart,
-            List.of(log -> log.log().advanceLogStart(4), RacingLog::deleteSegments, RacingLog::removeDeletedFiles));
+            List.of(
+                    log -> log.log().trimmer().advanceLogStart(4),
+                    RacingLog::deleteSegments,
+                    RacingLog::removeDeletedFiles));
 
     /** With one open file, every reader has to open its segment. */
     private static final Owner COMPACTION = new Owner(
@@ -48,12 +51,12 @@ public final class LogRaces {
             "truncation",
             MANY_FILES,
             log -> {
-                log.log().advanceLogStart(4);
+                log.log().trimmer().advanceLogStart(4);
                 log.deleteSegments();
                 log.roll();
                 log.append("d", 7);
             },
-            List.of(log -> log.log().truncateTo(6, TestFiles.BY_LEADER)));
+            List.of(log -> log.log().truncation().truncateTo(6, TestFiles.BY_LEADER)));
 
     private static final Owner CLOSE = new Owner(
             "close", MANY_FILES, RacingLog::restart, List.of(log -> log.log().closeWithoutFlush()));

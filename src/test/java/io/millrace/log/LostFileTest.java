@@ -118,7 +118,7 @@ class LostFileTest {
         Files.delete(file(SEGMENT_90));
         log.log().corruption().checkFiles();
 
-        log.log().truncateAtCorruption();
+        log.log().truncation().truncateAtCorruption();
         log.append(5);
 
         assertThat(log.batchesFrom(85)).containsExactly("85-89", "90-94");
@@ -135,7 +135,7 @@ class LostFileTest {
         Files.delete(file(ACTIVE));
         log.log().corruption().checkFiles();
 
-        log.log().truncateAtCorruption();
+        log.log().truncation().truncateAtCorruption();
         log.append(5);
 
         assertThat(log.log().corruption().first()).isEmpty();
@@ -148,7 +148,7 @@ class LostFileTest {
         removeTree(log.partitionDirectory());
         log.log().corruption().checkFiles();
 
-        log.log().truncateAtCorruption();
+        log.log().truncation().truncateAtCorruption();
         log.append(5);
 
         assertThat(log.log().corruption().first()).isEmpty();
@@ -161,8 +161,8 @@ class LostFileTest {
     void retentionDoesNotMissAFileThatIsGone() throws IOException {
         Files.delete(file(SEGMENT_90));
 
-        log.log().advanceLogStart(140);
-        int deleted = log.log().applyRetention(log.log().logEnd().offset());
+        log.log().trimmer().advanceLogStart(140);
+        int deleted = log.log().trimmer().applyRetention(log.log().logEnd().offset());
 
         assertThat(deleted).isEqualTo(3);
         assertThat(log.files()).filteredOn(name -> name.endsWith(".log")).startsWith("00000000000000000135.log");
@@ -170,9 +170,9 @@ class LostFileTest {
 
     @Test
     void aLogThatBeginsAnewWhereASegmentBeganKeepsItsFile() throws IOException {
-        log.log().advanceLogStart(50);
+        log.log().trimmer().advanceLogStart(50);
 
-        log.log().truncateFullyAndStartAt(45, TestFiles.BY_LEADER);
+        log.log().truncation().truncateFullyAndStartAt(45, TestFiles.BY_LEADER);
         log.append(5);
 
         log.restart();

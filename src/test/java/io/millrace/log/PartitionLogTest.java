@@ -169,7 +169,7 @@ class PartitionLogTest {
             fixture.append(5);
         }
 
-        fixture.log().truncateTo(57, TestFiles.BY_LEADER);
+        fixture.log().truncation().truncateTo(57, TestFiles.BY_LEADER);
 
         assertThat(fixture.log().logEnd().offset()).isEqualTo(55);
         assertThat(fixture.append(5).baseOffset()).isEqualTo(55);

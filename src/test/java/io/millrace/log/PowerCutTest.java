@@ -129,7 +129,7 @@ class PowerCutTest {
 
     /** As a follower does whose leader has something else from there on. */
     private void truncate(Expected log, int offset) throws IOException {
-        actual(log).truncateTo(offset, TestFiles.BY_LEADER);
+        actual(log).truncation().truncateTo(offset, TestFiles.BY_LEADER);
         int end = (int) actual(log).logEnd().offset();
         log.written.subList(end, log.written.size()).clear();
         log.flushedCount = Math.min(log.flushedCount, end);

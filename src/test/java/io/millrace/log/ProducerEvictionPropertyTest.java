@@ -56,7 +56,7 @@ class ProducerEvictionPropertyTest {
                 } else if (choice < 6) {
                     leader.crash(directory.resolve("crash" + step), partition -> {});
                 } else if (choice < 12) {
-                    leader.log().truncateTo(follower.log().logEnd().offset(), TestFiles.BY_LEADER);
+                    leader.log().truncation().truncateTo(follower.log().logEnd().offset(), TestFiles.BY_LEADER);
                     twin.removeIf(
                             batch -> batch.offset() >= follower.log().logEnd().offset());
                     leader = follower;

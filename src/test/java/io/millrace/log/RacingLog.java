@@ -173,7 +173,7 @@ final class RacingLog {
 
     /** Runs retention for the segments below the log start offset. */
     void deleteSegments() throws IOException {
-        assertThat(log.applyRetention(log.logEnd().offset())).isPositive();
+        assertThat(log.trimmer().applyRetention(log.logEnd().offset())).isPositive();
     }
 
     /** Rolls, and compacts all sealed segments into one, which {@link #installCompacted} swaps in. */

@@ -49,7 +49,7 @@ class RetentionTest {
     void keepsWhatTheSizeAllows() throws IOException {
         fixture.config(SMALL.with("retention.bytes", "4500"));
 
-        int deleted = fixture.log().applyRetention(200);
+        int deleted = fixture.log().trimmer().applyRetention(200);
 
         assertThat(deleted).isEqualTo(2);
         assertThat(fixture.log().logStartOffset()).isEqualTo(90);
@@ -61,7 +61,7 @@ class RetentionTest {
         try (LogFixture written = new LogFixture(directory, SMALL.with("retention.bytes", "4500"))) {
             for (int i = 0; i < 40; i++) {
                 written.append(5);
-                written.log().applyRetention(written.log().logEnd().offset());
+                written.log().trimmer().applyRetention(written.log().logEnd().offset());
             }
             long start = written.log().logStartOffset();
 
@@ -78,7 +78,7 @@ class RetentionTest {
     void dropsEverythingWhenAllOfItIsOld() throws IOException {
         fixture.clock.advanceMs(8 * 24 * 3_600_000L);
 
-        fixture.log().applyRetention(200);
+        fixture.log().trimmer().applyRetention(200);
 
         assertThat(fixture.log().logStartOffset()).isEqualTo(200);
         assertThat(fixture.log().logEnd().offset()).isEqualTo(200);
@@ -89,7 +89,7 @@ class RetentionTest {
     void keepsWhatIsNotBelowTheHighWatermark() throws IOException {
         fixture.clock.advanceMs(8 * 24 * 3_600_000L);
 
-        fixture.log().applyRetention(100);
+        fixture.log().trimmer().applyRetention(100);
 
         assertThat(fixture.log().logStartOffset()).isEqualTo(90);
     }
@@ -102,8 +102,8 @@ class RetentionTest {
                 .with("local.retention.ms", "1000"));
         fixture.clock.advanceMs(5_000);
 
-        int nothingCopied = fixture.log().applyRetention(200, 0);
-        int halfCopied = fixture.log().applyRetention(200, 100);
+        int nothingCopied = fixture.log().trimmer().applyRetention(200, 0);
+        int halfCopied = fixture.log().trimmer().applyRetention(200, 100);
 
         assertThat(nothingCopied).isZero();
         assertThat(halfCopied).isEqualTo(2);
@@ -122,10 +122,10 @@ class RetentionTest {
         }
 
         fixture.config(SMALL.with("retention.ms", "1000"));
-        int withoutTiering = fixture.log().applyRetention(200);
+        int withoutTiering = fixture.log().trimmer().applyRetention(200);
         fixture.config(tiered);
         long dueEnd = fixture.log().uploadableEndOffset(fixture.clock.nowMs());
-        fixture.log().applyRetention(200, 100);
+        fixture.log().trimmer().applyRetention(200, 100);
 
         assertThat(withoutTiering).isZero();
         assertThat(dueEnd).isEqualTo(180);
@@ -138,8 +138,8 @@ class RetentionTest {
         fixture.flush();
         fixture.clock.advanceMs(5_000);
 
-        fixture.log().applyRetention(200, 0);
-        fixture.log().applyRetention(200, 200);
+        fixture.log().trimmer().applyRetention(200, 0);
+        fixture.log().trimmer().applyRetention(200, 200);
 
         assertThat(fixture.log().logStartOffset()).isEqualTo(200);
         assertThat(fixture.log().flushedEnd()).isEqualTo(fixture.log().logEnd());
@@ -152,7 +152,7 @@ class RetentionTest {
                 .with("local.retention.ms", "1000"));
         fixture.clock.advanceMs(5_000);
 
-        assertThat(fixture.log().applyRetention(200, Long.MAX_VALUE)).isZero();
+        assertThat(fixture.log().trimmer().applyRetention(200, Long.MAX_VALUE)).isZero();
     }
 
     @Test
@@ -170,9 +170,9 @@ class RetentionTest {
 
     @Test
     void dropsSegmentsBelowTheLogStart() throws IOException {
-        fixture.log().advanceLogStart(100);
+        fixture.log().trimmer().advanceLogStart(100);
 
-        assertThat(fixture.log().applyRetention(200)).isEqualTo(2);
+        assertThat(fixture.log().trimmer().applyRetention(200)).isEqualTo(2);
 
         assertThat(fixture.log().logStartOffset()).isEqualTo(100);
         assertThat(fixture.batchesFrom(100)).startsWith("100-104");
@@ -181,13 +181,13 @@ class RetentionTest {
     /** Who deletes all records of a topic wants the room. */
     @Test
     void givesUpTheLastSegmentTooWhenEveryRecordIsDeleted() throws IOException {
-        fixture.log().advanceLogStart(200);
+        fixture.log().trimmer().advanceLogStart(200);
         int segments = fixture.log().lookup().segments().size();
 
-        assertThat(fixture.log().applyRetention(200)).isEqualTo(segments);
+        assertThat(fixture.log().trimmer().applyRetention(200)).isEqualTo(segments);
 
         assertThat(fixture.log().logStartOffset()).isEqualTo(200);
-        assertThat(fixture.log().applyRetention(200)).isZero();
+        assertThat(fixture.log().trimmer().applyRetention(200)).isZero();
         fixture.append(3);
         fixture.restart();
         assertThat(fixture.batchesFrom(200)).startsWith("200-202");
@@ -197,7 +197,7 @@ class RetentionTest {
     void removesFilesAfterTheDelayWhileAReaderKeepsItsSlice() throws IOException {
         RecordSlice slice = fixture.slice(0, 1 << 20);
         fixture.config(SMALL.with("retention.bytes", "5000").with("file.delete.delay.ms", "1000"));
-        fixture.log().applyRetention(200);
+        fixture.log().trimmer().applyRetention(200);
         assertThat(fixture.files()).contains("00000000000000000000.log.deleted");
 
         fixture.clock.advanceMs(1001);
@@ -211,7 +211,7 @@ class RetentionTest {
 
     @Test
     void startsWhereItDidAfterARestart() throws IOException {
-        fixture.log().advanceLogStart(102);
+        fixture.log().trimmer().advanceLogStart(102);
 
         fixture.restart();
 

@@ -73,7 +73,7 @@ class SegmentHoleTest {
     void aLogIsWholeAgainWhenItIsCutWhereTheHoleBegins() throws IOException {
         log.restart(partition -> Files.delete(partition.resolve("00000000000000000090.log")));
 
-        log.log().truncateTo(90, TestFiles.BY_LEADER);
+        log.log().truncation().truncateTo(90, TestFiles.BY_LEADER);
         log.append(5);
         log.restart();
 
@@ -133,7 +133,7 @@ class SegmentHoleTest {
 
         log.restart(partition -> Files.delete(partition.resolve("00000000000000000090.log")));
         OptionalLong missing = log.log().firstMissing();
-        log.log().truncateTo(90, TestFiles.BY_LEADER);
+        log.log().truncation().truncateTo(90, TestFiles.BY_LEADER);
         log.restart();
 
         assertThat(missing).hasValue(90);

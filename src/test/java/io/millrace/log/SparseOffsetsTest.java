@@ -69,9 +69,9 @@ class SparseOffsetsTest {
     void truncatesToOffsetsInGaps() throws IOException {
         replicate(0, 2, 50, FAR);
 
-        fixture.log().truncateTo(FAR - 1, TestFiles.BY_LEADER);
+        fixture.log().truncation().truncateTo(FAR - 1, TestFiles.BY_LEADER);
         replicate(FAR - 1);
-        fixture.log().truncateTo(20, TestFiles.BY_LEADER);
+        fixture.log().truncation().truncateTo(20, TestFiles.BY_LEADER);
         replicate(20);
 
         assertThat(fixture.batchesFrom(0)).containsExactly(batchAt(0), batchAt(2), batchAt(20));
@@ -82,7 +82,7 @@ class SparseOffsetsTest {
         replicate(0, 2, 50);
         fixture.flush();
 
-        fixture.log().truncateTo(20, TestFiles.BY_LEADER);
+        fixture.log().truncation().truncateTo(20, TestFiles.BY_LEADER);
         fixture.crash(copy, directory -> {});
 
         assertThat(fixture.log().logEnd().offset()).isEqualTo(20);
@@ -91,7 +91,7 @@ class SparseOffsetsTest {
 
     @Test
     void rejectsBatchesThatOverlapTheLogOrPrecedeItsStart() throws IOException {
-        fixture.log().truncateFullyAndStartAt(10, TestFiles.BY_LEADER);
+        fixture.log().truncation().truncateFullyAndStartAt(10, TestFiles.BY_LEADER);
         AppendOutcome beforeStart = appendAt(9, 20);
         replicate(10);
 

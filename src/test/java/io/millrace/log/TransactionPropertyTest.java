@@ -76,8 +76,9 @@ class TransactionPropertyTest {
      */
     private void advanceLogStart(PartitionLog log) throws IOException {
         long bound = Math.min(highWatermark, twin.oldestOfLastRecords());
-        log.advanceLogStart(
-                Math.min(bound, log.firstUnstable().map(LogPosition::offset).orElse(bound)));
+        log.trimmer()
+                .advanceLogStart(Math.min(
+                        bound, log.firstUnstable().map(LogPosition::offset).orElse(bound)));
         lowestTruncation = twin.endOfLastRecords();
     }
 
@@ -89,7 +90,7 @@ class TransactionPropertyTest {
             default -> {
                 long lowest = Math.min(Math.max(highWatermark, lowestTruncation), twin.end());
                 long target = lowest + (long) (random.nextDouble() * (twin.end() + 1 - lowest));
-                fixture.log().truncateTo(target, TestFiles.BY_LEADER);
+                fixture.log().truncation().truncateTo(target, TestFiles.BY_LEADER);
                 twin.truncateTo(target);
             }
         }
@@ -124,7 +125,7 @@ class TransactionPropertyTest {
 
     /** A marker that comes late must not end what has begun since. */
     private void endAgain(PartitionLog log, long producerId) throws IOException {
-        if (!log.hasProducer(producerId)) {
+        if (!log.producers().hasProducer(producerId)) {
             return;
         }
         ByteBuffer marker = TransactionTwin.marker(
@@ -144,7 +145,7 @@ class TransactionPropertyTest {
         assertThat(log.firstUnstable().map(LogPosition::offset))
                 .isEqualTo(undecided.isPresent() ? Optional.of(undecided.getAsLong()) : Optional.empty());
         for (long producerId = 100; producerId < 100 + PRODUCERS; producerId++) {
-            assertThat(log.inTransaction(producerId, twin.epochOf(producerId)))
+            assertThat(log.producers().inTransaction(producerId, twin.epochOf(producerId)))
                     .as("producer %d", producerId)
                     .isEqualTo(twin.inTransaction(producerId));
         }

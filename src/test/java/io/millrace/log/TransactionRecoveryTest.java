@@ -94,7 +94,7 @@ class TransactionRecoveryTest {
 
             ByteBuffer next = TransactionTwin.records(1, FIRST, 2, 1);
             assertThat(fixture.log().append(next, 0, AppendOrigin.CLIENT)).isInstanceOf(AppendOutcome.Appended.class);
-            assertThat(fixture.log().activeProducers())
+            assertThat(fixture.log().producers().activeProducers())
                     .containsExactly(new ActiveProducer(1, FIRST, 2, LogFixture.START_MS, -1, 0));
         }
     }
@@ -105,9 +105,9 @@ class TransactionRecoveryTest {
             begin(fixture.log(), 1, FIRST, 2);
             fixture.append(3);
 
-            fixture.log().advanceLogStart(1);
+            fixture.log().trimmer().advanceLogStart(1);
             assertThat(fixture.log().firstUnstable().map(LogPosition::offset)).contains(1L);
-            fixture.log().advanceLogStart(4);
+            fixture.log().trimmer().advanceLogStart(4);
             assertThat(fixture.log().firstUnstable()).isEmpty();
         }
     }
@@ -154,9 +154,9 @@ class TransactionRecoveryTest {
 
             fixture.append(fixture.producerBatch(999_999, 0, 0, 1));
 
-            assertThat(log.activeProducers()).hasSize(12_002);
-            assertThat(log.hasProducer(1_000)).isTrue();
-            assertThat(log.inTransaction(7, FIRST)).isTrue();
+            assertThat(log.producers().activeProducers()).hasSize(12_002);
+            assertThat(log.producers().hasProducer(1_000)).isTrue();
+            assertThat(log.producers().inTransaction(7, FIRST)).isTrue();
         }
     }
 

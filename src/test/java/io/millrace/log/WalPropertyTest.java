@@ -117,7 +117,7 @@ class WalPropertyTest {
 
         void truncate(Model model, PartitionLog log) throws IOException {
             int end = Math.max(0, model.written.size() - 1 - random.nextInt(8));
-            log.truncateTo(end, TestFiles.BY_LEADER);
+            log.truncation().truncateTo(end, TestFiles.BY_LEADER);
             model.written.subList(end, model.written.size()).clear();
             model.flushedCount = Math.min(model.flushedCount, end);
             model.truncationPending = true;

@@ -269,7 +269,7 @@ class WalRecoveryTest {
 
     @Test
     void truncatedRecordsDoNotReturn() throws IOException {
-        log.truncateTo(1, TestFiles.BY_LEADER);
+        log.truncation().truncateTo(1, TestFiles.BY_LEADER);
         write(4);
 
         assertThat(recordsAfterPowerFailure()).containsExactly(1L, 4L);
@@ -279,7 +279,7 @@ class WalRecoveryTest {
     void aFlushThatWasInFlightDuringATruncationWritesNoEntry() throws IOException {
         append(log, 0, 100, 4);
         FlushTicket inFlight = log.prepareFlush();
-        log.truncateTo(3, TestFiles.BY_LEADER);
+        log.truncation().truncateTo(3, TestFiles.BY_LEADER);
         append(log, 0, 100, 5);
 
         assertThat(WalFixture.complete(log, inFlight)).isFalse();
@@ -297,7 +297,7 @@ class WalRecoveryTest {
     @Test
     void aLogThatMovesBackDoesNotGetTheRecordsThatItTruncatedElsewhere() throws IOException {
         fixture.move(log);
-        log.truncateTo(1, TestFiles.BY_LEADER);
+        log.truncation().truncateTo(1, TestFiles.BY_LEADER);
         write(4);
         fixture.move(log);
 
@@ -348,7 +348,7 @@ class WalRecoveryTest {
         }
         assertThat(timestamp).isEqualTo(17); // One file of 15 frames.
 
-        log.truncateTo(1, TestFiles.BY_LEADER);
+        log.truncation().truncateTo(1, TestFiles.BY_LEADER);
         write(100);
 
         assertThat(recordsAfterPowerFailure()).containsExactly(1L, 100L);

@@ -106,7 +106,7 @@ class WalReplayTest {
 
     @Test
     void doesNotOverwriteOtherRecordsWithAStaleWal() throws IOException {
-        log.truncateTo(1, TestFiles.BY_LEADER);
+        log.truncation().truncateTo(1, TestFiles.BY_LEADER);
         write(log, 0, 4, 5);
 
         restartWithStaleWal();
@@ -129,7 +129,7 @@ class WalReplayTest {
     @Test
     void doesNotReplayRecordsThatWereTruncatedAfterAMove() throws IOException {
         fixture.move(log);
-        log.truncateTo(1, TestFiles.BY_LEADER);
+        log.truncation().truncateTo(1, TestFiles.BY_LEADER);
 
         fixture.kill();
 

@@ -139,7 +139,7 @@ class IdlePartitionTest {
         stepped.passMs(TICK_MS);
         assertThat(checkpointed(CheckpointFile.HIGH_WATERMARK)).containsExactly(1L);
 
-        hosted.log().advanceLogStart(1);
+        hosted.log().trimmer().advanceLogStart(1);
         assertThat(checkpointed(CheckpointFile.LOG_START_OFFSET)).containsExactly(1L);
 
         TestFiles.deleteLog(logs, hosted.topicPartition());
@@ -406,12 +406,12 @@ class IdlePartitionTest {
         HostedPartition hosted = idleLeader(ALONE, ALONE, Map.of());
         await(append(hosted, -1));
         stepped.passMs(4 * TICK_MS);
-        assertThat(hosted.log().hasProducer(0)).isTrue();
+        assertThat(hosted.log().producers().hasProducer(0)).isTrue();
         stepped.advanceMs(config.producerIdExpirationMs());
 
         stepped.run(stepped.owner::expireProducers);
 
-        assertThat(hosted.log().hasProducer(0)).isFalse();
+        assertThat(hosted.log().producers().hasProducer(0)).isFalse();
     }
 
     @Test

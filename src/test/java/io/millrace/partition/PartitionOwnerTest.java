@@ -150,14 +150,14 @@ class PartitionOwnerTest {
                 .append(longAgoMs, null, ByteBuffer.allocate(1))
                 .build();
         await(append(ByteBuffer.allocateDirect(old.remaining()).put(old).flip()));
-        assertThat(log.hasProducer(7)).isTrue();
+        assertThat(log.producers().hasProducer(7)).isTrue();
 
         await(Future.<Void>future(promise -> context.runOnContext(ignored -> {
             owner.expireProducers();
             promise.complete();
         })));
 
-        assertThat(log.hasProducer(7)).isFalse();
+        assertThat(log.producers().hasProducer(7)).isFalse();
     }
 
     private Future<AppendOutcome> append() {

@@ -122,7 +122,7 @@ class RestoredProducerTest {
 
     @Test
     void aRetryOfABatchThatIsNoLongerInTheLogIsRecognizedByItsTimestamp() throws IOException {
-        log.advanceLogStart(3);
+        log.trimmer().advanceLogStart(3);
         lead(5, 4, false);
 
         assertThat(send(2)).containsExactly("retry of 2");

@@ -248,7 +248,7 @@ public final class KeptLogs {
     private static long openTransactionOffset(PartitionLog log) {
         return log.firstUnstable().isEmpty()
                 ? -1
-                : log.activeProducers().stream()
+                : log.producers().activeProducers().stream()
                         .mapToLong(ActiveProducer::transactionFirstOffset)
                         .filter(offset -> offset >= 0)
                         .min()
@@ -308,7 +308,7 @@ public final class KeptLogs {
     private void resume(PartitionLog log, KeptLog kept) throws IOException {
         log.setHighWatermark(Math.max(
                 log.highWatermark(), Math.min(kept.highWatermark(), log.logEnd().offset())));
-        log.advanceLogStart(Math.min(kept.startOffset(), log.logEnd().offset()));
+        log.trimmer().advanceLogStart(Math.min(kept.startOffset(), log.logEnd().offset()));
         restored.add(log);
     }
 

@@ -16,9 +16,9 @@ public final class MissingRecords {
         }
         DestructionReason reason = new DestructionReason.Refetch(firstMissing);
         if (firstMissing <= log.logStartOffset()) {
-            log.truncateFullyAndStartAt(firstMissing, reason);
+            log.truncation().truncateFullyAndStartAt(firstMissing, reason);
         } else if (firstMissing < log.logEnd().offset()) {
-            log.truncateTo(firstMissing, reason);
+            log.truncation().truncateTo(firstMissing, reason);
         }
         MissingRecordsMarker.delete(log.directory());
     }

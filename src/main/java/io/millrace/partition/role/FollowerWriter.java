@@ -114,7 +114,7 @@ public final class FollowerWriter {
         }
         if (within) {
             state.onLeaderHighWatermark(start);
-            partitionLog.advanceLogStart(start);
+            partitionLog.trimmer().advanceLogStart(start);
         }
         if (partitionLog.corruption().gap().isEmpty()) { // The records after a gap are about to be replaced.
             state.onLeaderHighWatermark(response.highWatermark());
@@ -141,7 +141,7 @@ public final class FollowerWriter {
                     state.fetchOffset(),
                     response.tombstoneWatermark(),
                     start);
-            partitionLog.truncateFullyAndStartAt(start, new DestructionReason.Refetch(start));
+            partitionLog.truncation().truncateFullyAndStartAt(start, new DestructionReason.Refetch(start));
             state.onRestarted(start);
         }
         state.onCopyStarted(response.tombstoneWatermark());
@@ -151,7 +151,7 @@ public final class FollowerWriter {
     private void advanceLogStart(FollowerState state, LeaderFetchResult.Records response) throws IOException {
         long logStart = Math.min(response.logStartOffset(), state.highWatermark());
         if (logStart > partitionLog.logStartOffset()) {
-            partitionLog.advanceLogStart(logStart);
+            partitionLog.trimmer().advanceLogStart(logStart);
         }
     }
 
@@ -168,8 +168,11 @@ public final class FollowerWriter {
         batch.wrap(records, records.position());
         boolean within = batch.baseOffset() < next && batch.nextOffset() > next;
         if (within) {
-            partitionLog.truncateFullyAndStartAt(
-                    batch.baseOffset(), new DestructionReason.BelowLogStart(next, partitionLog.logStartOffset()));
+            partitionLog
+                    .truncation()
+                    .truncateFullyAndStartAt(
+                            batch.baseOffset(),
+                            new DestructionReason.BelowLogStart(next, partitionLog.logStartOffset()));
             state.onRestarted(batch.baseOffset());
         }
         return within;
@@ -199,7 +202,7 @@ public final class FollowerWriter {
     /** Truncates the log at its first corruption, so that the records are fetched again. */
     public void truncateCorruption(FollowerState state) {
         try {
-            partitionLog.truncateAtCorruption();
+            partitionLog.truncation().truncateAtCorruption();
         } catch (IOException failure) {
             health.writeFailed(failure);
         }
@@ -235,7 +238,9 @@ public final class FollowerWriter {
                 response.endOffsetExclusive(),
                 state.fetchOffset(),
                 target);
-        partitionLog.truncateTo(target, new DestructionReason.DivergesFromLeader(state.leaderEpoch(), target));
+        partitionLog
+                .truncation()
+                .truncateTo(target, new DestructionReason.DivergesFromLeader(state.leaderEpoch(), target));
     }
 
     private void restart(FollowerState state, LeaderFetchResult.OutOfRange response) throws IOException {
@@ -250,17 +255,21 @@ public final class FollowerWriter {
         DestructionReason diverges =
                 new DestructionReason.DivergesFromLeader(state.leaderEpoch(), response.logEndOffset());
         if (response.logEndOffset() < state.fetchOffset()) {
-            partitionLog.truncateTo(Math.max(response.logEndOffset(), partitionLog.logStartOffset()), diverges);
+            partitionLog
+                    .truncation()
+                    .truncateTo(Math.max(response.logEndOffset(), partitionLog.logStartOffset()), diverges);
             state.onTruncated(partitionLog.logEnd().offset());
         }
         if (response.logStartOffset() >= state.fetchOffset()
                 || response.logEndOffset() < partitionLog.logStartOffset()) {
             long end = partitionLog.logEnd().offset();
-            partitionLog.truncateFullyAndStartAt(
-                    response.logStartOffset(),
-                    end <= response.logStartOffset()
-                            ? new DestructionReason.BelowLogStart(end, response.logStartOffset())
-                            : diverges);
+            partitionLog
+                    .truncation()
+                    .truncateFullyAndStartAt(
+                            response.logStartOffset(),
+                            end <= response.logStartOffset()
+                                    ? new DestructionReason.BelowLogStart(end, response.logStartOffset())
+                                    : diverges);
             state.onRestarted(response.logStartOffset());
         }
     }

@@ -46,8 +46,10 @@ public final class RemoteLogAlignment {
                 range.endOffset(),
                 kept);
         // The records after the remote end, if there are any, have just been saved.
-        partitionLog.truncateFullyAndStartAt(
-                next, new DestructionReason.Uploaded(Math.min(end, range.endOffset()), range.endOffset()));
+        partitionLog
+                .truncation()
+                .truncateFullyAndStartAt(
+                        next, new DestructionReason.Uploaded(Math.min(end, range.endOffset()), range.endOffset()));
     }
 
     /**

@@ -44,7 +44,7 @@ public final class RestoreGate {
             return OPEN;
         }
         Map<ActiveProducer, Integer> old = new HashMap<>();
-        log.activeProducers().stream()
+        log.producers().activeProducers().stream()
                 .filter(producer -> producer.transactionFirstOffset() >= 0)
                 .forEach(producer -> old.put(
                         producer,

@@ -111,7 +111,7 @@ final class IncompleteReplicas {
                                 missing,
                                 certain ? "are" : "may be");
                 if (local.corruption().recordGap(missing)) {
-                    local.acceptGap();
+                    local.truncation().acceptGap();
                 }
                 MissingRecordsMarker.delete(local.directory());
                 continue;

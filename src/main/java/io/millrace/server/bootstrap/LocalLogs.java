@@ -83,7 +83,7 @@ public record LocalLogs(
                             log.sizeBytes(),
                             log.lastRecordEpoch(),
                             marked.isPresent() ? marked : log.firstMissing(),
-                            log.highestProducerId(),
+                            log.producers().highestProducerId(),
                             !log.topicId().equals(TopicId.ZERO) && RecoveredLogs.awaitsTopic(log.directory())));
         }
         KeptLogs kept = logs.disposal().kept();

@@ -79,7 +79,7 @@ class LogCleanerTest {
             while (log.log().segmentCount() == 1) {
                 log.put(0, false, keys, keys);
             }
-            log.log().advanceLogStart(log.log().logEnd().segmentBaseOffset() - 2);
+            log.log().trimmer().advanceLogStart(log.log().logEnd().segmentBaseOffset() - 2);
             long sizeBefore = log.log().sizeBytes();
 
             log.compact(MAP_BYTES);
@@ -281,11 +281,11 @@ class LogCleanerTest {
         try (CompactedLog log = new CompactedLog(directory, config, CompactedLog.START_MS)) {
             log.put("a", "1");
             log.put("a", "2");
-            log.log().rollForCompaction();
+            log.log().trimmer().rollForCompaction();
             assertThat(log.plan()).isEmpty();
             log.clock.advanceMs(60_001);
 
-            log.log().rollForCompaction();
+            log.log().trimmer().rollForCompaction();
 
             assertThat(log.compact(MAP_BYTES)).isTrue();
             assertThat(keys(log)).containsExactly("a=2");
@@ -328,7 +328,7 @@ class LogCleanerTest {
             LogCleaner.Cleaned cleaned =
                     new LogCleaner(MAP_BYTES, () -> false).begin(plan).next();
             Map<String, String> before = log.committed();
-            log.log().truncateTo(1, TestFiles.BY_LEADER);
+            log.log().truncation().truncateTo(1, TestFiles.BY_LEADER);
             log.put("c", "3");
 
             assertThat(LogCleaner.install(log.log(), cleaned)).isFalse();

@@ -70,7 +70,7 @@ class ReadDuringCleanupTest {
     }
 
     private void deleteBefore(long offset) throws IOException {
-        log.advanceLogStart(offset);
-        assertThat(log.applyRetention(log.logEnd().offset())).isPositive();
+        log.trimmer().advanceLogStart(offset);
+        assertThat(log.trimmer().applyRetention(log.logEnd().offset())).isPositive();
     }
 }

@@ -117,8 +117,8 @@ class LogMovesTest {
         @Override
         public void pause() {
             try {
-                log.advanceLogStart(log.logEnd().segmentBaseOffset());
-                log.applyRetention(log.logEnd().offset());
+                log.trimmer().advanceLogStart(log.logEnd().segmentBaseOffset());
+                log.trimmer().applyRetention(log.logEnd().offset());
             } catch (IOException failed) {
                 throw new UncheckedIOException(failed);
             }
@@ -210,7 +210,7 @@ class LogMovesTest {
     void segmentsDeletedMeanwhileAreNotInTheCopy() throws IOException {
         FutureReplica copy = manager.moves().begin(log, target());
         copy.catchUp(Long.MAX_VALUE, Pacer.NONE);
-        long start = log.advanceLogStart(BATCHES);
+        long start = log.trimmer().advanceLogStart(BATCHES);
 
         manager.moves().finish(copy);
 

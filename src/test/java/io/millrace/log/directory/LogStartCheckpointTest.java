@@ -61,7 +61,7 @@ class LogStartCheckpointTest {
 
     @Test
     void aRecordedLogStartOutlivesACrash() throws IOException {
-        log.advanceLogStart(12);
+        log.trimmer().advanceLogStart(12);
         long before = log.durableLogStart();
 
         log.checkpointLogStarts();
@@ -76,8 +76,8 @@ class LogStartCheckpointTest {
     /** On a full disk the files of deleted records may have to go before there is room to write down where the log starts. */
     @Test
     void filesThatGoBeforeTheLogStartIsRecordedTakeNothingElseWithThem() throws IOException {
-        log.advanceLogStart(RECORDS);
-        log.applyRetention(RECORDS);
+        log.trimmer().advanceLogStart(RECORDS);
+        log.trimmer().applyRetention(RECORDS);
         manager.deleteExpiredFiles();
         append(1);
 
@@ -90,10 +90,10 @@ class LogStartCheckpointTest {
     /** A leader that was elected uncleanly has less than what was deleted: what it writes there is new. */
     @Test
     void whatIsWrittenBelowAFormerLogStartOutlivesACrash() throws IOException {
-        log.advanceLogStart(12);
+        log.trimmer().advanceLogStart(12);
         log.checkpointLogStarts();
 
-        log.truncateTo(5, TestFiles.BY_LEADER);
+        log.truncation().truncateTo(5, TestFiles.BY_LEADER);
         append(2);
 
         crash();

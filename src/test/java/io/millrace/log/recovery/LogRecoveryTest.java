@@ -288,7 +288,7 @@ class LogRecoveryTest {
         try (LogFixture fixture = new LogFixture(directory.resolve("first"), TopicConfig.defaults())) {
             fixture.append(fixture.producerBatch(7, 0, 0, 3));
             fixture.append(1);
-            fixture.log().advanceLogStart(logStart);
+            fixture.log().trimmer().advanceLogStart(logStart);
             fixture.append(1);
             fixture.flush();
 

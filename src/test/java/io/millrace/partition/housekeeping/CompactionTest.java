@@ -100,7 +100,7 @@ class CompactionTest {
         append(topic, "abcdef");
         round();
         PartitionLog log = node.directory.find(topic, 0).orElseThrow().log();
-        log.truncateTo(1, TestFiles.BY_LEADER);
+        log.truncation().truncateTo(1, TestFiles.BY_LEADER);
         String afterTruncation = Files.readString(checkpoint);
         for (int i = 0; i < 4; i++) {
             log.append(batch("b"), 0, AppendOrigin.CLIENT);

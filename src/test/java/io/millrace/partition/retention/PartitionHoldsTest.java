@@ -137,7 +137,7 @@ class PartitionHoldsTest {
     @Test
     void releasesExplicitlyDeletedRecordsDespiteAMissingHold() throws IOException {
         log.updateConfig(TopicConfig.defaults().with(TableSettings.ENABLE_KEY, "true"));
-        log.truncateFullyAndStartAt(25, TestFiles.BY_LEADER);
+        log.truncation().truncateFullyAndStartAt(25, TestFiles.BY_LEADER);
 
         assertThat(holds().localHold(Optional.empty(), 0).deletableCount(EXPIRED, 0))
                 .isEqualTo(2);

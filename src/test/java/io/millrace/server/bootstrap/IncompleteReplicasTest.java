@@ -154,7 +154,7 @@ class IncompleteReplicasTest {
             PartitionLog log = logs.log(SECOND).orElseThrow();
             log.setHighWatermark(25);
             assertThat(LogEndReporter.endOf(1, log)).isEqualTo(new LogEnd(1, 0, 15));
-            log.acceptGap();
+            log.truncation().acceptGap();
         });
 
         assertThat(start(false, logs -> {})).containsExactly(NONE, NONE);
@@ -209,7 +209,7 @@ class IncompleteReplicasTest {
         run(logs -> {
             PartitionLog log = logs.log(SECOND).orElseThrow();
             assertThat(log.logEnd().offset()).isEqualTo(30);
-            log.truncateAtCorruption();
+            log.truncation().truncateAtCorruption();
             assertThat(log.logEnd().offset()).isEqualTo(10);
         });
 

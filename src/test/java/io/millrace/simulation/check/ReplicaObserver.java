@@ -158,7 +158,7 @@ final class ReplicaObserver {
 
     /** Returns the producers whose retries the log recognizes. */
     private static List<Long> producersOf(PartitionLog log) {
-        return log.activeProducers().stream()
+        return log.producers().activeProducers().stream()
                 .filter(producer -> producer.lastSequence() >= 0)
                 .map(ActiveProducer::producerId)
                 .sorted()

@@ -1,0 +1,72 @@
+package io.millrace.log;
+
+import io.millrace.common.ActiveProducer;
+import io.millrace.common.EpochEnd;
+import io.millrace.log.producer.ProducerStateManager;
+import io.millrace.log.producer.RestorePoint;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** The producer state of a log, apart from the changes that appends make to it. Owned by the partition's context. */
+public final class LogProducers {
+    private final PartitionLog log;
+
+    LogProducers(PartitionLog log) {
+        this.log = log;
+    }
+
+    /** Returns whether this producer and epoch have an open transaction in this log. */
+    public boolean inTransaction(long producerId, short producerEpoch) {
+        return state().inTransaction(producerId, producerEpoch);
+    }
+
+    /**
+     * Limits how far the producer state from before a restore decides about new batches.
+     *
+     * @param deletedEpoch the leader epoch in which the partition was last deleted, or -1
+     */
+    public void restoredAfter(int deletedEpoch, boolean renamed) {
+        state().restorePoint(new RestorePoint(offsetAfter(deletedEpoch), renamed, new StoredRecords(log)));
+    }
+
+    private long offsetAfter(int leaderEpoch) {
+        return leaderEpoch < 0
+                ? 0
+                : log.endOffsetForEpoch(leaderEpoch)
+                        .map(EpochEnd::endOffsetExclusive)
+                        .orElse(log.logEnd().offset());
+    }
+
+    /** Returns whether this log has state for a producer, against which it validates sequence numbers. */
+    public boolean hasProducer(long producerId) throws IOException {
+        return state().knowsSequence(producerId);
+    }
+
+    /** Returns this log's state for a producer, if there is any. */
+    public Optional<ActiveProducer> findProducer(long producerId) throws IOException {
+        return state().findProducer(producerId);
+    }
+
+    /** See {@link ProducerStateManager#activeProducers}. */
+    public List<ActiveProducer> activeProducers() {
+        return state().activeProducers();
+    }
+
+    /** Returns an upper bound on the allocated producer IDs that this log has state for, or -1 if there are none. */
+    public long highestProducerId() {
+        return state().highestProducerId();
+    }
+
+    /** Expires producers that have been idle for {@code producer.id.expiration.ms}. */
+    public void expireProducers() {
+        LogComponents components = log.components();
+        state().expire(components.state().nowMs());
+        components.state().refreshFirstUnstable(components.reader());
+    }
+
+    /** A move to another log directory replaces it. */
+    private ProducerStateManager state() {
+        return log.components().state().producers();
+    }
+}
