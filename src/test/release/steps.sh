@@ -45,9 +45,10 @@ for old in 51feb6b2 d49f4ab9 c89690e; do
   step "upgrade-$old" 'records acknowledged' "scripts/upgrade-test $classes $old"
 done
 
-row 'Aging of one broker and of three, with short intervals: memory, files and latency must level off'
+row 'A [year on a fast clock](ageing.md), on one broker and on three: memory, files and latency must level off' \
+  '# records checked' 'records checked'
 for nodes in 1 3; do
-  step "ageing-$nodes" "$verdict" "scripts/ageing-test --for 2h --nodes $nodes $classes"
+  step "ageing-$nodes" ' records checked' "scripts/ageing-test --for 2h --nodes $nodes $classes"
 done
 
 row 'The unit and integration tests in their long form, consumer group health, and key order in queues'
