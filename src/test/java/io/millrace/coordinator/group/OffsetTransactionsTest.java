@@ -134,6 +134,19 @@ class OffsetTransactionsTest {
     }
 
     @Test
+    void remembersTheCoordinatorOfAProducerForADayButNotForever() {
+        long dayMs = 86_400_000;
+        commitInTransaction(1, 5);
+        driver.send(end(2, true)).reply();
+        long heapBytes = driver.machine().groups().offsets().heapBytes();
+
+        driver.advanceMs(dayMs);
+        assertThat(driver.machine().groups().offsets().heapBytes()).isEqualTo(heapBytes);
+        driver.advanceMs(dayMs);
+        assertThat(driver.machine().groups().offsets().heapBytes()).isLessThan(heapBytes);
+    }
+
+    @Test
     void admitsStrangersOnlyWithoutClaims() {
         OffsetTransaction transaction = new OffsetTransaction("tx", PRODUCER, (short) 0, true);
         var position = new OffsetCommit.PartitionOffset(TopicId.ZERO, ORDERS_0, 5, -1, "");

@@ -84,8 +84,8 @@ public final class CommittedOffsets {
     }
 
     /** Returns the epoch of the coordinator that ended the producer's last transaction, or -1. */
-    int coordinatorEpoch(long producerId) {
-        return pending.coordinatorEpoch(producerId);
+    CoordinatorEpochs coordinatorEpochs() {
+        return pending.coordinatorEpochs();
     }
 
     public Optional<CommittedOffset> find(String groupId, TopicPartition partition) {

@@ -93,6 +93,7 @@ public final class OffsetExpiry {
             events += expire(groups.byId(groupId).orElseThrow(), SLICE_EVENTS - events, decisionBuilder);
         }
         checkStartMs = NEVER;
+        offsets.coordinatorEpochs().expire(decisionBuilder.nowMs());
         scheduleNext(decisionBuilder);
     }
 

@@ -134,7 +134,7 @@ public final class OffsetTransactions {
                             Reason.INVALID_PRODUCER_EPOCH,
                             "Producer " + end.producerId() + " committed offsets with epoch " + pending.getAsInt()
                                     + ", but the transaction marker has epoch " + end.producerEpoch() + "."));
-        } else if (end.coordinatorEpoch() < offsets.coordinatorEpoch(end.producerId())) {
+        } else if (end.coordinatorEpoch() < offsets.coordinatorEpochs().of(end.producerId())) {
             decisionBuilder.reject(
                     replyTo,
                     new OperationError(

@@ -23,19 +23,12 @@ final class PendingOffsets {
     /** The size of an open transaction, or of a group that has pending offsets. */
     private static final int HOLDER_BYTES = 240;
 
-    private static final int ENDED_BYTES = 88;
-
-    /**
-     * How many producers' coordinator epochs are retained after their last transaction. The oldest is evicted first.
-     */
-    private static final int MAX_ENDED = 10_000;
-
     private final Map<Long, OpenTransaction> byProducer = new HashMap<>();
 
     /** The pending offsets by group and partition, oldest first. */
     private final Map<String, Map<TopicPartition, List<Pending>>> byGroup = new HashMap<>();
 
-    private final Map<Long, Integer> coordinatorEpochs = new LinkedHashMap<>();
+    private final CoordinatorEpochs coordinatorEpochs = new CoordinatorEpochs();
     private long offsetBytes;
 
     /** The group and partition of an offset. */
@@ -95,11 +88,7 @@ final class PendingOffsets {
             int coordinatorEpoch,
             boolean commit,
             BiConsumer<GroupPartition, CommittedOffset> committed) {
-        coordinatorEpochs.remove(producerId); // Reinsert it as the newest entry.
         coordinatorEpochs.put(producerId, coordinatorEpoch);
-        if (coordinatorEpochs.size() > MAX_ENDED) {
-            coordinatorEpochs.remove(coordinatorEpochs.keySet().iterator().next());
-        }
         OpenTransaction open = byProducer.remove(producerId);
         if (open == null) {
             return Set.of();
@@ -172,14 +161,11 @@ final class PendingOffsets {
         return open == null ? OptionalInt.empty() : OptionalInt.of(open.producerEpoch());
     }
 
-    /** Returns the epoch of the coordinator that ended the producer's last transaction in this shard, or -1. */
-    int coordinatorEpoch(long producerId) {
-        return coordinatorEpochs.getOrDefault(producerId, -1);
+    CoordinatorEpochs coordinatorEpochs() {
+        return coordinatorEpochs;
     }
 
     long heapBytes() {
-        return offsetBytes
-                + (long) (byProducer.size() + byGroup.size()) * HOLDER_BYTES
-                + (long) coordinatorEpochs.size() * ENDED_BYTES;
+        return offsetBytes + (long) (byProducer.size() + byGroup.size()) * HOLDER_BYTES + coordinatorEpochs.heapBytes();
     }
 }
