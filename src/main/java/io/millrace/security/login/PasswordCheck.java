@@ -81,11 +81,17 @@ public final class PasswordCheck {
         if (!credential.matches(password)) {
             return false;
         }
+        long nowNanos = clock.nowNanos();
+        cache.values().removeIf(entry -> entry.untilNanos() - nowNanos <= 0); // Cheap next to the hashing.
         if (cache.size() >= MAX_CACHED) {
             cache.clear();
         }
-        cache.put(user, new CacheEntry(passwordMac(password), credential, clock.nowNanos() + CACHE_TTL_NANOS));
+        cache.put(user, new CacheEntry(passwordMac(password), credential, nowNanos + CACHE_TTL_NANOS));
         return true;
+    }
+
+    int cachedCount() {
+        return cache.size();
     }
 
     private Secret passwordMac(Secret password) {

@@ -131,6 +131,19 @@ class LoginExchangeTest {
     }
 
     @Test
+    void expiredPasswordsLeaveTheCache() {
+        know("ann", ScramMechanism.SHA_256, 4_096);
+        know("bob", ScramMechanism.SHA_256, 4_096);
+        PasswordCheck check = new PasswordCheck(directory(), clock);
+        assertThat(check.verify("ann", PASSWORD)).isTrue();
+        clock.advanceMs(300_000);
+
+        assertThat(check.verify("bob", PASSWORD)).isTrue();
+
+        assertThat(check.cachedCount()).isOne();
+    }
+
+    @Test
     void aPasswordIsRememberedUntilItChanges() {
         know("ann", ScramMechanism.SHA_512, 4_096);
         PasswordCheck check = new PasswordCheck(directory(), clock);

@@ -13,8 +13,8 @@ public final class DeadLetterMetrics implements MetricsSource {
     /** Further groups are counted together under an empty name. */
     private static final int MAX_GROUPS = 1_000;
 
-    /** A group without DLQ records for this long is dropped, since it may have been deleted. */
-    static final long IDLE_MS = Duration.ofDays(7).toMillis();
+    /** The series of a group without failed records for this long are dropped, since it may have been deleted. */
+    public static final long IDLE_MS = Duration.ofDays(7).toMillis();
 
     private final Map<String, Meter> groups = new ConcurrentHashMap<>();
     private final Clock clock;

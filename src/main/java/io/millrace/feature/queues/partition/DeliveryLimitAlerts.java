@@ -8,6 +8,7 @@ import io.millrace.common.metrics.MetricsSource;
 import io.millrace.common.text.Amounts;
 import io.millrace.coordinator.group.monitor.GroupAlert.Kind;
 import io.millrace.coordinator.group.service.RaisedAlerts;
+import io.millrace.feature.queues.dlq.DeadLetterMetrics;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -68,15 +69,16 @@ public final class DeliveryLimitAlerts implements MetricsSource {
                 + outcome + advice;
     }
 
-    /** Clears the alerts of groups without a recent failure. Call it periodically. */
+    /** Clears the alerts of groups without a recent failure, and later their counters. Call it periodically. */
     public void clearOld() {
         for (String group : groups.keySet()) {
             groups.computeIfPresent(group, (name, count) -> {
-                if (clock.monotonicMs() - count.latestMs() < ALERT_MS) {
+                long idleMs = clock.monotonicMs() - count.latestMs();
+                if (idleMs < ALERT_MS) {
                     return count;
                 }
                 alerts.clear(Kind.DELIVERY_LIMIT, name);
-                return new Count(count.total(), 0, count.latestMs(), false);
+                return idleMs > DeadLetterMetrics.IDLE_MS ? null : new Count(count.total(), 0, count.latestMs(), false);
             });
         }
     }
