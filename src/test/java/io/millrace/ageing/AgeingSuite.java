@@ -111,7 +111,7 @@ public final class AgeingSuite {
         }
         add(
                 "restarts",
-                longest(Duration.ofSeconds(90), duration.dividedBy(24)),
+                longest(Duration.ofSeconds(60), duration.dividedBy(30)),
                 Activity.infallible((number, random) -> disruptions.restart(number)));
         add("samples", samplePause, (number, random) -> sampler.round(number));
     }

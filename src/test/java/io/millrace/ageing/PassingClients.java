@@ -25,6 +25,9 @@ final class PassingClients {
     private static final String TOPIC_PREFIX = "passing-";
     private static final String SHARE_PREFIX = "workers-";
 
+    /** The prefix of the groups that last, while their members come and go. */
+    private static final String RETURNING = "returning-";
+
     private final AgeingCluster cluster;
     private final CheckedRecords records;
     private final Admin admin;
@@ -62,12 +65,13 @@ final class PassingClients {
                 .get();
     }
 
-    /** A new group commits offsets. Most groups are left to expire, and some members vanish without leaving. */
+    /** A new member commits offsets, mostly in a new group that is left to expire. Some members vanish without leaving. */
     void group(long number, Random random) throws Exception {
-        String group = "group-" + number;
+        String protocol = number % 2 == 0 ? "classic" : "consumer";
         int fate = random.nextInt(4);
-        member(group, number % 2 == 0 ? "classic" : "consumer", fate != 0);
-        if (fate == 1) {
+        String group = fate == 0 ? RETURNING + protocol : "group-" + number;
+        member(group, protocol, fate != 1);
+        if (fate == 2) {
             admin.deleteConsumerGroups(List.of(group)).all().get();
         }
     }
@@ -91,9 +95,10 @@ final class PassingClients {
         }
     }
 
-    /** A new share group takes some records. Share groups do not expire, so it is deleted. */
+    /** A new member takes some records, every second time in a new share group. Those do not expire, so it is deleted. */
     void shareGroup(long number, Random random) throws Exception {
-        Map<String, Object> configs = new HashMap<>(memberConfigs(SHARE_PREFIX + number));
+        Map<String, Object> configs =
+                new HashMap<>(memberConfigs(number % 2 == 0 ? SHARE_PREFIX + number : RETURNING + "share"));
         configs.put("share.acknowledgement.mode", "explicit");
         try (var worker = Clients.shareConsumer(cluster.bootstrap(), configs)) {
             worker.subscribe(List.of(CheckedRecords.RETAINED));
