@@ -129,6 +129,18 @@ class RestoredProducerTest {
     }
 
     @Test
+    void aNewBatchThatOvertakesTheFirstIsNoRetryOfADeletedOneWithAnAppendTime() throws IOException {
+        log.updateConfig(TopicConfig.of(BrokerConfig.defaults(), Map.of("message.timestamp.type", "LogAppendTime")));
+        log.append(batch(3), 3, AppendOrigin.CLIENT);
+        log.trimmer().advanceLogStart(4);
+        lead(4, 3, false);
+        assertThat(send(3)).containsExactly("retry of 3");
+        timestampMs += 5_000;
+
+        assertThat(send(3, 0, 2, 1)).containsExactly(OUT_OF_ORDER, "4", OUT_OF_ORDER, "5");
+    }
+
+    @Test
     void underTheSameNameRetriesAndGapsAreDetected() {
         lead(4, 3, false);
 

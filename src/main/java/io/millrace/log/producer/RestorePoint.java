@@ -47,10 +47,10 @@ public record RestorePoint(long offset, boolean renamed, StoredBatches stored) {
                 || stored.hasRecordsOf(storedOffset, batch).orElseGet(() -> fitsTimestamp(batch, storedTimestampMs));
     }
 
-    /** A client resends the same timestamps. An append time shows less, and is used only where a sequence can start again. */
+    /** A client resends the same timestamps. Of an append time, it is only known that they precede it. */
     private static boolean fitsTimestamp(RecordBatch batch, long storedTimestampMs) {
         return batch.isLogAppendTime()
-                ? batch.baseSequence() > 0 || batch.baseTimestampMs() <= storedTimestampMs
+                ? batch.baseTimestampMs() <= storedTimestampMs
                 : batch.maxTimestampMs() == storedTimestampMs;
     }
 
