@@ -5,7 +5,6 @@ import static io.millrace.feature.backup.Backups.createTopic;
 import static io.millrace.feature.backup.Backups.failure;
 import static io.millrace.feature.backup.Backups.http;
 import static io.millrace.feature.backup.Backups.produce;
-import static io.millrace.feature.backup.Backups.run;
 import static io.millrace.feature.backup.Backups.values;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -26,6 +25,8 @@ class CorruptSegmentBackupTest {
     /** A segment holds two of these. */
     private static final int VALUE_BYTES = 400_000;
 
+    private static final int ID_LENGTH = 22;
+
     @Test
     void followingTheErrorsLetsTheBackupSucceed(@TempDir Path home) throws Exception {
         Path data = home.resolve("data");
@@ -43,8 +44,16 @@ class CorruptSegmentBackupTest {
         try (HttpNode node = HttpNode.start(data, "log.retention.check.interval.ms", "50");
                 Admin admin = Clients.admin(node.bootstrap())) {
             assertThat(node.http().delete("/admin/topics/deleted").status()).isEqualTo(200);
-            assertThat(failure(http(node), target)).contains("deleted-0", "at offset 0", "--purge");
-            run(0, "topic", "delete", "deleted", "--purge", "--yes", "-b", node.bootstrap(), "--http", http(node));
+            createTopic(node.bootstrap(), "deleted", 1, Map.of());
+            String error = failure(http(node), target);
+            assertThat(error).contains("at offset 0", "DELETE /admin/deleted-topics/TOPIC?id=ID");
+            String id = error.substring(error.indexOf("deleted-0.") + "deleted-0.".length())
+                    .substring(0, ID_LENGTH);
+            assertThat(node.http()
+                            .delete("/admin/deleted-topics/deleted?id=" + id)
+                            .status())
+                    .isEqualTo(200);
+            assertThat(admin.listTopics().names().get()).contains("deleted");
 
             assertThat(failure(http(node), target)).contains("orders-0 at offset 1", "records before offset 2");
             deleteBefore(admin, 2, sealed);

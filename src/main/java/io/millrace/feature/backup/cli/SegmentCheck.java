@@ -48,7 +48,8 @@ record SegmentCheck(BackupDirectory backup, SnapshotListing listing, SnapshotLis
                 .filter(known -> known.name().equals(directory()))
                 .findFirst();
         if (log.isEmpty()) {
-            return "The topic is deleted. Erase it with 'millrace topic delete TOPIC --purge', or wait until it expires.";
+            return "The topic is deleted. Wait until it expires, or erase it with DELETE /admin/deleted-topics/TOPIC?id=ID."
+                    + " The ID is in the directory's name. A purge by name would also erase a new topic with that name.";
         }
         if (hasIntactCopy(log.get())) {
             return "Stop the broker, and replace that file with " + backup.locate(segment.name())
