@@ -44,17 +44,29 @@ class TutorialIT {
 
     @Test
     void commandsPrintWhatThePageShows(@TempDir Path home) throws Exception {
-        List<Example> examples =
-                MarkdownPage.read(Path.of("docs/learn/tutorial.md")).examples();
-        assertThat(examples).anyMatch(example -> !example.output().isEmpty());
         installLauncher(home);
 
-        try (NetworkNamespaces network = NetworkNamespaces.create(1);
-                ChildProcess shell = startShell(network, home)) {
+        try (NetworkNamespaces network = NetworkNamespaces.create(1)) {
+            followPage(Path.of("docs/learn/tutorial.md"), network.place(1).commandPrefix(), home);
+        }
+    }
+
+    /** For scripts/release-test, which provides the namespace. The arguments are the page and the directory of an installation. */
+    public static void main(String[] arguments) throws Exception {
+        assertThat(followPage(Path.of(arguments[0]), List.of(), Path.of(arguments[1])))
+                .doesNotContain(" ERROR ");
+    }
+
+    /** Returns the output of the shell, which ends with the brokers' logs. */
+    private static String followPage(Path page, List<String> commandPrefix, Path home) throws Exception {
+        List<Example> examples = MarkdownPage.read(page).examples();
+        assertThat(examples).anyMatch(example -> !example.output().isEmpty());
+        try (ChildProcess shell = startShell(commandPrefix, home)) {
             for (Example example : examples) {
                 follow(example, shell);
             }
             type("cat broker[123].log\n", shell); // An ERROR in the output fails the test.
+            return shell.stdout();
         }
     }
 
@@ -62,13 +74,13 @@ class TutorialIT {
     private static void installLauncher(Path home) throws IOException {
         Path launcher = Files.createDirectory(home.resolve("bin")).resolve("millrace");
         String java = String.join("' '", FatJarNode.javaCommand(FatJarNode.JAR, List.of()));
-        Files.writeString(launcher, "#!/bin/sh\nexec '" + java + "' \"$@\" </dev/null\n");
+        Files.writeString(launcher, "#!/bin/sh\nexec '" + java + "' \"$@\"\n");
         Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwx------"));
     }
 
     /** The shell outlives a failed command, so that closing it finds and ends the brokers. */
-    private static ChildProcess startShell(NetworkNamespaces network, Path home) throws IOException {
-        List<String> command = new ArrayList<>(network.place(1).commandPrefix());
+    private static ChildProcess startShell(List<String> commandPrefix, Path home) throws IOException {
+        List<String> command = new ArrayList<>(commandPrefix);
         command.addAll(List.of("bash", "-O", "expand_aliases"));
         ChildProcess shell = ChildProcess.start("the tutorial", command, home, Map.of("TMPDIR", home.toString()));
         shell.say("exec 2>&1; trap 'code=$?' ERR");
@@ -91,7 +103,7 @@ class TutorialIT {
     private static int type(String commands, ChildProcess shell) throws Exception {
         int start = shell.stdout().length();
         String marker = UUID.randomUUID() + " exit code ";
-        shell.say("code=0\n" + commands + "echo " + marker + "$code");
+        shell.say("code=0\n{\n" + commands + "} </dev/null\necho " + marker + "$code");
         String result = shell.awaitLine(line -> line.contains(marker), PATIENCE);
         assertThat(result).as("%s%s", commands, shell.story()).endsWith(marker + 0);
         return start;
