@@ -41,6 +41,7 @@ public final class ClientTable {
     public @Nullable ClientActivity connect(ClientKey key) {
         ClientActivity client = clients.get(key);
         if (client == null) {
+            evictExpired();
             if (!reserve(ClientActivity.initialBytes(key), true)) {
                 return null;
             }
@@ -80,6 +81,14 @@ public final class ClientTable {
     private boolean overflow() {
         truncatedUntilMs = clock.monotonicMs() + OVERFLOW_MS;
         return false;
+    }
+
+    /** Without this, the table of a broker whose clients are never listed would fill up. */
+    private void evictExpired() {
+        long oldestMs = clock.nowMs() - RETENTION_MS;
+        while (!disconnected.isEmpty() && disconnected.iterator().next().lastSeenMs() < oldestMs) {
+            evict(disconnected.iterator().next());
+        }
     }
 
     private void evict(ClientActivity client) {

@@ -40,6 +40,17 @@ class ClientTableTest {
     }
 
     @Test
+    void expiredClientsAreEvictedWithoutAListing() {
+        table.disconnect(requireNonNull(table.connect(key("job-1"))));
+        long oneClientBytes = table.usedBytes();
+        clock.advanceMs(ClientTable.RETENTION_MS + 1);
+
+        table.connect(key("job-2"));
+
+        assertThat(table.usedBytes()).isEqualTo(oneClientBytes);
+    }
+
+    @Test
     void aClientWithManyTopicsLeavesSpaceForOthers() {
         ClientActivity greedy = requireNonNull(table.connect(key("greedy")));
 
