@@ -1,5 +1,6 @@
 package io.millrace.ageing;
 
+import io.millrace.testkit.Await;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Random;
@@ -62,6 +63,11 @@ final class Activity {
                 throw new Violation(failure.toString(), failure);
             }
         };
+    }
+
+    /** Repeats a step of the preparation that a loaded machine may time out. */
+    static void retry(String what, Await.Assertions step) {
+        Await.untilAsserted(what, Duration.ofMinutes(10), step);
     }
 
     void start() {

@@ -40,6 +40,7 @@ final class AgeingCluster implements AutoCloseable {
     static final String OPERATOR = "operator";
     static final String PASSWORD = "password of the ageing test";
 
+    private static final String KEYSTORE = "ssl.keystore.location";
     private static final String SETTINGS = """
             log.wal.bytes=1048576
             log.retention.check.interval.ms=1000
@@ -90,7 +91,7 @@ final class AgeingCluster implements AutoCloseable {
         this.home = home;
         this.clock = clock;
         SETTINGS.lines().map(line -> line.split("=", 2)).forEach(pair -> settings.put(pair[0], pair[1]));
-        settings.put("ssl.keystore.location", keystore.toString());
+        settings.put(KEYSTORE, keystore.toString());
         settings.put("min.insync.replicas", size > 1 ? "2" : "1");
         brokers = new FatJarCluster(
                 home, Collections.nCopies(size, NodePlace.LOOPBACK.withEnvironment(ResourceUse.ENVIRONMENT)), settings);
@@ -133,6 +134,11 @@ final class AgeingCluster implements AutoCloseable {
         ClockShift own = new ClockShift(Files.createDirectories(directory));
         own.by(clock.ahead());
         FatJarNode spare = new FatJarNode(directory, settings);
+        // At its time, a renewed certificate would not be valid yet.
+        spare.set(
+                KEYSTORE,
+                Files.copy(Path.of(node(1).setting(KEYSTORE)), directory.resolve("broker.pem"))
+                        .toString());
         configure(spare, AgeingAgent.options(own.file(), 1), "copy");
         return spare;
     }

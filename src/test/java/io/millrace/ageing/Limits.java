@@ -71,7 +71,14 @@ final class Limits {
                                         .count()
                                 > 1);
             }
-            cluster.admin().deleteTopics(List.of(partition.topic())).all().get();
+            Activity.retry(partition + " is deleted", () -> {
+                if (cluster.admin().listTopics().names().get().contains(partition.topic())) {
+                    cluster.admin()
+                            .deleteTopics(List.of(partition.topic()))
+                            .all()
+                            .get();
+                }
+            });
         }
     }
 

@@ -79,8 +79,8 @@ final class PreparedDirectory {
 
     void prepare() throws Exception {
         cluster.start();
-        createTopics();
-        PassingUsers.create(cluster.admin(), AgeingCluster.OPERATOR);
+        Activity.retry("the topics are created", this::createTopics);
+        Activity.retry("the operator is created", () -> PassingUsers.create(cluster.admin(), AgeingCluster.OPERATOR));
         cluster.stop();
         advanceMetadata();
         for (FatJarNode node : cluster.nodes()) {
