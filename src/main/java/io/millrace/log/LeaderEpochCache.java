@@ -37,9 +37,6 @@ public final class LeaderEpochCache {
     /** Whether the file differs from the entries in epochs that have no records. */
     private boolean writeDeferred;
 
-    /** Whether the file lacks an epoch from {@link #beginLazily}. Only an append needs that, so an idle log stops without an fsync. */
-    private boolean lacksIdleEpoch;
-
     /** True from the load of the log until its first append. Later, a failed write counts as a disk failure. */
     private boolean starting;
     /** Whether the segment files still hold records of removed epochs. Recovery needs the old file to validate them. */
@@ -127,9 +124,7 @@ public final class LeaderEpochCache {
     /** As {@link #begin}, but a log that has been idle since its load writes the file only before its first append. */
     void beginLazily(int leaderEpoch, long logEndOffset) throws IOException {
         if (starting) {
-            Entry[] next = with(leaderEpoch, logEndOffset);
-            lacksIdleEpoch |= next != entries;
-            entries = next;
+            assignRecovered(leaderEpoch, logEndOffset);
         } else {
             assign(leaderEpoch, logEndOffset);
         }
@@ -152,7 +147,7 @@ public final class LeaderEpochCache {
 
     /** Must succeed before records are appended, because recovery validates their epoch against the file. */
     void beforeAppend() throws IOException {
-        if (writeDeferred || lacksIdleEpoch) {
+        if (writeDeferred) {
             replace(entries);
         }
         if (starting && entries.length > 0) {
@@ -162,7 +157,7 @@ public final class LeaderEpochCache {
     }
 
     private void replaceOrDefer(Entry[] next) {
-        if (next == entries && !writeDeferred && !lacksIdleEpoch) {
+        if (next == entries && !writeDeferred) {
             return;
         }
         try {
@@ -208,7 +203,6 @@ public final class LeaderEpochCache {
         CheckpointFile.writeLines(file, lines, FileReplacement.Durability.LATER);
         entries = next;
         writeDeferred = false;
-        lacksIdleEpoch = false;
         synced = rebuildable; // Set after the write, or a concurrent fsync of the old file would count for this one.
     }
 
@@ -327,9 +321,7 @@ public final class LeaderEpochCache {
 
     /** Brings the file up to date, if the disk accepts it. */
     void writeIfDeferred() {
-        if (writeDeferred) {
-            replaceOrDefer(entries);
-        }
+        replaceOrDefer(entries);
     }
 
     private Entry[] before(long offsetExclusive) {

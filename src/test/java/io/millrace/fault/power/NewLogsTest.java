@@ -91,27 +91,6 @@ class NewLogsTest {
         assertThat(fsyncs() - before).isEqualTo(3 + 1);
     }
 
-    @Test
-    void anIdleLogTakesNoFsyncToStopInANewEpoch() throws IOException {
-        for (PartitionLog log : create("orders", 50)) {
-            write(log);
-        }
-        Path directory = logs.onlineDirectories().get(0);
-        logs.close();
-        logs = open(directory);
-        for (PartitionLog log : logs.logs()) {
-            log.beginLeaderEpochLazily(EPOCH + 1);
-        }
-        long before = fsyncs();
-
-        logs.close();
-
-        assertThat(fsyncs() - before).isLessThan(10);
-        logs = open(directory);
-        PartitionLog log = logs.log(new TopicPartition("orders", 0)).orElseThrow();
-        assertThat(log.lastRecordEpoch()).isEqualTo(EPOCH);
-    }
-
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aRestartFsyncsEmptyLogsOnlyAfterACrash(boolean crashed) throws IOException {
