@@ -162,7 +162,7 @@ final class Deletion {
     }
 
     /**
-     * Removes versions, and the configs of a subject that has none left. Records the highest ID if it is among those
+     * Removes versions, and all other records of a subject that has none left. Records the highest ID if it is among those
      * removed.
      */
     private void remove(
@@ -175,6 +175,7 @@ final class Deletion {
             remove(decisionBuilder, versions.get(index));
         }
         if (catalog.versions(subject).isEmpty()) {
+            decisionBuilder.emit(new SchemaEvent.SoftDeletionRemoved(subject));
             SettingChanges.clear(decisionBuilder, catalog, subject);
         }
     }

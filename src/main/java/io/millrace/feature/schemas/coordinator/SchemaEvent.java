@@ -35,6 +35,9 @@ public sealed interface SchemaEvent {
     /** All versions up to {@code lastVersion} were soft-deleted. */
     record SubjectSoftDeleted(SubjectName subject, int lastVersion) implements SchemaEvent {}
 
+    /** A tombstone for the {@link SubjectSoftDeleted} of a subject that has no versions left. It changes no state. */
+    record SoftDeletionRemoved(SubjectName subject) implements SchemaEvent {}
+
     /** All soft-deleted versions of a subject, or of all subjects in a context, were permanently deleted. */
     record SubjectCleared(SubjectName subject) implements SchemaEvent {}
 

@@ -50,6 +50,8 @@ public final class SchemaEventCodec implements EventCodec<SchemaEvent> {
             return record(
                     key("DELETE_SUBJECT", hidden.subject()),
                     object("subject", hidden.subject().toString(), "version", hidden.lastVersion()));
+        } else if (event instanceof SchemaEvent.SoftDeletionRemoved removed) {
+            return record(key("DELETE_SUBJECT", removed.subject()), null);
         } else if (event instanceof SchemaEvent.SubjectCleared cleared) {
             return record(key("CLEAR_SUBJECT", cleared.subject()), subjectFields(cleared.subject()));
         } else if (event instanceof SchemaEvent.ConfigSet configured) {
@@ -176,7 +178,9 @@ public final class SchemaEventCodec implements EventCodec<SchemaEvent> {
         SubjectName subject = SubjectName.of(keyFields.get("subject") instanceof String name ? name : "");
         return switch (type) {
             case "DELETE_SUBJECT" ->
-                read(value, fields -> new SchemaEvent.SubjectSoftDeleted(subject, number(fields, "version")));
+                value == null
+                        ? Optional.of(new SchemaEvent.SoftDeletionRemoved(subject))
+                        : read(value, fields -> new SchemaEvent.SubjectSoftDeleted(subject, number(fields, "version")));
             case "CLEAR_SUBJECT" -> read(value, fields -> new SchemaEvent.SubjectCleared(subject));
             case "CONFIG" ->
                 Optional.of(

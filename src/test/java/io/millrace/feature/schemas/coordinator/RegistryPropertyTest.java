@@ -15,6 +15,7 @@ import java.util.Random;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** Random lives of a registry with failovers and a log that is compacted: an id stands for one content, whatever happens. */
 @Tag("slow")
@@ -43,6 +44,20 @@ class RegistryPropertyTest {
         SchemaCatalog copy = registry.copy();
         compact();
         assertThat(everything(registry.copy())).isEqualTo(everything(copy));
+    }
+
+    @Test
+    void compactionLeavesNothingOfPermanentlyDeletedSubjects() {
+        for (int number = 0; number < 3; number++) {
+            SubjectName subject = subject("s" + number);
+            register(subject, "text" + number);
+            RegistryDriver.granted(registry.ask(new SchemaCommand.DeleteSubject(subject, false)));
+            RegistryDriver.granted(registry.ask(new SchemaCommand.DeleteSubject(subject, true)));
+        }
+
+        compact();
+
+        assertThat(registry.log()).singleElement().isInstanceOf(SchemaEvent.HighestIds.class);
     }
 
     private void register(SubjectName subject, String text) {

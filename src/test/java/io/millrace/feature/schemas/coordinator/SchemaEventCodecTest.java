@@ -125,6 +125,9 @@ class SchemaEventCodecTest {
                 .toList();
 
         assertThat(removed)
-                .containsExactly("{\"keytype\":\"SCHEMA\",\"subject\":\"a\",\"version\":1,\"magic\":1}", key);
+                .containsExactly(
+                        "{\"keytype\":\"SCHEMA\",\"subject\":\"a\",\"version\":1,\"magic\":1}",
+                        key,
+                        "{\"keytype\":\"DELETE_SUBJECT\",\"subject\":\"a\",\"magic\":0}");
     }
 }
