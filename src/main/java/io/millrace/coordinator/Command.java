@@ -14,4 +14,12 @@ public interface Command<R> {
     default boolean needsLeadershipCheck() {
         return false;
     }
+
+    /**
+     * Returns whether it is safe to run the command twice. If it is not, and the coordinator stops serving before it can respond, the
+     * error says that the outcome is unknown, instead of sending the caller to the next coordinator.
+     */
+    default boolean isRepeatable() {
+        return true;
+    }
 }

@@ -93,7 +93,7 @@ public final class CoordinatorShard<E> {
         Optional<HostedPartition> served = Optional.ofNullable(servedPartition);
         boolean mayBeReplaced =
                 served.flatMap(HostedPartition::staleMetadataError).isPresent();
-        PendingReply<R> reply = PendingReply.toCaller(vertx, mayBeReplaced || command.needsLeadershipCheck());
+        PendingReply<R> reply = new PendingReply<>(vertx, command, mayBeReplaced);
         Optional<OperationError> stalled = served.flatMap(HostedPartition::stalledLeaderError);
         if (stalled.isPresent()) { // The command would wait for a hung disk, although another broker has taken over.
             reply.reject(ShardErrors.unconfirmed(shard, stalled.get()));
@@ -115,7 +115,7 @@ public final class CoordinatorShard<E> {
      * queue limit: there is only one for each effect in flight or metadata update.
      */
     public <R> Future<Outcome<R>> submitInternal(Command<R> command) {
-        PendingReply<R> reply = PendingReply.toCaller(vertx, command.needsLeadershipCheck());
+        PendingReply<R> reply = new PendingReply<>(vertx, command, false);
         waiting.incrementAndGet();
         inbox.add(new QueuedCommand<>(command, reply));
         wake();

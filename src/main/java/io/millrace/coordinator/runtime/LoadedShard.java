@@ -282,7 +282,7 @@ final class LoadedShard<E> implements ServingShard {
     void drop(OperationError operationError) {
         dropped = true;
         machine.onUnloaded();
-        pendingReplies.forEach(reply -> reply.reject(operationError));
+        pendingReplies.forEach(reply -> reply.abandon(operationError));
         pendingReplies.clear();
     }
 }

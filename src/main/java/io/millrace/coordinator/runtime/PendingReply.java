@@ -16,15 +16,17 @@ import io.vertx.core.internal.ContextInternal;
 final class PendingReply<R> implements ReplyToken<R> {
     private final Promise<Outcome<R>> promise;
     private final boolean needsLeadershipCheck;
+    private final boolean repeatable;
 
-    private PendingReply(Promise<Outcome<R>> promise, boolean needsLeadershipCheck) {
-        this.promise = promise;
-        this.needsLeadershipCheck = needsLeadershipCheck;
-    }
-
-    /** Creates a reply that completes on the current context. */
-    static <R> PendingReply<R> toCaller(Vertx vertx, boolean needsLeadershipCheck) {
-        return new PendingReply<>(((ContextInternal) vertx.getOrCreateContext()).promise(), needsLeadershipCheck);
+    /**
+     * Creates a reply that completes on the current context.
+     *
+     * @param mayBeReplaced whether the broker must confirm its leadership for any command
+     */
+    PendingReply(Vertx vertx, Command<R> command, boolean mayBeReplaced) {
+        this.promise = ((ContextInternal) vertx.getOrCreateContext()).promise();
+        this.needsLeadershipCheck = mayBeReplaced || command.needsLeadershipCheck();
+        this.repeatable = command.isRepeatable();
     }
 
     /** See {@link Command#needsLeadershipCheck}. */
@@ -38,6 +40,11 @@ final class PendingReply<R> implements ReplyToken<R> {
 
     void complete(Outcome<R> outcome) {
         promise.tryComplete(outcome);
+    }
+
+    /** Rejects a command whose events may be in the log. */
+    void abandon(OperationError cause) {
+        reject(repeatable ? cause : ShardErrors.outcomeUnknown(cause));
     }
 
     void reject(OperationError operationError) {

@@ -41,6 +41,13 @@ final class ShardErrors {
                         + unconfirmed.message());
     }
 
+    static OperationError outcomeUnknown(OperationError cause) {
+        return new OperationError(
+                Reason.TIMED_OUT,
+                "The change was not confirmed. Check whether it was applied before you retry. Cause: "
+                        + cause.message());
+    }
+
     /** Returns the error for a decision whose events could not be committed. */
     static OperationError notCommitted(TopicPartition shard, OperationError append) {
         Reason reason = switch (append.reason()) {

@@ -20,6 +20,7 @@ import io.millrace.coordinator.runtime.Counters.Fail;
 import io.millrace.coordinator.runtime.Counters.Read;
 import io.millrace.coordinator.runtime.Counters.ReadLater;
 import io.millrace.coordinator.runtime.Counters.ReadLatest;
+import io.millrace.coordinator.runtime.Counters.RunOnce;
 import io.millrace.log.AppendOutcome;
 import io.millrace.log.record.ControlRecord;
 import io.millrace.log.record.RecordBatch;
@@ -309,6 +310,17 @@ class CoordinatorShardTest {
 
         assertThat(reason(await(parked))).isEqualTo(Reason.NOT_COORDINATOR);
         assertThat(reason(await(submit(new Read("a"))))).isEqualTo(Reason.NOT_COORDINATOR);
+    }
+
+    @Test
+    void asksForARetryOfAnUnrepeatableCommandOnlyIfItHasNotRun() {
+        Future<Outcome<Long>> started = submit(new RunOnce("a"));
+        value(await(submit(new Read("a"))));
+
+        await(hosting.onImage(MetadataDelta.between(node.publishedImage(), EMPTY)));
+
+        assertThat(reason(await(started))).isEqualTo(Reason.TIMED_OUT);
+        assertThat(reason(await(submit(new RunOnce("a"))))).isEqualTo(Reason.NOT_COORDINATOR);
     }
 
     @Test

@@ -45,6 +45,14 @@ final class Counters implements Coordinator<Counters.Counted> {
     /** Is answered with the total after a while. */
     record ReadLater(String name, long delayMs) implements Command<Long> {}
 
+    /** Gets no response, and is not safe to repeat. */
+    record RunOnce(String name) implements Command<Long> {
+        @Override
+        public boolean isRepeatable() {
+            return false;
+        }
+    }
+
     record Fail() implements Command<Long> {}
 
     /** Writes so many events at once. */
@@ -72,6 +80,8 @@ final class Counters implements Coordinator<Counters.Counted> {
         } else if (command instanceof ReadLater later) {
             parked.put(later.name(), reply);
             decisionBuilder.schedule(new Later(later.name()), later.delayMs());
+        } else if (command instanceof RunOnce once) {
+            parked.put(once.name(), reply);
         } else if (command instanceof Read read) {
             decisionBuilder.respond(reply, total(read.name()));
         } else if (command instanceof ReadLatest read) {

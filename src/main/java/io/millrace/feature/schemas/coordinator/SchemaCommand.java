@@ -10,6 +10,15 @@ public sealed interface SchemaCommand<T> extends Command<RegistryResult<T>> {
     /** Lets the registry assign the ID or version. */
     int ANY = 0;
 
+    /** A repeated deletion would report that nothing was found, or delete the next "latest" version. */
+    @Override
+    default boolean isRepeatable() {
+        return this instanceof Register
+                || this instanceof UpdateConfig
+                || this instanceof SetMode
+                || this instanceof DryRun;
+    }
+
     /**
      * Registers a schema that has been parsed and checked for compatibility.
      *
