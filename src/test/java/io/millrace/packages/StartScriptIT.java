@@ -48,6 +48,21 @@ class StartScriptIT {
         assertThat(run(home, "version")).doesNotContain("SharedArchiveFile");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "JAVA_TOOL_OPTIONS, -Xshare:off",
+        "MILLRACE_EXTRA_JAVA_OPTS, -XX:AOTMode=off",
+        "MILLRACE_JAVA_OPTS, -XX:SharedArchiveFile=own.jsa"
+    })
+    void leavesClassSharingToTheUsersOptions(String variable, String option, @TempDir Path home) throws Exception {
+        install(home);
+        Files.writeString(home.resolve("java/release"), "JAVA_VERSION=\"25.0.1\"\n");
+        run(home, "--create-archive");
+
+        assertThat(run(home, "start")).contains("-XX:AOTCache=");
+        assertThat(run(home, "start", Map.of(variable, option))).doesNotContain("-XX:AOTCache=", "-Xshare:auto");
+    }
+
     @Test
     void trainsTheAotCacheOnlyForALongRunningBroker(@TempDir Path home) throws Exception {
         install(home);
