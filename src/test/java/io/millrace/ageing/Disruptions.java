@@ -28,8 +28,8 @@ final class Disruptions {
     static final String ELECTED = "elected";
     static final int ELECTED_PARTITIONS = 6;
 
-    /** Longer than {@code cluster.election.timeout.ms}. */
-    private static final Duration CONTROLLER_PAUSE = Duration.ofSeconds(7);
+    /** Brokers on a loaded machine raise their failure detection timeout. */
+    private static final Duration LONGEST_FAILOVER = Duration.ofMinutes(5);
 
     private final AgeingCluster cluster;
     private final CheckedRecords records;
@@ -133,11 +133,26 @@ final class Disruptions {
         samples.add("restart, CPU s", "", 1.5, cpu.toMillis() / 1e3);
     }
 
+    /** Suspends the controller until it is replaced. It then has to join the cluster again. */
     private void pauseController() throws Exception {
-        ChildProcess controller =
-                cluster.node(cluster.metadata(1).state().image().controllerId()).process();
+        int paused = controllerSeenBy(1);
+        ChildProcess controller = cluster.node(paused).process();
         controller.signal("STOP");
-        Await.passing(CONTROLLER_PAUSE);
-        controller.signal("CONT");
+        try {
+            Await.until(
+                    "another broker is the controller",
+                    LONGEST_FAILOVER,
+                    () -> {
+                        Await.passing(Duration.ofSeconds(1));
+                        return controllerSeenBy(paused == 1 ? 2 : 1);
+                    },
+                    elected -> elected != paused);
+        } finally {
+            controller.signal("CONT");
+        }
+    }
+
+    private int controllerSeenBy(int broker) throws IOException {
+        return cluster.metadata(broker).state().image().controllerId();
     }
 }
