@@ -81,7 +81,12 @@ public final class AgeingSuite {
         }
         records.verify(cluster.bootstrap(), records.promise());
         samples.write(home);
-        report(before, records, limits.crossed(records, groups));
+        // The admin client fails a listing if it has not yet learned that a broker is back.
+        report(
+                before,
+                records,
+                Await.until(
+                        "the counters are read", Await.PATIENCE, () -> limits.crossed(records, groups), read -> true));
         groups.close();
         transactions.close();
         records.close();
