@@ -19,7 +19,7 @@ check_out() {
   local cache
   [ -d "$tree/.git" ] || git clone -q --shared --no-checkout "$root" "$tree"
   git -C "$tree" checkout -q --force --detach "$commit"
-  for cache in peers versions clients librdkafka conda fuzz benchmark-plots; do
+  for cache in peers versions clients librdkafka conda fuzz systemd benchmark-plots; do
     mkdir -p "$root/target/$cache" "$tree/target"
     [ -L "$tree/target/$cache" ] || ln -s "$root/target/$cache" "$tree/target/$cache"
   done
