@@ -76,6 +76,11 @@ public final class StaleAclGuard implements Supplier<Optional<OperationError>> {
     /** True if no majority has run without this broker. */
     private volatile boolean isSurvivor;
 
+    /** The start time of the last check that found a pause, and of the last one that determined {@link #isSurvivor}. */
+    private volatile long resumedMs = Long.MIN_VALUE;
+
+    private volatile long evaluatedMs = Long.MIN_VALUE;
+
     /** The start time of the first check since the last commit that found a possibly running majority. */
     private OptionalLong isolatedSinceMs = OptionalLong.empty();
 
@@ -131,7 +136,8 @@ public final class StaleAclGuard implements Supplier<Optional<OperationError>> {
     /** Returns an error while other brokers may lead this broker's partitions without its knowledge; normally empty. */
     public Optional<OperationError> staleMetadataError() {
         if (majority.isPartitioned()) {
-            return minorityError();
+            // The stopped brokers may have started during a pause.
+            return wasPaused() || evaluatedMs < resumedMs ? STALE_METADATA_ERROR : minorityError();
         }
         return wasPaused() || !isCaughtUp() ? STALE_METADATA_ERROR : majority.get();
     }
@@ -149,7 +155,11 @@ public final class StaleAclGuard implements Supplier<Optional<OperationError>> {
         long nowMs = clock.monotonicMs();
         boolean isOut = majority.get().isPresent();
         mayBeBehind |= isOut;
-        if (isOut || wasPaused()) {
+        boolean paused = wasPaused();
+        if (paused) {
+            resumedMs = nowMs;
+        }
+        if (isOut || paused) {
             interruptions.incrementAndGet();
         }
         lastCheckMs = nowMs; // After the count, so that readers see one of the two.
@@ -196,6 +206,7 @@ public final class StaleAclGuard implements Supplier<Optional<OperationError>> {
             }
         }
         isSurvivor = !mayCommit && !wasLongIsolated;
+        evaluatedMs = beganMs;
     }
 
     /** The no-op rewrites the feature level, so the cluster must have recorded one. */

@@ -236,6 +236,21 @@ class StaleAclGuardTest {
         assertThat(guard.staleMetadataError()).as("the last running broker").isEmpty();
     }
 
+    @Test
+    void theLastRunningBrokerConfirmsAfterAPauseThatTheOthersAreStillStopped() {
+        StaleAclGuard guard = among(3, false);
+        members.stop(2);
+        members.stop(3);
+        guard.check().await();
+        assertThat(guard.staleMetadataError()).isEmpty();
+
+        clock.advanceMs(2_000);
+
+        assertThat(guard.staleMetadataError()).isPresent();
+        guard.check().await();
+        assertThat(guard.staleMetadataError()).isEmpty();
+    }
+
     private StaleAclGuard among(int nodes, boolean hasRules) {
         for (int node = 1; node <= nodes; node++) {
             state = state.apply(
