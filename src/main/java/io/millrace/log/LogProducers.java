@@ -38,7 +38,7 @@ public final class LogProducers {
                         .orElse(log.logEnd().offset());
     }
 
-    /** Returns whether this log has state for a producer, against which it validates sequence numbers. */
+    /** Returns whether this log knows which sequence number a producer must send next. */
     public boolean hasProducer(long producerId) throws IOException {
         return state().knowsSequence(producerId);
     }

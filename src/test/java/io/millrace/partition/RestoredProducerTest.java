@@ -33,11 +33,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RestoredProducerTest {
     private static final String OUT_OF_ORDER = "OUT_OF_ORDER_SEQUENCE";
 
+    private static final String AMBIGUOUS = "INVALID_RECORD";
+
+    /** A new leader makes a producer that has not written since the restore retry a batch that may have overtaken another. */
+    private static final String RETRY = "NOT_ENOUGH_REPLICAS";
+
     private final SteppedOwner stepped = new SteppedOwner();
     private final LogManager logs;
     private final PartitionLog log;
     private final HostedPartition replica;
     private byte content;
+    private short epoch;
     private long timestampMs = stepped.clock.nowMs();
 
     RestoredProducerTest(@TempDir Path dir) throws IOException {
@@ -80,8 +86,7 @@ class RestoredProducerTest {
 
         lead(5, 4, true);
 
-        // A new leader makes a producer that it does not know retry a batch that may have overtaken another.
-        assertThat(send(3, 3, 3, 4)).containsExactly("NOT_ENOUGH_REPLICAS", "8", "retry of 8", "9");
+        assertThat(send(3, 3, 3, 4)).containsExactly(RETRY, "8", "retry of 8", "9");
     }
 
     @Test
@@ -96,7 +101,7 @@ class RestoredProducerTest {
     void underTheSameNameTheSequenceOfAnEarlierLeaderEpochStillCounts() {
         lead(5, 4, false);
 
-        assertThat(send(2, 0, 4, 3)).containsExactly("retry of 2", "retry of 0", OUT_OF_ORDER, "3");
+        assertThat(send(2, 2, 3, 3, 1, 5)).containsExactly(RETRY, "retry of 2", RETRY, "3", "retry of 1", OUT_OF_ORDER);
     }
 
     @ParameterizedTest
@@ -108,7 +113,7 @@ class RestoredProducerTest {
 
         lead(deletedEpoch + 1, deletedEpoch, false);
 
-        assertThat(send(3)).containsExactly("retry of 3");
+        assertThat(send(3, 3)).containsExactly(RETRY, "retry of 3");
     }
 
     @ParameterizedTest
@@ -125,26 +130,65 @@ class RestoredProducerTest {
         log.trimmer().advanceLogStart(3);
         lead(5, 4, false);
 
-        assertThat(send(2)).containsExactly("retry of 2");
+        assertThat(send(2, 2, 0)).containsExactly(RETRY, "retry of 2", AMBIGUOUS);
     }
 
     @Test
-    void aNewBatchThatOvertakesTheFirstIsNoRetryOfADeletedOneWithAnAppendTime() throws IOException {
-        log.updateConfig(TopicConfig.of(BrokerConfig.defaults(), Map.of("message.timestamp.type", "LogAppendTime")));
-        log.append(batch(3), 3, AppendOrigin.CLIENT);
-        log.trimmer().advanceLogStart(4);
+    void aNewFirstBatchDiffersFromOneThatIsNoLongerInTheLogByItsTimestamp() throws IOException {
+        log.trimmer().advanceLogStart(3);
         lead(4, 3, false);
-        assertThat(send(3)).containsExactly("retry of 3");
+        timestampMs++;
+
+        assertThat(send(0, 0)).containsExactly("3", "retry of 3");
+    }
+
+    @Test
+    void withAnAppendTimeNoBatchIsTakenForTheRetryOfOneThatIsNoLongerInTheLog() throws IOException {
+        log.updateConfig(TopicConfig.of(BrokerConfig.defaults(), Map.of("message.timestamp.type", "LogAppendTime")));
+        log.trimmer().advanceLogStart(3);
+        lead(4, 3, false);
         timestampMs += 5_000;
 
-        assertThat(send(3, 0, 2, 1)).containsExactly(OUT_OF_ORDER, "4", OUT_OF_ORDER, "5");
+        assertThat(send(2, 0, 1, 2)).containsExactly(RETRY, AMBIGUOUS, OUT_OF_ORDER, OUT_OF_ORDER);
     }
 
     @Test
-    void underTheSameNameRetriesAndGapsAreDetected() {
+    void anEqualFirstBatchFailsAndSoDoThoseBehindIt() {
         lead(4, 3, false);
 
-        assertThat(send(0, 2, 4, 3)).containsExactly("retry of 0", "retry of 2", OUT_OF_ORDER, "3");
+        assertThat(send(0, 1, 2, 3, 0)).containsExactly(AMBIGUOUS, OUT_OF_ORDER, OUT_OF_ORDER, OUT_OF_ORDER, AMBIGUOUS);
+        content++;
+        assertThat(send(0, 1)).containsExactly("3", "4");
+    }
+
+    @Test
+    void theBatchesBehindAnEqualFirstOneAreNotStoredAgainInANewEpoch() {
+        lead(4, 3, false);
+        assertThat(send(0)).containsExactly(AMBIGUOUS);
+
+        epoch++;
+        assertThat(sendAsFirst(1)).isEqualTo(AMBIGUOUS);
+        epoch++;
+        assertThat(List.of(sendAsFirst(2), sendAsFirst(3))).containsExactly(AMBIGUOUS, "3");
+    }
+
+    @Test
+    void anApplicationCanSendItsFailedFirstBatchAgainInANewEpoch() {
+        lead(4, 3, false);
+        assertThat(send(0)).containsExactly(AMBIGUOUS);
+        epoch++;
+
+        assertThat(send(0, 1, 2)).containsExactly("3", "4", "5");
+    }
+
+    @Test
+    void aSequenceThatHasStartedAgainMatchesNoEarlierBatch() {
+        lead(4, 3, false);
+        content++;
+        send(0);
+        content--;
+
+        assertThat(send(2, 1, 2)).containsExactly(OUT_OF_ORDER, "4", "5");
     }
 
     @Test
@@ -152,7 +196,7 @@ class RestoredProducerTest {
         lead(4, 3, false);
         timestampMs++;
 
-        assertThat(send(1, 0, 1)).containsExactly(OUT_OF_ORDER, "3", "4");
+        assertThat(send(1, 0, 1)).containsExactly(RETRY, "3", "4");
     }
 
     @Test
@@ -175,10 +219,22 @@ class RestoredProducerTest {
                 .toList();
     }
 
+    /** Sends the record of a sequence number as the first batch of a sequence. */
+    private String sendAsFirst(int record) {
+        return describe(await(stepped.append(replica, batch(0, record), 1, TIMEOUT_MS)));
+    }
+
     private ByteBuffer batch(int sequence) {
+        return batch(sequence, sequence);
+    }
+
+    private ByteBuffer batch(int sequence, int record) {
         return RecordBatchBuilder.uncompressed()
-                .producer(7, (short) 0, sequence)
-                .append(timestampMs, null, ByteBuffer.allocate(10).put(0, content))
+                .producer(7, epoch, sequence)
+                .append(
+                        timestampMs,
+                        null,
+                        ByteBuffer.allocate(10).put(0, content).putInt(1, record))
                 .build();
     }
 

@@ -49,6 +49,9 @@ final class ProducerChecks {
     private ProducerVerdict validateRecords(
             RecordBatch batch, ProducerState state, AppendOrigin origin, RestorePoint restore) throws IOException {
         if (origin.isFromProducer()) {
+            if (restore.isAmbiguous(state, batch)) {
+                return ambiguous(batch);
+            }
             int slot = state.duplicateOf(batch, restore);
             if (slot >= 0) {
                 return state.duplicate(slot);
@@ -115,6 +118,17 @@ final class ProducerChecks {
         // a transaction that has started since.
         boolean repeated = origin == AppendOrigin.BUMPED_MARKER && batch.producerEpoch() == state.producerEpoch();
         return repeated ? ProducerVerdict.REPEATED_MARKER : ProducerVerdict.ACCEPTED;
+    }
+
+    /** Clients report this error to the application, and neither send the batch again nor stop. */
+    private ProducerVerdict ambiguous(RecordBatch batch) {
+        return rejected(
+                OperationError.Reason.INVALID_RECORD,
+                "%s was restored, and this batch matches one that producer %d wrote before the deletion. The broker"
+                        + " cannot tell whether it is a retry, and has not written it again. If the records are new,"
+                        + " send them with a new producer.",
+                partition,
+                batch.producerId());
     }
 
     private ProducerVerdict outOfOrder(ProducerState state, RecordBatch batch) {

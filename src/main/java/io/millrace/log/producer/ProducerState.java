@@ -146,10 +146,20 @@ final class ProducerState {
             return -1; // A sequence that has started again may reach the numbers of an older batch.
         }
         int last = batch.lastSequence();
-        for (int slot = 0; slot < batchCount; slot++) {
+        for (int slot = Math.max(0, sequenceStart()); slot < batchCount; slot++) {
             if (batches[slot].lastSequence == last
                     && batches[slot].firstSequence() == first
-                    && restore.isRetry(batch, lastOffset(slot), timestampMs(slot))) {
+                    && restore.mayBeRetry(this, slot, batch)) {
+                return slot;
+            }
+        }
+        return -1;
+    }
+
+    /** Returns the slot of the batch with which the producer last started its sequence at 0, or -1 if that is not retained. */
+    int sequenceStart() {
+        for (int slot = batchCount - 1; slot >= 0; slot--) {
+            if (batches[slot].firstSequence() == 0 && (slot == 0 || lastSequence(slot - 1) != Integer.MAX_VALUE)) {
                 return slot;
             }
         }

@@ -71,10 +71,10 @@ public final class ProducerStateManager {
         restorePoint = point;
     }
 
-    /** Returns whether {@link #check} validates the sequence numbers of a producer. */
+    /** Returns whether {@link #check} detects every gap in a producer's sequence, which may start again after a restore. */
     public boolean knowsSequence(long producerId) throws IOException {
         ProducerState state = producers.find(producerId);
-        return state != null && !restorePoint.voidsSequence(state);
+        return state != null && !restorePoint.precedes(state);
     }
 
     /** Checks a batch before it is written. Changes no state, and allocates nothing if it accepts a producer that is on the heap. */

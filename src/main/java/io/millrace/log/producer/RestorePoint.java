@@ -7,7 +7,8 @@ import java.util.Optional;
 
 /**
  * Where a log continued after its topic was restored. Clients count sequence numbers per topic name, and some start again at 0 after a
- * deletion without a new epoch. Before that offset, a batch is therefore identified by its sequence numbers and its records. Immutable.
+ * deletion without a new epoch. Before that offset, a batch is therefore identified by its sequence numbers and its records, and the
+ * first batch of a sequence cannot be identified at all. Immutable.
  *
  * @param offset the first offset after the latest restore
  * @param renamed whether that restore changed the topic's name
@@ -23,35 +24,54 @@ public record RestorePoint(long offset, boolean renamed, StoredBatches stored) {
     /** For a log that was never restored. */
     public static final RestorePoint NONE = new RestorePoint(0, false, (lastOffset, batch) -> Optional.empty());
 
-    /** Returns whether the producer's sequence numbers belong to another topic name. */
-    boolean voidsSequence(ProducerState state) {
-        return renamed && precedes(state);
-    }
-
     /** Returns whether a batch begins a sequence that is independent of the stored one. */
     boolean restartsSequence(ProducerState state, RecordBatch batch) {
         return precedes(state) && (renamed || batch.baseSequence() == 0);
     }
 
-    private boolean precedes(ProducerState state) {
+    /** Returns whether a producer has not written since the restore, so that it may or may not continue its sequence. */
+    boolean precedes(ProducerState state) {
         return state.batchCount() > 0 && state.lastOffset() < offset;
     }
 
-    /** Returns whether a batch is a retry of the stored one that has its sequence numbers. */
-    boolean isRetry(RecordBatch batch, long storedOffset, long storedTimestampMs) throws IOException {
-        if (storedOffset >= offset || renamed) {
-            return storedOffset >= offset;
+    /** Returns whether a batch may be a retry of the retained one in a slot, which has its sequence numbers. */
+    boolean mayBeRetry(ProducerState state, int slot, RecordBatch batch) throws IOException {
+        if (state.lastOffset(slot) >= offset) {
+            return true;
         }
         // A request with an idempotency key gets new timestamps, but its producer ID identifies it.
-        return RequestProducerIds.contains(batch.producerId())
-                || stored.hasRecordsOf(storedOffset, batch).orElseGet(() -> fitsTimestamp(batch, storedTimestampMs));
+        return !renamed && (RequestProducerIds.contains(batch.producerId()) || mayHaveRecordsOf(state, slot, batch));
     }
 
-    /** A client resends the same timestamps. Of an append time, it is only known that they precede it. */
-    private static boolean fitsTimestamp(RecordBatch batch, long storedTimestampMs) {
-        return batch.isLogAppendTime()
-                ? batch.baseTimestampMs() <= storedTimestampMs
-                : batch.maxTimestampMs() == storedTimestampMs;
+    /**
+     * Returns whether a batch is either a retry or new records that equal the stored ones. That is the case for the first batch of a
+     * sequence. When that fails, clients send each of the batches behind it as the first of a new epoch, so those are in doubt too.
+     */
+    boolean isAmbiguous(ProducerState state, RecordBatch batch) throws IOException {
+        if (renamed || batch.baseSequence() != 0 || RequestProducerIds.contains(batch.producerId())) {
+            return false;
+        }
+        int first = state.sequenceStart();
+        if (first < 0 || state.lastOffset(first) >= offset) {
+            return false;
+        }
+        if (batch.producerEpoch() == state.producerEpoch()) {
+            return mayHaveRecordsOf(state, first, batch);
+        }
+        boolean mayBeRenumbered = batch.producerEpoch() > state.producerEpoch() && !batch.isTransactional();
+        for (int slot = first + 1; mayBeRenumbered && slot < state.batchCount(); slot++) {
+            if (mayHaveRecordsOf(state, slot, batch)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Without the stored records, only another creation time shows a difference. An append time has replaced it. */
+    private boolean mayHaveRecordsOf(ProducerState state, int slot, RecordBatch batch) throws IOException {
+        return state.lastOffsetDelta(slot) == batch.lastOffsetDelta()
+                && stored.hasRecordsOf(state.lastOffset(slot), batch)
+                        .orElse(batch.isLogAppendTime() || batch.maxTimestampMs() == state.timestampMs(slot));
     }
 
     /** A batch that is older than the retained ones has no known offset, so it may be from before the restore. */
