@@ -73,6 +73,12 @@ public record DeletionImage(
         return restoreOf(deleted.withTopic(new TopicRegistration(id, topic.name(), topic.overrides(), marked)));
     }
 
+    /** Returns whether the outcome of every transaction that has ended without this topic is recorded. */
+    public boolean hasAllOutcomes(TopicId id) {
+        SkippedMarkers markers = skipped.get(id);
+        return markers != null && !markers.isFull();
+    }
+
     private Optional<PartitionRegistration> beforeRestore(TopicId id, int partition) {
         return Optional.ofNullable(restored.get(id))
                 .flatMap(deleted -> deleted.topic().partition(partition));

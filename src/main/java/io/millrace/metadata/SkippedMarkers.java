@@ -17,6 +17,9 @@ public record SkippedMarkers(Map<Writer, List<Marker>> markers) {
 
     public static final int MAX_WRITERS = 100_000;
 
+    /** Follows the last marker that is recorded for a topic. No producer has this ID. */
+    public static final Marker LIMIT_REACHED = new Marker(new Writer(-1, -1), 0, (short) -1, false);
+
     /** A producer in one partition. */
     public record Writer(int partition, long producerId) {}
 
@@ -41,7 +44,12 @@ public record SkippedMarkers(Map<Writer, List<Marker>> markers) {
 
     /** Returns whether no more markers are recorded, so that the absence of one proves nothing. */
     public boolean isFull() {
-        return markers.size() >= MAX_WRITERS;
+        return markers.containsKey(LIMIT_REACHED.writer());
+    }
+
+    /** Returns the number of writers that have an outcome. */
+    public int writers() {
+        return markers.size() - (isFull() ? 1 : 0);
     }
 
     /** Returns whether this is the writer's first marker since the deletion. */

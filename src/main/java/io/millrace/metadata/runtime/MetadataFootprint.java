@@ -13,8 +13,8 @@ import java.util.function.Function;
 import java.util.function.ToLongBiFunction;
 
 /**
- * Estimates the heap that ACLs, roles, users, quotas, delegation tokens, dynamic configs, views and mirror links use in an
- * image. It compares two images, so its cost is proportional to the change. Stateless.
+ * Estimates the heap that ACLs, roles, users, quotas, delegation tokens, dynamic configs, views, mirror links and skipped
+ * transaction markers use in an image. It compares two images, so its cost is proportional to the change. Stateless.
  */
 final class MetadataFootprint {
     /** An entry of a {@link PersistentMap}, with its key and value objects but without their strings. */
@@ -24,6 +24,7 @@ final class MetadataFootprint {
     private static final int ACL_BYTES = 64;
     private static final int CREDENTIAL_BYTES = 280;
     private static final int QUOTA_BYTES = 120;
+    private static final int SKIPPED_MARKER_BYTES = ENTRY_BYTES + 50;
 
     /** A view that is being read, with its metrics and its compiled filter, which grows with the expression. */
     private static final int VIEW_BYTES = 6 << 10;
@@ -91,6 +92,11 @@ final class MetadataFootprint {
                         after,
                         ClusterImage::topicsById,
                         (id, topic) -> Math.max(0, configs(topic.overrides()) - FREE_TOPIC_CONFIG_BYTES))
+                + growth(
+                        before,
+                        after,
+                        image -> image.deletions().skipped(),
+                        (id, skipped) -> (long) SKIPPED_MARKER_BYTES * skipped.writers())
                 + growth(before, after, image -> image.views().byId(), (id, view) -> view(view))
                 + growth(
                         before,

@@ -37,6 +37,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Ends the transactions that were open when a topic was deleted, because a coordinator writes no marker to a deleted partition. Until a
@@ -54,6 +55,9 @@ public final class RestoredTransactions {
     private static final long END_TIMEOUT_MS = 15_000;
 
     private static final String ABORTED = "has been aborted in this partition.";
+    private static final String ABORTED_IN_DOUBT =
+            "has been aborted in this partition, without a recorded outcome. If it was committed, read its records with"
+                    + " isolation.level=read_uncommitted and produce them again.";
     private static final String WAITING =
             " The partition accepts no writes until it has ended, which its leader keeps trying.";
 
@@ -83,6 +87,13 @@ public final class RestoredTransactions {
             return Resolution.recorded(image, hosted.topicId(), partition())
                     .flatMap(markers -> markers.find(writer, gate.firstEpoch(producer)))
                     .map(marker -> Resolution.of(marker, producer.producerEpoch()));
+        }
+
+        /** Whether the transaction may have committed although its coordinator does not show that. */
+        boolean isInDoubt(ClusterImage image) {
+            return recorded(image).isEmpty()
+                    && !(image.deletions().hasAllOutcomes(hosted.topicId())
+                            && DeletionTimes.isComplete(image, hosted.topicId(), partition()));
         }
 
         Query query() {
@@ -268,7 +279,7 @@ public final class RestoredTransactions {
             case UNKNOWN -> Future.succeededFuture("its coordinator is not available." + WAITING);
             case ONGOING -> Future.succeededFuture("is still ongoing.");
             case COMMIT -> write(open, true, "has been committed.");
-            case ABORT -> write(open, false, ABORTED);
+            case ABORT -> write(open, false, open.isInDoubt(cluster.newestImage()) ? ABORTED_IN_DOUBT : ABORTED);
         };
         return result.onSuccess(outcome -> report(open, outcome));
     }
@@ -277,7 +288,8 @@ public final class RestoredTransactions {
         String sentence = open.hosted().topicPartition() + ": the transaction from offset "
                 + open.producer().transactionFirstOffset() + " was open at the deletion, and " + outcome;
         if (open.gate().report(open.producer(), sentence)) {
-            LOG.info("{}", sentence);
+            LOG.atLevel(outcome.equals(ABORTED_IN_DOUBT) ? Level.WARN : Level.INFO)
+                    .log("{}", sentence);
         }
     }
 

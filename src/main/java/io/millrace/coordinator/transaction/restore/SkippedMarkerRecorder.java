@@ -9,7 +9,7 @@ import io.millrace.coordinator.transaction.service.TransactionEffects;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.DeletionImage;
-import io.millrace.metadata.MetadataChange;
+import io.millrace.metadata.MetadataChange.MarkersSkipped;
 import io.millrace.metadata.SkippedMarkers;
 import io.millrace.metadata.SkippedMarkers.Marker;
 import io.millrace.metadata.SoftDeletedTopic;
@@ -85,12 +85,36 @@ public final class SkippedMarkerRecorder implements TransactionEffects.Outcomes 
 
     private Future<Boolean> record(
             ClusterImage image, Map<TopicId, List<Marker>> skipped, Predicate<ClusterImage> valid) {
-        return changes(image, skipped).isEmpty()
-                ? Future.succeededFuture(true)
-                : metadata.submit(state -> valid.test(state.image())
-                                ? new Decision<>(changes(state.image(), skipped), true)
-                                : new Decision<>(List.of(), false))
-                        .map(outcome -> outcome instanceof Outcome.Done<Boolean> done && done.value());
+        return changes(image, skipped, false).isEmpty() ? Future.succeededFuture(true) : submit(skipped, valid, false);
+    }
+
+    /** If the heap limit rejects the outcomes, it records that they are missing, which a restore then reports. */
+    private Future<Boolean> submit(
+            Map<TopicId, List<Marker>> skipped, Predicate<ClusterImage> valid, boolean heapFull) {
+        return metadata.<Optional<List<MarkersSkipped>>>submit(state -> {
+                    Optional<List<MarkersSkipped>> changes =
+                            Optional.of(state.image()).filter(valid).map(now -> changes(now, skipped, heapFull));
+                    return new Decision<>(List.copyOf(changes.orElse(List.of())), changes);
+                })
+                .compose(outcome -> {
+                    if (outcome instanceof Outcome.Done<Optional<List<MarkersSkipped>>> done) {
+                        done.value().orElse(List.of()).forEach(SkippedMarkerRecorder::warnIfFull);
+                        return Future.succeededFuture(done.value().isPresent());
+                    }
+                    return !heapFull && outcome.error().reason() == OperationError.Reason.POLICY_VIOLATION
+                            ? submit(skipped, valid, true)
+                            : Future.succeededFuture(false);
+                });
+    }
+
+    private static void warnIfFull(MarkersSkipped change) {
+        if (change.markers().contains(SkippedMarkers.LIMIT_REACHED)) {
+            LOG.warn(
+                    "No more transaction outcomes are recorded for the deleted topic with ID {}, because it has {} or heap.metadata.max.bytes is reached."
+                            + " If it has open transactions, a restore needs --allow-missing",
+                    change.topicId(),
+                    SkippedMarkers.MAX_WRITERS);
+        }
     }
 
     private Map<TopicId, List<Marker>> skipped(
@@ -115,20 +139,14 @@ public final class SkippedMarkerRecorder implements TransactionEffects.Outcomes 
         return skipped;
     }
 
-    private static List<MetadataChange> changes(ClusterImage image, Map<TopicId, List<Marker>> skipped) {
-        List<MetadataChange> changes = new ArrayList<>();
+    private static List<MarkersSkipped> changes(
+            ClusterImage image, Map<TopicId, List<Marker>> skipped, boolean heapFull) {
+        List<MarkersSkipped> changes = new ArrayList<>();
         skipped.forEach((topic, markers) -> {
             SkippedMarkers known = image.deletions().skipped().get(topic);
-            if (known == null || markers.stream().noneMatch(known::lacks)) {
-                return;
-            }
-            if (known.isFull()) {
-                LOG.warn(
-                        "The deleted topic with ID {} has the outcomes of {} transactions, which is the limit. A restore may abort its other open transactions",
-                        topic,
-                        SkippedMarkers.MAX_WRITERS);
-            } else {
-                changes.add(new MetadataChange.MarkersSkipped(topic, markers));
+            if (known != null && !known.isFull() && markers.stream().anyMatch(known::lacks)) {
+                boolean full = heapFull || known.writers() >= SkippedMarkers.MAX_WRITERS;
+                changes.add(new MarkersSkipped(topic, full ? List.of(SkippedMarkers.LIMIT_REACHED) : markers));
             }
         });
         return changes;

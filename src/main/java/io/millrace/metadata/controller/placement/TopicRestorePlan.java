@@ -4,6 +4,7 @@ import io.millrace.common.KeptLog;
 import io.millrace.common.text.Amounts;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ElectionState;
+import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.RemoteLogRange;
 import io.millrace.metadata.SoftDeletedTopic;
@@ -23,7 +24,7 @@ import java.util.function.UnaryOperator;
  * were eligible at the deletion and have just confirmed an intact log. Immutable.
  *
  * @param offsets the offsets of the partitions that have a local log or remote segments
- * @param missing a sentence for each partition that may lack records
+ * @param missing a sentence for each partition that may lack records, or whose committed records may be aborted
  * @param warnings what else the operator must know
  * @param withOpenTransactions the leaders' logs in which a transaction was open at the deletion
  */
@@ -60,6 +61,8 @@ public record TopicRestorePlan(
         List<String> missing = new ArrayList<>();
         List<String> warnings = new ArrayList<>();
         List<KeptLog> withOpenTransactions = new ArrayList<>();
+        List<String> inDoubt = new ArrayList<>();
+        boolean hasCoordinators = image.topic(InternalTopics.TRANSACTION_STATE).isPresent();
         for (PartitionRegistration before : topic.partitions()) {
             List<Replica> replicas = found.getOrDefault(before.partition(), List.of()).stream()
                     .filter(replica -> deleted.logsKept()
@@ -83,8 +86,15 @@ public record TopicRestorePlan(
                     .ifPresent(offsets::add);
             leader.map(Replica::log)
                     .filter(log -> log.openTransactionOffset() >= 0)
-                    .ifPresent(withOpenTransactions::add);
+                    .ifPresent(log -> {
+                        withOpenTransactions.add(log);
+                        if (hasCoordinators
+                                && (complete.isEmpty() || !image.deletions().hasAllOutcomes(topic.id()))) {
+                            inDoubt.add(describeDoubt(name, log));
+                        }
+                    });
         }
+        missing.addAll(inDoubt);
         if (!deleted.logsKept()) {
             warnings.add(
                     "Only the records in remote storage are restored, because the brokers have not kept their local logs.");
@@ -165,6 +175,12 @@ public record TopicRestorePlan(
                         "broker " + replica.nodeId() + " has a log, but cannot confirm that it has all records")
                 .orElse("no broker has its log, so it starts empty. If a log directory of brokers " + before.replicas()
                         + " is missing, mount it and restart that broker before you restore");
+    }
+
+    private static String describeDoubt(String name, KeptLog log) {
+        return name + "-" + log.partition().partition() + ": the outcomes of its open transactions, from offset "
+                + log.openTransactionOffset()
+                + ", may not be recorded. Those that no coordinator remembers are aborted, even if they were committed";
     }
 
     private static Optional<Offsets> offsets(int partition, Optional<KeptLog> local, Optional<RemoteLogRange> remote) {
