@@ -14,6 +14,7 @@ import io.vertx.core.spi.cluster.RegistrationInfo;
 import io.vertx.core.spi.cluster.RegistrationListener;
 import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
 import io.vertx.spi.cluster.hazelcast.impl.HazelcastRegistrationInfo;
+import java.lang.reflect.Field;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -222,7 +224,22 @@ final class NodeAddressCache extends HazelcastClusterManager {
     /** A terminated member has already left. */
     @Override
     public void leave(Completable<Void> left) {
-        super.leave((done, failure) ->
-                left.complete(null, failure instanceof HazelcastInstanceNotActiveException ? null : failure));
+        super.leave((done, failure) -> left.complete(
+                null, failure instanceof HazelcastInstanceNotActiveException ? stopEventThread() : failure));
+    }
+
+    /**
+     * The superclass leaves this thread running if the member has terminated, and the thread would keep the whole broker in memory
+     * after an automatic restart. Returns the failure, if any.
+     */
+    private @Nullable Throwable stopEventThread() {
+        try {
+            Field executor = HazelcastClusterManager.class.getDeclaredField("eventExecutor");
+            executor.setAccessible(true);
+            ((ExecutorService) executor.get(this)).shutdownNow();
+            return null;
+        } catch (ReflectiveOperationException failure) {
+            return failure;
+        }
     }
 }

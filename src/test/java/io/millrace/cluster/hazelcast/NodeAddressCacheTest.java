@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import com.hazelcast.partition.Partition;
 import com.hazelcast.spi.impl.PartitionSpecificRunnable;
@@ -28,6 +29,7 @@ import io.vertx.core.spi.cluster.RegistrationInfo;
 import java.lang.ref.Cleaner;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -69,6 +71,24 @@ class NodeAddressCacheTest {
             await(vertx.close());
             node.close();
         }
+    }
+
+    @Test
+    void stopsItsEventThreadAfterTheMemberWasTerminated() throws Exception {
+        Set<Thread> others = Thread.getAllStackTraces().keySet();
+        HazelcastNode node = node();
+        NodeAddressCache manager = (NodeAddressCache) node.clusterManager();
+        Vertx vertx = await(Vertx.builder().withClusterManager(manager).buildClustered());
+        manager.stateChanged(new LifecycleEvent(LifecycleEvent.LifecycleState.MERGED));
+        List<Thread> started = Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> !others.contains(thread) && thread.getName().endsWith("service-event-thread"))
+                .toList();
+        assertThat(started).isNotEmpty();
+
+        node.terminate();
+        await(vertx.close());
+
+        Await.until("the event thread has ended", () -> started.stream().noneMatch(Thread::isAlive));
     }
 
     @Test
