@@ -165,7 +165,7 @@ final class ServiceWiring {
                 groupAlerts,
                 coordinators.transactions().service(),
                 coordinators.producerIds(),
-                new TransactionOwners(broker.vertx(), cluster, broker.nodeId()),
+                new TransactionOwners(broker.vertx(), cluster, broker.nodeId(), broker.clock()),
                 quotas(peers),
                 new ClientMetricsStore(broker.clock()),
                 disks,

@@ -22,6 +22,7 @@ public final class AclAuthorizer {
     private final Supplier<AclSet> acls;
     private final ScheduleTargets targets;
     private final Map<Caller, AclAccess> accessCache = new ConcurrentHashMap<>();
+    private volatile AclSet cachedAcls = AclSet.NONE;
 
     /**
      * Creates an authorizer.
@@ -115,7 +116,8 @@ public final class AclAuthorizer {
         AclSet now = acls.get();
         AclAccess access = accessCache.get(caller);
         if (access == null || access.acls() != now) {
-            if (accessCache.size() >= MAX_CALLERS) {
+            if (now != cachedAcls || accessCache.size() >= MAX_CALLERS) { // Outdated entries would retain old ACL sets.
+                cachedAcls = now;
                 accessCache.clear();
             }
             access = new AclAccess(policy, now, caller, targets);

@@ -1,5 +1,8 @@
 package io.millrace.coordinator.transaction.service;
 
+import com.google.common.base.Ticker;
+import com.google.common.cache.CacheBuilder;
+import io.millrace.common.Clock;
 import io.millrace.coordinator.runtime.ShardHash;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
@@ -10,9 +13,9 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.json.JsonObject;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -20,11 +23,15 @@ import java.util.Optional;
  * Tracks the client that last initialized each transactional ID coordinated here, or began or ended a transaction with
  * it. Not persisted: the coordinator broadcasts it, and a broker uses it if it becomes the next coordinator.
  *
- * <p>Owned by one event loop; any thread may call it. Bounded: the least recently used IDs are evicted first.
+ * <p>Owned by one event loop; any thread may call it. Bounded: the least recently used IDs are evicted first, and unused ones expire.
  */
 public final class TransactionOwners {
     static final String ADDRESS = "millrace.transaction-owners";
     private static final int MAX_IDS = 10_000;
+
+    /** The default of {@code transactional.id.expiration.ms}. */
+    private static final Duration MAX_IDLE = Duration.ofDays(7);
+
     private static final int MAX_ID_CHARS = 1_000;
     private static final int SHOWN_CLIENT_CHARS = 200;
 
@@ -50,23 +57,27 @@ public final class TransactionOwners {
     }
 
     /** Creates the tracker for one broker. */
-    public TransactionOwners(Vertx vertx, ClusterView cluster, int nodeId) {
-        this(vertx, cluster, nodeId, MAX_IDS);
+    public TransactionOwners(Vertx vertx, ClusterView cluster, int nodeId, Clock clock) {
+        this(vertx, cluster, nodeId, clock, MAX_IDS);
     }
 
-    TransactionOwners(Vertx vertx, ClusterView cluster, int nodeId, int most) {
+    TransactionOwners(Vertx vertx, ClusterView cluster, int nodeId, Clock clock, int maxIds) {
         this.cluster = cluster;
         this.nodeId = nodeId;
         this.events = vertx.eventBus();
         this.context = vertx.getOrCreateContext();
-        this.seen = new LinkedHashMap<>(16, 0.75f, true) {
-            private static final long serialVersionUID = 1L;
-
-            @Override
-            protected boolean removeEldestEntry(Map.Entry<String, OwnerEntry> eldest) {
-                return size() > most;
-            }
-        };
+        this.seen = CacheBuilder.newBuilder()
+                .concurrencyLevel(1)
+                .maximumSize(maxIds)
+                .expireAfterAccess(MAX_IDLE)
+                .ticker(new Ticker() {
+                    @Override
+                    public long read() {
+                        return clock.nowMs() * Clock.NANOS_PER_MS; // Transactional IDs expire by the wall clock too.
+                    }
+                })
+                .<String, OwnerEntry>build()
+                .asMap();
         events.<JsonObject>consumer(ADDRESS, message -> onBroadcast(message.body()));
     }
 
@@ -99,16 +110,16 @@ public final class TransactionOwners {
                         .put("term", now.coordinatorEpoch()));
     }
 
-    private void onBroadcast(JsonObject told) {
-        if (Integer.valueOf(nodeId).equals(told.getInteger("node"))) {
+    private void onBroadcast(JsonObject message) {
+        if (Integer.valueOf(nodeId).equals(message.getInteger("node"))) {
             return; // This broker's own message arrives late and could overwrite a newer owner.
         }
-        Owner owner = new Owner(told.getString("client_id"), told.getString("client_host"));
-        OwnerEntry theirs = new OwnerEntry(owner, told.getInteger("term"));
+        Owner owner = new Owner(message.getString("client_id"), message.getString("client_host"));
+        OwnerEntry theirs = new OwnerEntry(owner, message.getInteger("term"));
         context.runOnContext(write -> seen.merge(
-                told.getString("id"),
+                message.getString("id"),
                 theirs,
-                (known, heard) -> known.coordinatorEpoch() > heard.coordinatorEpoch() ? known : heard));
+                (known, received) -> known.coordinatorEpoch() > received.coordinatorEpoch() ? known : received));
     }
 
     /** Returns the owners of the given IDs, omitting unknown ones. */

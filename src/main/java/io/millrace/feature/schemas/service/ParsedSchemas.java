@@ -16,6 +16,7 @@ import io.millrace.feature.schemas.type.SchemaText;
 import io.millrace.feature.schemas.type.SchemaType;
 import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -34,6 +35,9 @@ final class ParsedSchemas {
     /** The minimum weight of an entry. At least the last thousand small schemas stay cached. */
     private static final int MIN_ENTRY_CHARS = 2_000;
 
+    /** Removes the schemas that were deleted or are no longer used. */
+    private static final Duration MAX_IDLE = Duration.ofMinutes(10);
+
     /** Above the parsers' own limit, so that the parser reports the error. */
     private static final int MAX_REFERENCED = 1_100;
 
@@ -42,6 +46,7 @@ final class ParsedSchemas {
     private final WorkerExecutor workers;
     private final Cache<Key, ParsedSchema> cache = CacheBuilder.newBuilder()
             .maximumWeight(MAX_CHARS)
+            .expireAfterAccess(MAX_IDLE)
             .weigher((Key key, ParsedSchema schema) ->
                     MIN_ENTRY_CHARS + schema.canonical().length())
             .build();

@@ -10,6 +10,7 @@ import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.testkit.Await;
+import io.millrace.testkit.ManualClock;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.List;
@@ -24,8 +25,9 @@ class TransactionOwnersTest {
     private static final Owner SHOP = new Owner("shop", "10.0.0.7");
 
     private final Vertx vertx = Vertx.vertx();
+    private final ManualClock clock = new ManualClock(0);
     private ClusterImage image = coordinatedBy(OWN_NODE, 3);
-    private final TransactionOwners owners = new TransactionOwners(vertx, () -> image, OWN_NODE, 2);
+    private final TransactionOwners owners = new TransactionOwners(vertx, () -> image, OWN_NODE, clock, 2);
 
     @AfterEach
     void close() {
@@ -56,6 +58,19 @@ class TransactionOwnersTest {
     }
 
     @Test
+    void dropsAnIdThatIsUnusedForAWeek() {
+        owners.recordOwner("orders", SHOP);
+        owners.recordOwner("payments", SHOP);
+        assertThat(of("orders", "payments")).hasSize(2);
+
+        clock.advanceMs(Duration.ofDays(6).toMillis());
+        assertThat(of("orders")).hasSize(1);
+        clock.advanceMs(Duration.ofDays(2).toMillis());
+
+        assertThat(of("orders", "payments")).containsOnlyKeys("orders");
+    }
+
+    @Test
     void doesNotBelieveItsOwnWordWhenItComesBackLate() {
         List<Object> told = new CopyOnWriteArrayList<>();
         vertx.eventBus().consumer(TransactionOwners.ADDRESS, message -> told.add(message.body()));
@@ -71,7 +86,7 @@ class TransactionOwnersTest {
 
     @Test
     void theNextCoordinatorKnowsWhomTheOneBeforeSaw() {
-        TransactionOwners next = new TransactionOwners(vertx, () -> image, OTHER_NODE, 2);
+        TransactionOwners next = new TransactionOwners(vertx, () -> image, OTHER_NODE, clock, 2);
         owners.recordOwner("orders", new Owner("before", "10.0.0.6"));
         owners.recordOwner("orders", SHOP);
 
