@@ -19,6 +19,7 @@ import io.millrace.testkit.GatedDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -101,7 +102,7 @@ class RestoredProducerTest {
     void underTheSameNameTheSequenceOfAnEarlierLeaderEpochStillCounts() {
         lead(5, 4, false);
 
-        assertThat(send(2, 2, 3, 3, 1, 5)).containsExactly(RETRY, "retry of 2", RETRY, "3", "retry of 1", OUT_OF_ORDER);
+        assertThat(send(3, 3, 3, 1, 5)).containsExactly(RETRY, "3", "retry of 3", AMBIGUOUS, OUT_OF_ORDER);
     }
 
     @ParameterizedTest
@@ -113,7 +114,7 @@ class RestoredProducerTest {
 
         lead(deletedEpoch + 1, deletedEpoch, false);
 
-        assertThat(send(3, 3)).containsExactly(RETRY, "retry of 3");
+        assertThat(send(3, 3)).containsExactly(RETRY, AMBIGUOUS);
     }
 
     @ParameterizedTest
@@ -130,7 +131,7 @@ class RestoredProducerTest {
         log.trimmer().advanceLogStart(3);
         lead(5, 4, false);
 
-        assertThat(send(2, 2, 0)).containsExactly(RETRY, "retry of 2", AMBIGUOUS);
+        assertThat(send(2, 2, 0)).containsExactly(RETRY, AMBIGUOUS, AMBIGUOUS);
     }
 
     @Test
@@ -150,6 +151,29 @@ class RestoredProducerTest {
         timestampMs += 5_000;
 
         assertThat(send(2, 0, 1, 2)).containsExactly(RETRY, AMBIGUOUS, OUT_OF_ORDER, OUT_OF_ORDER);
+    }
+
+    @Test
+    void withAnAppendTimeABatchThatWasCreatedMuchLaterIsNew() throws IOException {
+        log.updateConfig(TopicConfig.of(BrokerConfig.defaults(), Map.of("message.timestamp.type", "LogAppendTime")));
+        log.trimmer().advanceLogStart(3);
+        lead(4, 3, false);
+        timestampMs += Duration.ofHours(2).toMillis();
+        epoch++;
+
+        assertThat(send(0, 1)).containsExactly("3", "4");
+    }
+
+    @Test
+    void aSequenceThatContinuesFromAnotherTopicLosesNoEqualBatch() throws IOException {
+        for (int sequence = 3; sequence < 8; sequence++) {
+            log.append(batch(sequence), 3, AppendOrigin.CLIENT);
+        }
+        lead(4, 3, false);
+
+        assertThat(send(6, 6, 7, 8)).containsExactly(RETRY, AMBIGUOUS, OUT_OF_ORDER, OUT_OF_ORDER);
+        epoch++;
+        assertThat(List.of(sendAsFirst(7), sendAsFirst(8))).containsExactly(AMBIGUOUS, "8");
     }
 
     @Test

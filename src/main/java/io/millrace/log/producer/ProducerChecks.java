@@ -49,12 +49,12 @@ final class ProducerChecks {
     private ProducerVerdict validateRecords(
             RecordBatch batch, ProducerState state, AppendOrigin origin, RestorePoint restore) throws IOException {
         if (origin.isFromProducer()) {
-            if (restore.isAmbiguous(state, batch)) {
-                return ambiguous(batch);
-            }
             int slot = state.duplicateOf(batch, restore);
             if (slot >= 0) {
-                return state.duplicate(slot);
+                return restore.isAmbiguous(state, slot) ? ambiguous(batch) : state.duplicate(slot);
+            }
+            if (restore.mayBeRenumbered(state, batch)) {
+                return ambiguous(batch);
             }
         }
         if (batch.producerEpoch() < state.producerEpoch()) {

@@ -146,7 +146,7 @@ final class ProducerState {
             return -1; // A sequence that has started again may reach the numbers of an older batch.
         }
         int last = batch.lastSequence();
-        for (int slot = Math.max(0, sequenceStart()); slot < batchCount; slot++) {
+        for (int slot = sequenceStart(); slot < batchCount; slot++) {
             if (batches[slot].lastSequence == last
                     && batches[slot].firstSequence() == first
                     && restore.mayBeRetry(this, slot, batch)) {
@@ -156,14 +156,14 @@ final class ProducerState {
         return -1;
     }
 
-    /** Returns the slot of the batch with which the producer last started its sequence at 0, or -1 if that is not retained. */
+    /** Returns the slot of the batch with which the producer last started its sequence at 0, or the oldest slot if that is not retained. */
     int sequenceStart() {
-        for (int slot = batchCount - 1; slot >= 0; slot--) {
-            if (batches[slot].firstSequence() == 0 && (slot == 0 || lastSequence(slot - 1) != Integer.MAX_VALUE)) {
+        for (int slot = batchCount - 1; slot > 0; slot--) {
+            if (batches[slot].firstSequence() == 0 && lastSequence(slot - 1) != Integer.MAX_VALUE) {
                 return slot;
             }
         }
-        return -1;
+        return 0;
     }
 
     /** Returns whether a batch duplicates one that was written before the retained batches. */

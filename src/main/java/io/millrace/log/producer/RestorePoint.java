@@ -3,12 +3,13 @@ package io.millrace.log.producer;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RequestProducerIds;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
  * Where a log continued after its topic was restored. Clients count sequence numbers per topic name, and some start again at 0 after a
- * deletion without a new epoch. Before that offset, a batch is therefore identified by its sequence numbers and its records, and the
- * first batch of a sequence cannot be identified at all. Immutable.
+ * deletion without a new epoch. A batch that matches one from before that offset, even in its records, may therefore be a retry or
+ * new. Immutable.
  *
  * @param offset the first offset after the latest restore
  * @param renamed whether that restore changed the topic's name
@@ -20,6 +21,8 @@ public record RestorePoint(long offset, boolean renamed, StoredBatches stored) {
         /** Returns whether the batch that ends at this offset has the same records; empty if it was compacted or is no longer local. */
         Optional<Boolean> hasRecordsOf(long lastOffset, RecordBatch batch) throws IOException;
     }
+
+    private static final long MAX_CLOCK_SKEW_MS = Duration.ofHours(1).toMillis();
 
     /** For a log that was never restored. */
     public static final RestorePoint NONE = new RestorePoint(0, false, (lastOffset, batch) -> Optional.empty());
@@ -43,35 +46,38 @@ public record RestorePoint(long offset, boolean renamed, StoredBatches stored) {
         return !renamed && (RequestProducerIds.contains(batch.producerId()) || mayHaveRecordsOf(state, slot, batch));
     }
 
-    /**
-     * Returns whether a batch is either a retry or new records that equal the stored ones. That is the case for the first batch of a
-     * sequence. When that fails, clients send each of the batches behind it as the first of a new epoch, so those are in doubt too.
-     */
-    boolean isAmbiguous(ProducerState state, RecordBatch batch) throws IOException {
-        if (renamed || batch.baseSequence() != 0 || RequestProducerIds.contains(batch.producerId())) {
+    /** Returns whether a match with the retained batch in a slot may also be new records that equal the stored ones. */
+    boolean isAmbiguous(ProducerState state, int slot) {
+        return state.lastOffset(slot) < offset && !RequestProducerIds.contains(state.producerId());
+    }
+
+    /** When an ambiguous batch fails, clients send each of those behind it as the first of a new epoch, so they are in doubt too. */
+    boolean mayBeRenumbered(ProducerState state, RecordBatch batch) throws IOException {
+        if (renamed
+                || batch.baseSequence() != 0
+                || batch.producerEpoch() <= state.producerEpoch()
+                || batch.isTransactional()) {
             return false;
         }
-        int first = state.sequenceStart();
-        if (first < 0 || state.lastOffset(first) >= offset) {
-            return false;
-        }
-        if (batch.producerEpoch() == state.producerEpoch()) {
-            return mayHaveRecordsOf(state, first, batch);
-        }
-        boolean mayBeRenumbered = batch.producerEpoch() > state.producerEpoch() && !batch.isTransactional();
-        for (int slot = first + 1; mayBeRenumbered && slot < state.batchCount(); slot++) {
-            if (mayHaveRecordsOf(state, slot, batch)) {
+        for (int slot = state.sequenceStart() + 1; slot < state.batchCount(); slot++) {
+            if (isAmbiguous(state, slot) && mayHaveRecordsOf(state, slot, batch)) {
                 return true;
             }
         }
         return false;
     }
 
-    /** Without the stored records, only another creation time shows a difference. An append time has replaced it. */
     private boolean mayHaveRecordsOf(ProducerState state, int slot, RecordBatch batch) throws IOException {
         return state.lastOffsetDelta(slot) == batch.lastOffsetDelta()
                 && stored.hasRecordsOf(state.lastOffset(slot), batch)
-                        .orElse(batch.isLogAppendTime() || batch.maxTimestampMs() == state.timestampMs(slot));
+                        .orElse(fitsTimestamp(batch, state.timestampMs(slot)));
+    }
+
+    /** A client resends the same timestamps. Of an append time, it is only known that they precede it, by another clock. */
+    private static boolean fitsTimestamp(RecordBatch batch, long storedTimestampMs) {
+        return batch.isLogAppendTime()
+                ? batch.baseTimestampMs() <= storedTimestampMs + MAX_CLOCK_SKEW_MS
+                : batch.maxTimestampMs() == storedTimestampMs;
     }
 
     /** A batch that is older than the retained ones has no known offset, so it may be from before the restore. */
