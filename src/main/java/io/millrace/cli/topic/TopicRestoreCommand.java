@@ -50,7 +50,9 @@ final class TopicRestoreCommand implements Callable<Integer> {
             description = "Restore under a new name, for example if the original name is in use.")
     private Optional<String> newName = Optional.empty();
 
-    @Option(names = "--allow-missing", description = "Restore the topic even if some of its records are missing.")
+    @Option(
+            names = "--allow-missing",
+            description = "Restore the topic even if records are missing, or a committed transaction may be aborted.")
     private boolean allowMissing;
 
     @Option(names = "--dry-run", description = "Show the plan and change nothing.")

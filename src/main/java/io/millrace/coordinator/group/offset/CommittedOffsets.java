@@ -83,7 +83,6 @@ public final class CommittedOffsets {
         return pending.epoch(producerId);
     }
 
-    /** Returns the epoch of the coordinator that ended the producer's last transaction, or -1. */
     CoordinatorEpochs coordinatorEpochs() {
         return pending.coordinatorEpochs();
     }
