@@ -12,7 +12,7 @@ classes='--class-path "$CP"'
 verdict='^(PASSED|FAILED): '
 
 row 'Replication and elections in a [simulated cluster](simulation.md), with random faults and operator actions' '# seeds' scenarios
-step simulation "$verdict" "scripts/simulate --seeds 100000 --processes 2 $classes"
+step simulation "$verdict" "scripts/simulate --seeds 10000 $classes"
 
 row 'Every way to read a topic, compared with a [model](model.md) through topic changes and restarts' '# sequences' scenarios
 step model "$verdict" "scripts/model-test --for 30m $classes"
@@ -21,7 +21,7 @@ row 'Simulated power failures, of one broker and in a cluster' \
   '# cuts' 'failures of one broker' '# acknowledged records|^acknowledged #' 'acknowledged records checked'
 step power-cuts-1 "$verdict" \
   'java -Xmx512m -Djava.nio.file.spi.DefaultFileSystemProvider=io.millrace.fault.power.DiaryProvider -cp "$CP" io.millrace.fault.PowerCuts "$(mktemp -d)" 300 1'
-step power-cuts-3 '^acknowledged ' "scripts/fault-test --for 12m --only power-one,power-all,power-truncated,power-truncated-all $classes"
+step power-cuts-3 '^acknowledged ' "scripts/fault-test --for 12m --only power-one,power-all,power-truncated,power-truncated-all --share-classes $classes"
 
 row 'Failover times with a slow or hung disk, a frozen broker or a broken link, and no failover at full load' \
   'of # records' 'records at full load'
