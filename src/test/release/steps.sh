@@ -11,8 +11,8 @@
 classes='--class-path "$CP"'
 verdict='^(PASSED|FAILED): '
 
-row 'Replication and elections in a [simulated cluster](simulation.md), with random faults and operator actions' '# seeds' scenarios
-step simulation "$verdict" "scripts/simulate --seeds 10000 $classes"
+row 'Replication and elections in a [simulated cluster](simulation.md), with random faults and operator actions' 'of # seeds' scenarios
+step simulation ' seeds, [0-9]+ failed' "scripts/simulate --seeds 10000 $classes"
 
 row 'Every way to read a topic, compared with a [model](model.md) through topic changes and restarts' '# sequences' scenarios
 step model "$verdict" "scripts/model-test --for 30m $classes"
