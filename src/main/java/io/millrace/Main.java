@@ -14,7 +14,7 @@ import io.millrace.common.text.FileErrorMessages;
 import io.millrace.server.BrokerConfigLoader;
 import io.millrace.server.CommandWiring;
 import io.millrace.server.MillraceBroker;
-import io.millrace.server.SocketMemory;
+import io.millrace.server.NettyDefaults;
 import io.millrace.server.address.DnsCacheTtl;
 import io.millrace.server.config.ProcessEnvironment;
 import io.millrace.server.config.StartupConfig;
@@ -38,7 +38,7 @@ public final class Main {
     private static RunningNode startNode(StartRequest request) {
         DeserializationFilter.install(); // before anything can be received
         DnsCacheTtl.shorten(); // before any DNS lookup
-        SocketMemory.useSharedPool(); // before any socket is opened
+        NettyDefaults.apply();
         try {
             StartupConfig startup = new StartupConfig(ProcessEnvironment.ofThisProcess(Console.system()::printErr));
             return startup.attachTo(MillraceBroker.start(
