@@ -1022,6 +1022,11 @@
                       </mapper>
                     </data>
                     <data>
+                      <src>CHANGELOG.md</src>
+                      <dst>/usr/share/doc/millrace/CHANGELOG.md</dst>
+                      <type>file</type>
+                    </data>
+                    <data>
                       <src>src/package/debian/copyright</src>
                       <type>file</type>
                       <mapper>
