@@ -10,6 +10,7 @@ import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.instance.impl.HazelcastInstanceFactory;
 import io.millrace.cluster.hazelcast.failure.HeartbeatMonitor;
 import io.millrace.cluster.hazelcast.failure.MemberShutdown;
+import io.millrace.cluster.hazelcast.failure.PartitionSnapshotCleaner;
 import io.millrace.cluster.hazelcast.failure.StuckPromotionDetector;
 import io.millrace.cluster.isrmap.SharedMap;
 import io.millrace.common.Clock;
@@ -92,6 +93,7 @@ public final class HazelcastNode implements AutoCloseable {
         heartbeats.start();
         this.membership = new HazelcastMembership(instance.getCluster(), heartbeats);
         this.clusterManager = new NodeAddressCache(instance, membership);
+        instance.getCluster().addMembershipListener(new PartitionSnapshotCleaner(instance));
         instance.getLifecycleService().addLifecycleListener(this::onLifecycle);
     }
 

@@ -64,6 +64,22 @@ class HazelcastNodeTest {
         Await.until("both changes were told", () -> changes.get() >= 2);
     }
 
+    @Test
+    void keepsNoPartitionTableForAMemberThatHasLeft() throws IOException {
+        HazelcastNode first = start(1, 0, new UUID(1, 1));
+        HazelcastNode second = start(2, 1, new UUID(2, 2));
+        Await.until("both are members", () -> first.membership().members().size() == 2);
+        first.instance().getMap("assigns the partitions").put("key", "value");
+
+        second.terminate();
+
+        Await.until("the member has left", () -> !first.membership().departed().isEmpty());
+        var partitions = ((HazelcastInstanceProxy) first.instance()).getOriginal().node.partitionService;
+        Await.until(
+                "its partition table is deleted",
+                () -> partitions.getPartitionStateManager().snapshots().isEmpty());
+    }
+
     /** Only the first kind goes away by another start. */
     @Test
     void tellsMembersThatSortThemselvesOutFromWhatAPersonHasToMend() {
