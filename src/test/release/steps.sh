@@ -30,8 +30,8 @@ step failover '^saturation: ' "scripts/fault-test --for 10m --only failover,satu
 row 'Kills, pauses, network partitions, disk and clock faults, and operator actions, all under load' \
   '^acknowledged #' 'acknowledged records checked'
 # The balancer needs more brokers than replicas. The operator actions check placements that it would change.
-step faults '^acknowledged ' "scripts/fault-test --for 30m --nodes 4 --set balance=on --features --slower 10 --slack 2 $classes"
-step operator-actions '^acknowledged ' "scripts/fault-test --for 30m --only operator --features --slower 10 --slack 2 $classes"
+step faults '^acknowledged ' "scripts/fault-test --for 30m --nodes 4 --set balance=on --features --slower 10 --slack 2 --share-classes $classes"
+step operator-actions '^acknowledged ' "scripts/fault-test --for 30m --only operator --features --slower 10 --slack 2 --share-classes $classes"
 
 row 'Upgrades from 0.1, 0.2, 0.3 and 0.4 under load, and the rollback to 0.4' \
   '# records acknowledged' 'or more acknowledged records checked'
