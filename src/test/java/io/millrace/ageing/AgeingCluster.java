@@ -63,6 +63,7 @@ final class AgeingCluster implements AutoCloseable {
             http.consumer.timeout.ms=20000
             cluster.failure.timeout.ms=20000
             cluster.election.timeout.ms=4000
+            broker.demotion.timeout.ms=8000
             http.login=true
             http.tls=false
             authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
