@@ -29,6 +29,7 @@ public final class Main {
     public static void main(String[] args) {
         Locale.setDefault(
                 Locale.ROOT); // for libraries: in Turkish, Vert.x turns the I of a header name into a dotless one
+        NettyDefaults.apply();
         System.exit(CommandWiring.runner(Console.system(), Main::startNode, SystemClock.INSTANCE)
                 .withProfiles(System.getenv())
                 .withOutageWarnings()
@@ -38,7 +39,6 @@ public final class Main {
     private static RunningNode startNode(StartRequest request) {
         DeserializationFilter.install(); // before anything can be received
         DnsCacheTtl.shorten(); // before any DNS lookup
-        NettyDefaults.apply();
         try {
             StartupConfig startup = new StartupConfig(ProcessEnvironment.ofThisProcess(Console.system()::printErr));
             return startup.attachTo(MillraceBroker.start(

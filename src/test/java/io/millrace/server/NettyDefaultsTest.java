@@ -2,6 +2,7 @@ package io.millrace.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.Main;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.ChildProcess;
 import io.netty.resolver.dns.DefaultDnsServerAddressStreamProvider;
@@ -36,11 +37,16 @@ class NettyDefaultsTest {
         }
     }
 
+    /** Runs a command that starts no broker, because commands such as {@code restore} also resolve names. */
     static final class DnsServers {
         private DnsServers() {}
 
         public static void main(String[] arguments) {
-            NettyDefaults.apply();
+            Runtime.getRuntime().addShutdownHook(new Thread(DnsServers::print));
+            Main.main(new String[] {"--version"});
+        }
+
+        private static void print() {
             DefaultDnsServerAddressStreamProvider.defaultAddressList()
                     .forEach(address -> System.out.println("server " + address.getHostString()));
         }
