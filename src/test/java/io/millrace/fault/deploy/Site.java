@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.cli.client.ProfileStore;
 import io.millrace.testkit.ChildProcess;
 import io.millrace.testkit.FatJarNode;
+import io.millrace.testkit.MarkdownPage;
 import io.millrace.testkit.NetworkNamespaces;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -156,5 +157,14 @@ final class Site implements AutoCloseable {
     public void close() {
         brokers.values().forEach(ChildProcess::close);
         networks.close();
+    }
+
+    /** Returns the commands of the first example in the manual's page that contains this text. */
+    static String example(String containing) throws Exception {
+        return MarkdownPage.read(Path.of("docs/guides/deploy.md")).examples().stream()
+                .map(MarkdownPage.Example::commands)
+                .filter(commands -> commands.contains(containing))
+                .findFirst()
+                .orElseThrow();
     }
 }
