@@ -1,6 +1,7 @@
 package io.millrace.metadata;
 
 import java.util.Comparator;
+import java.util.List;
 
 /**
  * A deleted topic that can be restored. Immutable.
@@ -16,6 +17,16 @@ public record SoftDeletedTopic(TopicRegistration topic, long restorableUntilMs, 
             .thenComparingLong(
                     deleted -> deleted.restorableUntilMs() == 0 ? Long.MAX_VALUE : deleted.restorableUntilMs())
             .thenComparing(deleted -> deleted.topic().name());
+
+    public SoftDeletedTopic {
+        if (!logsKept && deletedVersion == 0) {
+            // This form is stored without election states, and must be the same after it is read.
+            List<PartitionRegistration> partitions = topic.partitions().stream()
+                    .map(partition -> partition.withElection(ElectionState.NONE))
+                    .toList();
+            topic = new TopicRegistration(topic.id(), topic.name(), topic.overrides(), partitions);
+        }
+    }
 
     /** Returns a deleted topic in the form that all versions with tiered storage support. */
     public static SoftDeletedTopic remoteOnly(TopicRegistration topic, long restorableUntilMs) {
@@ -36,6 +47,6 @@ public record SoftDeletedTopic(TopicRegistration topic, long restorableUntilMs, 
 
     /** Returns the feature level that is required to store this topic. */
     ChangeKind kind() {
-        return logsKept || deletedVersion > 0 ? ChangeKind.KEPT_LOGS : ChangeKind.SOFT_DELETED_TOPIC;
+        return logsKept || deletedVersion != 0 ? ChangeKind.KEPT_LOGS : ChangeKind.SOFT_DELETED_TOPIC;
     }
 }
