@@ -97,7 +97,8 @@ final class MemberTlsInterceptor implements MemberSocketInterceptor {
             throw client
                     ? reject(
                             socket,
-                            "it aborted the TLS handshake, because that broker has a different cluster.ca or none",
+                            "it aborted the TLS handshake. Either that broker has a different cluster.ca or none, or"
+                                    + " this broker is overloaded and responded too late",
                             broken)
                     : broken;
         }
