@@ -62,20 +62,15 @@ final class Sampler {
                     home.resolve(String.format(Locale.ROOT, "histograms/broker-%s-%03d.txt", id, number)), histogram);
         }
         String metrics = cluster.http(id, "GET", "/metrics", "").body();
-        double codeBytes = ResourceUse.metric(metrics, "jvm_memory_bytes_used\\{area=\"nonheap\"\\}");
         samples.add("live heap, MB", broker, 1, Long.parseLong(total.group(1)) / MB);
         samples.add(
                 "direct memory, MB",
                 broker,
                 2,
                 ResourceUse.metric(metrics, "jvm_buffer_pool_used_bytes\\{pool=\"direct\"\\}") / MB);
-        samples.add("classes and code, MB", broker, 5, codeBytes / MB);
-        samples.add(
-                "other native memory, MB",
-                broker,
-                5,
-                (residentBytes - codeBytes - ResourceUse.metric(metrics, "jvm_memory_bytes_max\\{area=\"heap\"\\}"))
-                        / MB);
+        // Compiled code is not a series of its own, because the JVM regularly empties and refills its cache.
+        double heapBytes = ResourceUse.metric(metrics, "jvm_memory_bytes_max\\{area=\"heap\"\\}");
+        samples.add("native memory, MB", broker, 5, (residentBytes - heapBytes) / MB);
         samples.add("threads", broker, 3, ResourceUse.threads(pid));
         samples.add("open files", broker, 20, ResourceUse.openFiles(pid));
         samples.add("metric series", broker, 50, (double)
