@@ -2,6 +2,7 @@ package io.millrace.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.fault.clock.ClockShift;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.ChildProcess;
 import io.millrace.testkit.ClientSession;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -119,6 +121,12 @@ class SampleDataIT {
     void opensTheDataDirectoryOfAKilledBrokerOf04WithoutFinalizingIt(@TempDir Path home) throws Exception {
         try (FatJarNode node = SampleArchive.unpack("7161c04f", home).standalone()) {
             assertThat(node.logDir()).isDirectoryContaining("glob:**/millrace-wal.*");
+            // No setting keeps an idempotency key for more than 25 days, so the broker runs on the day of the sample.
+            Instant overdueAt = Instant.parse("2027-01-02T10:36:24Z");
+            ClockShift clock = new ClockShift(home);
+            clock.by(Duration.between(Instant.now(), overdueAt));
+            node.setJvmOptions(clock.jvmOption());
+            node.set("log.message.timestamp.after.max.ms", Sample.CENTURY_MS);
 
             node.start();
 
@@ -127,7 +135,7 @@ class SampleDataIT {
                 SampleChecks.checkIdempotentProducer(node, session);
                 SampleChecks.checkTransactionalProducer(session, /* idsWereSkipped= */ true);
                 SampleChecks.checkView(session);
-                SampleChecks.checkSchedules(node, Instant.parse("2027-01-02T10:36:24Z"));
+                SampleChecks.checkSchedules(node, overdueAt);
                 SampleChecks.checkTables(node, session);
             }
             ApplicationSample application = new ApplicationSample(node, "app");

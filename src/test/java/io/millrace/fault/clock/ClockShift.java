@@ -28,7 +28,12 @@ public final class ClockShift {
 
     /** What a process needs in its environment to follow this clock. */
     public Map<String, String> environment() {
-        return Map.of("JAVA_TOOL_OPTIONS", "-javaagent:" + agent + "=" + file);
+        return Map.of("JAVA_TOOL_OPTIONS", jvmOption());
+    }
+
+    /** The same as an option of the JVM. */
+    public String jvmOption() {
+        return "-javaagent:" + agent + "=" + file;
     }
 
     /** The file to pass to {@link ClockAgent#shift}, for another agent. */
