@@ -1,6 +1,8 @@
 package io.millrace.fault;
 
+import io.millrace.log.file.LogFiles;
 import io.millrace.testkit.Await;
+import io.millrace.testkit.HttpProbe;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -22,8 +25,8 @@ import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /**
- * Many topics that are created and deleted while a node is killed and comes back: in the end nothing of them may be left, in the
- * metadata or on any disk. Stateless.
+ * Creates and deletes many topics while a broker is killed and restarts. Only restorable logs may remain, and after a purge nothing of
+ * the topics may be left on any disk. Stateless.
  */
 final class MetadataStorm {
     private static final int PARTITIONS = 6;
@@ -35,8 +38,8 @@ final class MetadataStorm {
     private MetadataStorm() {}
 
     static Fault of(int topics) {
-        String name = "storm of %s topics".formatted(topics);
-        return new Fault(name, Duration.ZERO, Duration.ofSeconds(15), (cluster, random) -> {
+        String title = "storm of %s topics".formatted(topics);
+        return new Fault(title, Duration.ZERO, Duration.ofSeconds(15), (cluster, random) -> {
             int victim = 1 + random.nextInt(cluster.size());
             List<String> names =
                     IntStream.range(0, topics).mapToObj(topic -> PREFIX + topic).toList();
@@ -50,7 +53,10 @@ final class MetadataStorm {
             }
             return () -> {
                 cluster.start(victim);
-                expectNothingLeft(cluster);
+                expectDeleted(cluster);
+                expectNoLogs(cluster, name -> !name.endsWith(LogFiles.KEPT_DIRECTORY));
+                purge(cluster, names);
+                expectNoLogs(cluster, name -> true);
             };
         });
     }
@@ -111,7 +117,7 @@ final class MetadataStorm {
         }
     }
 
-    private static void expectNothingLeft(FaultCluster cluster) throws Exception {
+    private static void expectDeleted(FaultCluster cluster) {
         try (Admin admin = cluster.admin()) {
             Await.until(
                     "no topic that was deleted is back",
@@ -119,17 +125,34 @@ final class MetadataStorm {
                     () -> admin.listTopics().names().get(),
                     known -> known.stream().noneMatch(name -> name.startsWith(PREFIX)));
         }
+    }
+
+    /** A 404 means that an earlier attempt, or a broker that was low on disk space, has purged the topic. */
+    private static void purge(FaultCluster cluster, List<String> names) {
+        HttpProbe http = HttpProbe.unvalidated(cluster.https().get(0));
+        for (String name : names) {
+            Await.until(
+                    name + " is purged",
+                    PATIENCE,
+                    () -> http.delete("/admin/deleted-topics/" + name),
+                    response -> response.status() / 100 == 2 || response.status() == 404);
+        }
+    }
+
+    private static void expectNoLogs(FaultCluster cluster, Predicate<String> isOrphan) {
         for (int node = 1; node <= cluster.size(); node++) {
             for (Path logDir : cluster.logDirs(node)) {
-                Await.until("nothing is orphaned in " + logDir, PATIENCE, () -> orphans(logDir), List::isEmpty);
+                Await.until(
+                        "nothing is orphaned in " + logDir, PATIENCE, () -> orphans(logDir, isOrphan), List::isEmpty);
             }
         }
     }
 
-    private static List<String> orphans(Path logDir) throws IOException {
+    private static List<String> orphans(Path logDir, Predicate<String> isOrphan) throws IOException {
         try (Stream<Path> files = Files.list(logDir)) {
             return files.map(file -> file.getFileName().toString())
                     .filter(name -> name.startsWith(PREFIX))
+                    .filter(isOrphan)
                     .toList();
         }
     }
