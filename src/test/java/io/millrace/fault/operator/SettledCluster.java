@@ -1,8 +1,10 @@
 package io.millrace.fault.operator;
 
+import com.google.common.collect.Maps;
 import io.millrace.fault.FaultCluster;
 import io.millrace.fault.history.LogBatches;
 import io.millrace.testkit.Await;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,31 +43,47 @@ final class SettledCluster {
                             .get()
                             .isEmpty());
             for (int number = 0; number < cluster.partitions(); number++) {
-                TopicPartition partition = new TopicPartition(FaultCluster.TOPIC, number);
-                Await.until(
-                        "no replica of " + partition + " differs from that of broker 1 below the high watermark",
-                        Await.PATIENCE,
-                        () -> differentReplicas(cluster, admin, partition),
-                        List::isEmpty);
+                awaitEqualReplicas(cluster, admin, new TopicPartition(FaultCluster.TOPIC, number));
             }
         }
     }
 
-    private static List<Integer> differentReplicas(FaultCluster cluster, Admin admin, TopicPartition partition)
-            throws Exception {
-        long highWatermark = admin.listOffsets(Map.of(partition, OffsetSpec.latest()))
-                .partitionResult(partition)
-                .get()
-                .offset();
-        var first = LogBatches.of(cluster.replica(1, partition.toString())).headMap(highWatermark);
-        List<Integer> different = new ArrayList<>();
+    /** The high watermark is read once: under load, the newest records are only in the write-ahead log, and the segments never catch up. */
+    private static void awaitEqualReplicas(FaultCluster cluster, Admin admin, TopicPartition partition) {
+        long highWatermark = Await.until(
+                "the high watermark of " + partition + " is known",
+                Await.PATIENCE,
+                () -> admin.listOffsets(Map.of(partition, OffsetSpec.latest()))
+                        .partitionResult(partition)
+                        .get()
+                        .offset(),
+                any -> true);
+        Await.until(
+                "the segments of all replicas of " + partition + " are equal up to offset " + highWatermark,
+                Await.PATIENCE,
+                () -> differences(cluster, partition, highWatermark),
+                List::isEmpty);
+    }
+
+    private static List<String> differences(FaultCluster cluster, TopicPartition partition, long highWatermark)
+            throws IOException {
+        var first = LogBatches.of(cluster.replica(1, partition.toString()));
+        if (first.ceilingKey(highWatermark) == null) {
+            return List.of("the segments of broker 1 have no batch beyond it");
+        }
+        List<String> differences = new ArrayList<>();
         for (int broker : cluster.othersThan(1)) {
-            if (!LogBatches.of(cluster.replica(broker, partition.toString()))
-                    .headMap(highWatermark)
-                    .equals(first)) {
-                different.add(broker);
+            var other = LogBatches.of(cluster.replica(broker, partition.toString()));
+            var difference = Maps.difference(first.headMap(highWatermark), other.headMap(highWatermark));
+            if (!difference.areEqual()) {
+                differences.add("broker %s lacks the batches at %s of broker 1, adds %s, and differs at %s"
+                        .formatted(
+                                broker,
+                                difference.entriesOnlyOnLeft().keySet(),
+                                difference.entriesOnlyOnRight().keySet(),
+                                difference.entriesDiffering().keySet()));
             }
         }
-        return different;
+        return differences;
     }
 }
