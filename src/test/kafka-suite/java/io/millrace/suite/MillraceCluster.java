@@ -125,6 +125,11 @@ public final class MillraceCluster {
         }
     }
 
+    /** Makes the next test start new brokers. */
+    public static void stopIdleClusters() {
+        List.copyOf(IDLE).forEach(MillraceCluster::end);
+    }
+
     private static void end(MillraceCluster cluster) {
         IDLE.remove(cluster);
         RUNNING.remove(cluster);
