@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.metadata.log.MetadataLogOrigin;
 import io.millrace.testkit.Await;
-import io.millrace.testkit.Clients;
 import io.millrace.testkit.FatJarCluster;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.HttpProbe;
@@ -17,12 +16,15 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.FenceProducersResult;
+import org.apache.kafka.common.message.FindCoordinatorRequestData;
+import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.InitProducerIdResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +35,10 @@ import org.junit.jupiter.api.io.TempDir;
 class RestoredBackupIT {
     private static final Map<String, String> SETTINGS = Map.of("transaction.state.log.num.partitions", "1");
 
-    private record Issued(long producerId, long transactionalId, short epoch, int leaderEpoch, int schemaId) {}
+    private record Issued(long producerId, TransactionalProducer transactional, int leaderEpoch, int schemaId) {}
+
+    /** @param attempts the number of InitProducerId requests that were sent */
+    private record TransactionalProducer(long id, int epoch, int attempts) {}
 
     @Test
     void aStandaloneBrokerSkipsAfterARestoreButNotAfterARestart(@TempDir Path home) throws Exception {
@@ -50,10 +55,13 @@ class RestoredBackupIT {
             restore(node, home.resolve("backup"));
             node.start();
 
-            assertThat(lost.transactionalId()).isEqualTo(first.transactionalId());
+            assertThat(lost.transactional().id())
+                    .isEqualTo(first.transactional().id());
             assertThat(lost.schemaId()).isEqualTo(first.schemaId() + 1);
             assertThat(lost.leaderEpoch()).isEqualTo(first.leaderEpoch() + 1);
-            assertAllAbove(issue(node, "restored"), lost);
+            Issued restored = issue(node, "restored");
+            assertAllAbove(restored, lost);
+            assertThat(restored.transactional().epoch()).isZero();
         }
     }
 
@@ -104,8 +112,12 @@ class RestoredBackupIT {
 
     private static void assertAllAbove(Issued restored, Issued lost) {
         assertThat(restored.producerId()).isGreaterThan(lost.producerId());
-        assertThat(restored.transactionalId()).isGreaterThan(Math.max(lost.producerId(), lost.transactionalId()));
-        assertThat(restored.epoch()).isZero();
+        TransactionalProducer transactional = restored.transactional();
+        assertThat(transactional.id())
+                .isGreaterThan(Math.max(lost.producerId(), lost.transactional().id()));
+        // The epoch starts at 0. If the coordinator moves, a failed attempt may have taken effect, and its retry bumps
+        // the epoch.
+        assertThat(transactional.epoch()).isBetween(0, transactional.attempts() - 1);
         assertThat(restored.leaderEpoch()).isGreaterThan(lost.leaderEpoch());
         assertThat(restored.schemaId()).isGreaterThan(lost.schemaId());
     }
@@ -121,19 +133,40 @@ class RestoredBackupIT {
                         response -> response.status() == 200)
                 .json()
                 .getInteger("id");
-        try (Admin admin = Clients.admin(node.bootstrap())) {
-            FenceProducersResult fenced = admin.fenceProducers(List.of("payments"));
-            return new Issued(
-                    producerId(node),
-                    fenced.producerId("payments").get(),
-                    fenced.epochId("payments").get(),
-                    FatJarCluster.toldBy(node, List.of("orders"))
-                            .topics()
-                            .find("orders")
-                            .partitions()
-                            .get(0)
-                            .leaderEpoch(),
-                    schemaId);
+        TransactionalProducer transactional = initTransactions(node);
+        int leaderEpoch = FatJarCluster.toldBy(node, List.of("orders"))
+                .topics()
+                .find("orders")
+                .partitions()
+                .get(0)
+                .leaderEpoch();
+        return new Issued(producerId(node), transactional, leaderEpoch, schemaId);
+    }
+
+    private static TransactionalProducer initTransactions(FatJarNode node) {
+        InitProducerIdRequestData request =
+                new InitProducerIdRequestData().setTransactionalId("payments").setTransactionTimeoutMs(60_000);
+        AtomicInteger attempts = new AtomicInteger();
+        InitProducerIdResponseData response = Await.until(
+                "the transactional producer is initialized",
+                Await.PATIENCE,
+                () -> {
+                    try (WireClient coordinator = connectToCoordinator(node, request.transactionalId())) {
+                        attempts.incrementAndGet();
+                        return (InitProducerIdResponseData) coordinator.ask(ApiKeys.INIT_PRODUCER_ID, 1, request);
+                    }
+                },
+                attempt -> attempt.errorCode() == Errors.NONE.code());
+        return new TransactionalProducer(response.producerId(), response.producerEpoch(), attempts.get());
+    }
+
+    private static WireClient connectToCoordinator(FatJarNode node, String transactionalId) {
+        FindCoordinatorRequestData request =
+                new FindCoordinatorRequestData().setKey(transactionalId).setKeyType(CoordinatorType.TRANSACTION.id());
+        try (WireClient client = node.wire()) {
+            var found = (FindCoordinatorResponseData) client.ask(ApiKeys.FIND_COORDINATOR, 2, request);
+            Errors.forCode(found.errorCode()).maybeThrow();
+            return new WireClient(found.host(), found.port());
         }
     }
 
