@@ -12,8 +12,10 @@ import io.millrace.coordinator.transaction.TransactionState;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordReader;
+import io.millrace.log.wal.WalFollower;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,8 +29,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far the end of a transaction has come, by what is on the disks of the nodes: its decision in {@code __transaction_state}
- * and its markers in the partitions. Owned by one test thread; opened before the transaction ends.
+ * Tracks the end of a transaction on the brokers' disks: its decision in {@code __transaction_state} and its markers in the partitions.
+ * Reads the write-ahead logs too, because the segments lag by about a second. Open it before the transaction begins. Not thread-safe.
  */
 final class EndingOnDisk implements AutoCloseable {
     private static final long LOOK_INTERVAL_NANOS = TimeUnit.MICROSECONDS.toNanos(50);
@@ -36,9 +38,10 @@ final class EndingOnDisk implements AutoCloseable {
     private static final TransactionEventCodec CODEC = new TransactionEventCodec();
 
     private final String transactionalId;
-    private final List<SegmentTail> tails = new ArrayList<>();
+    private final Map<Path, Replica> replicas = new HashMap<>();
     private final List<Disk> disks = new ArrayList<>();
-    private final Map<TopicPartition, List<SegmentTail>> partitions = new HashMap<>();
+    private final Set<TopicPartition> partitions = new HashSet<>();
+    private final Map<Path, WalFollower> wals = new HashMap<>();
     private final Map<ProducerIdentity, Set<TopicPartition>> marked = new HashMap<>();
 
     /** What passes between the request to end a transaction and its last marker. */
@@ -53,17 +56,13 @@ final class EndingOnDisk implements AutoCloseable {
 
     /** The record of the transactional id that is the last one on one disk. */
     private static final class Disk {
-        final SegmentTail tail;
-
         @Nullable
         Transaction last;
 
         long offset = -1;
-
-        Disk(SegmentTail tail) {
-            this.tail = tail;
-        }
     }
+
+    private record Replica(SegmentTail tail, SegmentTail.Reader reader) {}
 
     private EndingOnDisk(String transactionalId) {
         this.transactionalId = transactionalId;
@@ -85,24 +84,24 @@ final class EndingOnDisk implements AutoCloseable {
         int shard = ShardHash.partitionOf(transactionalId, FaultCluster.TRANSACTION_SHARDS);
         TopicPartition states = new TopicPartition(TRANSACTION_STATE_TOPIC_NAME, shard);
         for (int node : load.cluster().replicasOf(states)) {
-            disks.add(new Disk(open(load.cluster(), node, states)));
+            Disk disk = new Disk();
+            disks.add(disk);
+            follow(load.cluster().replica(node, states.toString()), batch -> readStates(disk, batch));
         }
-        List<TopicPartition> all = new ArrayList<>(WatchedTransactions.partitions(WatchedTransactions.OUTPUT));
-        all.add(new TopicPartition(
+        partitions.addAll(WatchedTransactions.partitions(WatchedTransactions.OUTPUT));
+        partitions.add(new TopicPartition(
                 GROUP_METADATA_TOPIC_NAME, ShardHash.partitionOf(load.groupId(), FaultCluster.GROUP_SHARDS)));
-        for (TopicPartition partition : all) {
+        for (TopicPartition partition : partitions) {
             for (int node : load.cluster().replicasOf(partition)) {
-                partitions
-                        .computeIfAbsent(partition, none -> new ArrayList<>())
-                        .add(open(load.cluster(), node, partition));
+                follow(load.cluster().replica(node, partition.toString()), batch -> readMarker(partition, batch));
             }
         }
+        look();
     }
 
-    private SegmentTail open(FaultCluster cluster, int node, TopicPartition partition) throws IOException {
-        SegmentTail tail = SegmentTail.open(cluster.replica(node, partition.toString()));
-        tails.add(tail);
-        return tail;
+    private void follow(Path directory, SegmentTail.Reader reader) throws IOException {
+        replicas.put(directory, new Replica(SegmentTail.open(directory), reader));
+        wals.computeIfAbsent(Objects.requireNonNull(directory.getParent()), WalFollower::new);
     }
 
     /**
@@ -168,13 +167,16 @@ final class EndingOnDisk implements AutoCloseable {
 
     /** Reads what has come to the disks. */
     void look() throws IOException {
-        for (Disk disk : disks) {
-            disk.tail.poll(batch -> readStates(disk, batch));
+        for (Map.Entry<Path, WalFollower> wal : wals.entrySet()) {
+            wal.getValue().poll((partition, batch) -> {
+                Replica replica = replicas.get(wal.getKey().resolve(partition.toString()));
+                if (replica != null) {
+                    replica.reader().take(batch);
+                }
+            });
         }
-        for (Map.Entry<TopicPartition, List<SegmentTail>> replicas : partitions.entrySet()) {
-            for (SegmentTail replica : replicas.getValue()) {
-                replica.poll(batch -> readMarker(replicas.getKey(), batch));
-            }
+        for (Replica replica : replicas.values()) {
+            replica.tail().poll(replica.reader());
         }
     }
 
@@ -183,7 +185,8 @@ final class EndingOnDisk implements AutoCloseable {
             while (records.next()) {
                 ByteBuffer key = Objects.requireNonNull(records.key());
                 CODEC.decode(key, records.value())
-                        .filter(event -> event.transactionalId().equals(transactionalId))
+                        .filter(event ->
+                                event.transactionalId().equals(transactionalId) && records.offset() > disk.offset)
                         .ifPresent(event -> {
                             disk.last = event instanceof TransactionEvent.Stored stored ? stored.transaction() : null;
                             disk.offset = records.offset();
@@ -221,8 +224,8 @@ final class EndingOnDisk implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        for (SegmentTail tail : tails) {
-            tail.close();
+        for (Replica replica : replicas.values()) {
+            replica.tail().close();
         }
     }
 }
