@@ -9,8 +9,10 @@ import io.millrace.log.file.DestructionReason;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.DeletionImage;
 import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.SoftDeletedTopic;
 import io.millrace.metadata.TopicRegistration;
 import java.util.Collection;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -83,7 +85,8 @@ public record LogPlanner(int nodeId, ClusterImage image, Function<TopicPartition
                     "the log has no topic ID, and the metadata does not show which topic it belongs to");
         }
         if (deletions.keepsLogs(id)) {
-            return new LogPlan.Step(log, Claim.RESTORABLE, "its topic was deleted, and can be restored");
+            return ofRestorable(
+                    log, Objects.requireNonNull(deletions.restorable().get(id)));
         }
         Optional<DestructionReason> deleted = Optional.of(new DestructionReason.TopicDeleted(id, image.version()));
         if (deletions.isPurgeRequested(id, log.name().topic())) {
@@ -99,6 +102,15 @@ public record LogPlanner(int nodeId, ClusterImage image, Function<TopicPartition
                         log,
                         Claim.UNKNOWN,
                         "the metadata has neither topic ID " + id + " nor a record of its deletion");
+    }
+
+    /** A kept log expires, so the topic ID alone must not decide about a log that has the name of an unrelated topic. */
+    private LogPlan.Step ofRestorable(LocalLog log, SoftDeletedTopic deleted) {
+        String name = log.name().topic();
+        return image.topic(name)
+                .filter(existing -> log.holdsName() && !deleted.topic().name().equals(name))
+                .map(existing -> displace(log, existing.id()))
+                .orElseGet(() -> new LogPlan.Step(log, Claim.RESTORABLE, "its topic was deleted, and can be restored"));
     }
 
     private LogPlan.Step ofTopic(LocalLog log, TopicRegistration topic, int assignedEpoch) {

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Broker 1 has a log of orders-0 whose latest leader epoch is 5. */
@@ -63,6 +64,23 @@ class LogPlannerTest {
         assertThat(planner.plan(List.of(log), undecided -> true).steps().get(0).next())
                 .isEqualTo(State.ERASED);
         assertThat(planner.displace(log, new TopicId(2, 2)).next()).isEqualTo(State.ERASED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"orders, OPEN, KEPT", "payments, OPEN, SET_ASIDE", "payments, KEPT, KEPT"})
+    void aLogWithTheNameOfAnUnrelatedTopicDoesNotExpireWithADeletedOne(String deletedName, State state, State next) {
+        LocalLog log = new LocalLog(ORDERS, Path.of("a/orders-0"), ID, 5, state);
+        TopicRegistration deleted = topic(deletedName, 1);
+
+        LogPlan.Step step = step(
+                log,
+                log,
+                new MetadataChange.TopicSoftDeleted(ID, Optional.of(new SoftDeletedTopic(deleted, 0, true, 1))),
+                new MetadataChange.TopicDeleted(ID, List.of(1)),
+                new MetadataChange.TopicCreated(
+                        new TopicRegistration(new TopicId(2, 2), "orders", Map.of(), deleted.partitions())));
+
+        assertThat(step.next()).isEqualTo(next);
     }
 
     private static LogPlan.Step step(LocalLog log, LocalLog named, MetadataChange... changes) {
