@@ -59,19 +59,19 @@ public final class LogRebuild {
         int from = segment.indexes().positionOf(indexedOffset, records);
         BatchCursor cursor = new BatchCursor(records, from, records.sizeBytes(), window);
         long nextOffset = segment.baseOffset();
-        boolean hasTime = lastTime.timestampMs() != RecordBatch.NO_TIMESTAMP;
         while (cursor.next()) {
             RecordBatch batch = cursor.batch();
             if (batch.lastOffset() < segment.baseOffset()) {
                 throw misplaced(records.path(), batch.lastOffset());
             }
-            if (hasTime && contradicts(batch, lastTime)) {
+            if (contradicts(batch, lastTime)) {
                 return reindex(segment, window);
             }
             segment.indexBatch(batch, cursor.position());
             nextOffset = batch.nextOffset();
         }
         segment.failIfCorrupt(cursor);
+        boolean hasTime = lastTime.timestampMs() != RecordBatch.NO_TIMESTAMP;
         return hasTime && lastTime.offset() >= nextOffset ? reindex(segment, window) : nextOffset;
     }
 
@@ -83,7 +83,10 @@ public final class LogRebuild {
     }
 
     /** An entry has the largest timestamp up to its offset, and names a batch that has this timestamp. */
-    private static boolean contradicts(RecordBatch batch, TimeIndex.Entry entry) {
+    public static boolean contradicts(RecordBatch batch, TimeIndex.Entry entry) {
+        if (entry.timestampMs() == RecordBatch.NO_TIMESTAMP) {
+            return false;
+        }
         return batch.lastOffset() == entry.offset()
                 ? batch.maxTimestampMs() != entry.timestampMs()
                 : batch.lastOffset() < entry.offset() && batch.maxTimestampMs() > entry.timestampMs();
@@ -91,11 +94,16 @@ public final class LogRebuild {
 
     /** Rebuilds indexes that contradict the batches, and therefore belong to other records. */
     private static long reindex(LogSegment segment, ByteBuffer window) throws IOException {
+        logForeignIndexes(segment);
+        segment.indexes().clear();
+        return rescan(segment, window);
+    }
+
+    /** The rebuild removes the only evidence that the segment may have been replaced. */
+    public static void logForeignIndexes(LogSegment segment) {
         LOG.warn(
                 "Rebuilding the indexes of {}, which describe other records. If the segment file was replaced or truncated, restore it from a backup",
                 segment.records().path());
-        segment.indexes().clear();
-        return rescan(segment, window);
     }
 
     public static long firstTimestampMs(LogSegment segment, ByteBuffer window) throws IOException {

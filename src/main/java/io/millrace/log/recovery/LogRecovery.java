@@ -138,6 +138,8 @@ final class LogRecovery {
                 ? OptionalLong.empty()
                 : OptionalLong.of(later.get(0).baseOffset());
         SegmentFile records = segment.records();
+        segment.indexes().activate();
+        TimeIndex.Entry timeBeforeCrash = segment.indexes().lastTime();
         int from = trustedPosition(segment);
         TimeIndex.Entry lastTime = segment.indexes().lastTime();
         segment.activate();
@@ -147,13 +149,21 @@ final class LogRecovery {
         BatchCursor cursor = new BatchCursor(records, from, records.sizeBytes(), window);
         long nextOffset = segment.baseOffset();
         String damage = null;
+        boolean replaced = false;
         while (damage == null && cursor.next()) {
             damage = batches.check(cursor, nextOffset);
             if (damage == null) {
+                replaced |= LogRebuild.contradicts(cursor.batch(), timeBeforeCrash);
                 segment.indexBatch(cursor.batch(), cursor.position());
                 recordEpoch(cursor.batch());
                 nextOffset = cursor.batch().nextOffset();
             }
+        }
+        if (replaced) {
+            LogRebuild.logForeignIndexes(segment);
+        }
+        if (damage != null && isStartOfOtherSegment(cursor, segment)) {
+            MissingRecordsMarker.write(directory, segment.baseOffset());
         }
         boolean prepared = damage == null && cursor.corruption() != null && isPreallocatedTail(cursor, nextOffset, due);
         damage = damage == null && !prepared ? cursor.corruption() : damage;
@@ -188,6 +198,14 @@ final class LogRecovery {
         }
         truncateTransactionIndex(segment, nextOffset);
         return new Scan(nextOffset, prepared || damage != null, torn, damage);
+    }
+
+    /**
+     * Returns whether a rejected batch proves a loss, even after the recovery point. A torn write can change a base offset without
+     * breaking the checksum, but only at a page boundary, which the first header of a file does not cross.
+     */
+    private static boolean isStartOfOtherSegment(BatchCursor cursor, LogSegment segment) throws IOException {
+        return cursor.position() == 0 && cursor.batch().baseOffset() != segment.baseOffset() && cursor.crcIsValid();
     }
 
     /**
@@ -229,7 +247,6 @@ final class LogRecovery {
     private int trustedPosition(LogSegment segment) throws IOException {
         SegmentIndexes indexes = segment.indexes();
         if (recoveryPoint > segment.baseOffset()) {
-            indexes.activate();
             indexes.truncateTo(recoveryPoint);
             int position = indexes.positionOf(recoveryPoint, segment.records());
             if (position > 0 && position < segment.records().sizeBytes() && isValid(segment, position)) {

@@ -3,9 +3,6 @@ package io.millrace.log.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.millrace.common.TopicId;
 import io.millrace.common.concurrent.Pacer;
 import io.millrace.log.LogFixture;
@@ -16,6 +13,7 @@ import io.millrace.log.file.LogFiles;
 import io.millrace.log.file.OffsetGapMarker;
 import io.millrace.log.file.PartitionMetadataFile;
 import io.millrace.log.recovery.LogLoader.Checkpoints;
+import io.millrace.testkit.LogCapture;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -29,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 /** Which records a load keeps and which it reports as missing, at the boundaries of the checkpoints. */
 class LogLoaderTest extends WrittenLogFixture {
@@ -300,6 +297,17 @@ class LogLoaderTest extends WrittenLogFixture {
 
         assertThat(List.of(survey.sizeBytes(), log.sizeBytes())).containsOnly(0L);
         assertThat(survey.firstMissing()).isEqualTo(log.firstMissing()).hasValue(0);
+        assertThat(MissingRecordsMarker.read(directory)).hasValue(0);
+    }
+
+    @Test
+    void aFirstBatchWithAnotherOffsetAndAnInvalidChecksumMayBeATornWrite() throws IOException {
+        ByteBuffer batch = record(batchAt(2));
+        Files.createFile(segment(0));
+        append(0, batch.put(batch.limit() - 2, (byte) 0));
+
+        assertThat(load(crashedAt(0)).sizeBytes()).isZero();
+        assertThat(MissingRecordsMarker.read(directory)).isEmpty();
     }
 
     @ParameterizedTest
@@ -316,25 +324,28 @@ class LogLoaderTest extends WrittenLogFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"-1, 1", "0, 0", "1, 1"})
-    void warnsIfTheActiveSegmentHasOtherRecordsThanItsTimeIndex(long differenceMs, int warnings) throws IOException {
-        write("0-2");
+    @CsvSource({
+        "0-2, true, -1, 1",
+        "0-2, true, 0, 0",
+        "0-2, true, 1, 1",
+        "0-2, false, 0, 0",
+        "0-2, false, 1, 1",
+        "0-2 2-3, false, 0, 0",
+        "0-2 2-3, false, -1, 1"
+    })
+    void warnsIfAReindexedSegmentHasOtherRecordsThanItsTimeIndex(
+            String segments, boolean clean, long differenceMs, int warnings) throws IOException {
+        write(segments);
         Files.createFile(LogFiles.of(directory, 0, LogFiles.OFFSET_INDEX));
         writeTimeIndex(0, LogFixture.START_MS + differenceMs);
-        Logger logger = (Logger) LoggerFactory.getLogger(LogRebuild.class);
-        ListAppender<ILoggingEvent> events = new ListAppender<>();
-        events.start();
-        logger.addAppender(events);
-        try {
-            load(new Checkpoints(2, 0, true, false, true));
-        } finally {
-            logger.detachAppender(events);
-        }
 
-        assertThat(events.list)
-                .filteredOn(
-                        event -> event.getFormattedMessage().contains(segment(0).toString()))
-                .hasSize(warnings);
+        try (LogCapture logged = new LogCapture(LogRebuild.class)) {
+            load(clean ? new Checkpoints(2, 0, true, false, true) : crashedAt(0));
+
+            assertThat(logged.messages())
+                    .filteredOn(message -> message.contains(segment(0).toString()))
+                    .hasSize(warnings);
+        }
     }
 
     private void writeTimeIndex(long base, long timestampMs) throws IOException {
