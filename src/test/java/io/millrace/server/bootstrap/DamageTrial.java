@@ -273,13 +273,11 @@ final class DamageTrial {
         missing.removeIf(value -> !partition.equals(live.get(value)));
         boolean hadRecords = missing.stream().anyMatch(provable::contains);
         missing.removeAll(served);
-        boolean reported =
-                warnings.stream().anyMatch(line -> line.contains(partition.toString()) || line.contains("older copy"));
-        require(
-                reported
-                        || missing.stream()
-                                .noneMatch(value -> provable.contains(value) && !knownMissing.contains(value)),
-                partition + " silently lost " + summary(missing));
+        if (missing.stream().anyMatch(value -> provable.contains(value) && !knownMissing.contains(value))
+                && !isReported(partition)) {
+            broker.awaitCorruptionScan();
+            require(isReported(partition), partition + " silently lost " + summary(missing));
+        }
         knownMissing.addAll(missing);
 
         String value = InstallationHistory.value(nextValue++);
@@ -293,6 +291,10 @@ final class DamageTrial {
             require(offset.isEmpty() || missing.isEmpty(), partition + " continues without " + summary(missing));
         }
         return offset.isPresent();
+    }
+
+    private boolean isReported(TopicPartition partition) {
+        return warnings.stream().anyMatch(line -> line.contains(partition.toString()) || line.contains("older copy"));
     }
 
     private void require(boolean holds, String otherwise) {

@@ -3,6 +3,7 @@ package io.millrace.server.bootstrap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.millrace.common.file.LastCompletion;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.ChildProcess;
 import io.millrace.testkit.HttpNode;
@@ -44,6 +45,9 @@ final class SmallInstallation implements AutoCloseable {
     final Path a;
     final Path b;
     private long cleanerBackoffMs = 15_000;
+    private long timestampMs;
+    private long startedMs;
+    private List<Path> logDirs = List.of();
     private @Nullable HttpNode node;
     private @Nullable WireClient wire;
 
@@ -64,6 +68,8 @@ final class SmallInstallation implements AutoCloseable {
 
     void start(Path... directories) throws IOException {
         close();
+        startedMs = System.currentTimeMillis();
+        logDirs = List.of(directories);
         HttpNode started = HttpNode.start(
                 a,
                 "log.dirs",
@@ -85,6 +91,15 @@ final class SmallInstallation implements AutoCloseable {
                 started.bootstrap().substring(started.bootstrap().lastIndexOf(':') + 1)));
     }
 
+    /** Waits for the scan that follows each start. It logs the sealed segments that do not match their indexes. */
+    void awaitCorruptionScan() {
+        Await.until(
+                "the corruption scan has completed",
+                () -> logDirs.stream()
+                        .map(directory -> new LastCompletion(directory.resolve("millrace-corruption-scan")))
+                        .anyMatch(scan -> scan.completedMs() >= startedMs));
+    }
+
     HttpProbe http() {
         return HttpProbe.unvalidated(Objects.requireNonNull(node).http().uri().toString());
     }
@@ -103,14 +118,16 @@ final class SmallInstallation implements AutoCloseable {
         return produce(topic, partition, null, value);
     }
 
+    /** Each record has its own timestamp, because nothing else tells a segment from another with the same offsets. */
     OptionalLong produce(String topic, int partition, @Nullable String key, String value) {
+        timestampMs = Math.max(timestampMs + 1, System.currentTimeMillis());
         return produce(
                 topic,
                 partition,
                 MemoryRecords.withRecords(
                         Compression.NONE,
                         new SimpleRecord(
-                                System.currentTimeMillis(),
+                                timestampMs,
                                 key == null ? null : key.getBytes(StandardCharsets.UTF_8),
                                 value.getBytes(StandardCharsets.UTF_8))));
     }
