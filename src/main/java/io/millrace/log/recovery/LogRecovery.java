@@ -138,8 +138,7 @@ final class LogRecovery {
                 ? OptionalLong.empty()
                 : OptionalLong.of(later.get(0).baseOffset());
         SegmentFile records = segment.records();
-        segment.indexes().activate();
-        TimeIndex.Entry timeBeforeCrash = segment.indexes().lastTime();
+        TimeIndex.Entry timeBeforeCrash = lastTimeIfReadable(segment);
         int from = trustedPosition(segment);
         TimeIndex.Entry lastTime = segment.indexes().lastTime();
         segment.activate();
@@ -162,7 +161,8 @@ final class LogRecovery {
         if (replaced) {
             LogRebuild.logForeignIndexes(segment);
         }
-        if (damage != null && isStartOfOtherSegment(cursor, segment)) {
+        boolean foreign = damage != null && isStartOfOtherSegment(cursor, segment);
+        if (foreign) {
             MissingRecordsMarker.write(directory, segment.baseOffset());
         }
         boolean prepared = damage == null && cursor.corruption() != null && isPreallocatedTail(cursor, nextOffset, due);
@@ -174,6 +174,7 @@ final class LogRecovery {
         }
         // If another segment follows, a torn write is indistinguishable from corruption and counts as such.
         boolean torn = damage != null
+                && !foreign
                 && due.isEmpty()
                 && nextOffset >= recoveryPoint
                 && UnsyncedTail.startsAt(records, cursor.position(), nextOffset);
@@ -204,8 +205,21 @@ final class LogRecovery {
      * Returns whether a rejected batch proves a loss, even after the recovery point. A torn write can change a base offset without
      * breaking the checksum, but only at a page boundary, which the first header of a file does not cross.
      */
-    private static boolean isStartOfOtherSegment(BatchCursor cursor, LogSegment segment) throws IOException {
-        return cursor.position() == 0 && cursor.batch().baseOffset() != segment.baseOffset() && cursor.crcIsValid();
+    private boolean isStartOfOtherSegment(BatchCursor cursor, LogSegment segment) throws IOException {
+        long offset = cursor.batch().baseOffset();
+        boolean misplaced = gaps == Gaps.NONE ? offset != segment.baseOffset() : offset < segment.baseOffset();
+        return cursor.position() == 0 && misplaced && cursor.crcIsValid();
+    }
+
+    /** The entry only serves a warning, so an index that cannot be read must not fail the recovery that replaces it. */
+    private static TimeIndex.Entry lastTimeIfReadable(LogSegment segment) {
+        try {
+            segment.indexes().activate();
+            return segment.indexes().lastTime();
+        } catch (IOException unreadable) {
+            LOG.warn("Cannot read the indexes of {}: {}", segment.records().path(), unreadable.toString());
+            return new TimeIndex.Entry(RecordBatch.NO_TIMESTAMP, segment.baseOffset());
+        }
     }
 
     /**
@@ -247,6 +261,7 @@ final class LogRecovery {
     private int trustedPosition(LogSegment segment) throws IOException {
         SegmentIndexes indexes = segment.indexes();
         if (recoveryPoint > segment.baseOffset()) {
+            indexes.activate();
             indexes.truncateTo(recoveryPoint);
             int position = indexes.positionOf(recoveryPoint, segment.records());
             if (position > 0 && position < segment.records().sizeBytes() && isValid(segment, position)) {

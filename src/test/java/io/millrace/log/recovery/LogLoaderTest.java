@@ -301,6 +301,40 @@ class LogLoaderTest extends WrittenLogFixture {
     }
 
     @Test
+    void aFirstBatchAfterAGapMayHaveLostItsEpochInAPowerFailure() throws IOException {
+        config = config.with("cleanup.policy", "compact");
+        write("0-2 2-2");
+        writeEpochs("0 0");
+        append(2, record(batchAt(7).leaderEpoch(1)));
+
+        assertThat(load(crashedAt(2)).logEnd().offset()).isEqualTo(2);
+        assertThat(MissingRecordsMarker.read(directory)).isEmpty();
+    }
+
+    @Test
+    void setsAsideASegmentOfAnotherOffsetThatResemblesATornWrite() throws IOException {
+        Files.createFile(segment(0));
+        append(
+                0,
+                batchAt(2)
+                        .append(LogFixture.START_MS, LogFixture.bytes("key"), ByteBuffer.allocate(2_000))
+                        .build());
+        append(0, record(batchAt(3)));
+
+        load(crashedAt(0));
+
+        assertThat(environment.setAside().all()).hasSize(1);
+    }
+
+    @Test
+    void replacesAnUnreadableIndexAfterTheRecoveryPoint() throws IOException {
+        write("0-2");
+        Files.createDirectory(LogFiles.of(directory, 0, LogFiles.OFFSET_INDEX));
+
+        assertThat(load(crashedAt(0)).logEnd().offset()).isEqualTo(2);
+    }
+
+    @Test
     void aFirstBatchWithAnotherOffsetAndAnInvalidChecksumMayBeATornWrite() throws IOException {
         ByteBuffer batch = record(batchAt(2));
         Files.createFile(segment(0));
