@@ -96,5 +96,6 @@ step systemd '^(passed|FAILED)' scripts/systemd-test
 step helm . 'scripts/helm-test --jar target/millrace.jar'
 
 row '[Benchmarks](../reference/figures.md) beside Kafka, on one broker and on three' '# rows' loads
-step benchmark-1 ' done with ' bin/benchmark benchmark
-step benchmark-3 ' done with ' 'bin/benchmark --nodes 3' benchmark
+# The options are those of the published figures, with one round instead of three.
+step benchmark-1 ' done with ' 'bin/benchmark --warmup 18 --seconds 5' benchmark
+step benchmark-3 ' done with ' 'bin/benchmark --nodes 3 --warmup 30 --seconds 5' benchmark
