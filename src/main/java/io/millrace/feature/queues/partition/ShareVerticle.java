@@ -30,6 +30,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  * #sessions} counter is shared by all instances and is atomic.
  */
 final class ShareVerticle extends VerticleBase {
+    private static final long MAX_REJECTION_DELAY_MS = 1_000;
+
     private final ShareServices services;
     private final AtomicInteger sessions;
     private final int maxSessions;
@@ -192,7 +194,8 @@ final class ShareVerticle extends VerticleBase {
     }
 
     /**
-     * Delays a session limit error by the fetch's maximum wait, because the client would otherwise retry immediately.
+     * Delays a session limit error by the fetch's maximum wait, because the client would otherwise retry immediately. The delay is
+     * limited, because nothing ends it when a session becomes free.
      */
     private Future<Outcome<ShareReply>> rejectAfterWait(OperationError operationError, ShareFetchParams wishes) {
         Outcome<ShareReply> answer = new Outcome.Refused<>(operationError);
@@ -200,7 +203,7 @@ final class ShareVerticle extends VerticleBase {
             return Future.succeededFuture(answer);
         }
         Promise<Outcome<ShareReply>> later = Promise.promise();
-        vertx.setTimer(wishes.maxWaitMs(), due -> later.complete(answer));
+        vertx.setTimer(Math.min(wishes.maxWaitMs(), MAX_REJECTION_DELAY_MS), due -> later.complete(answer));
         return later.future();
     }
 
