@@ -29,6 +29,11 @@ final class Allowances {
                     "restart.*; describe-producers",
                     ".*lastTimestamp: absent / -1"),
             Allowance.of(
+                    "A restart keeps the producers of a log whose records are all deleted",
+                    SEQUENCE,
+                    "delete-records.*; restart.*; describe-producers",
+                    "DescribeProducers.*activeProducers.*: absent / .*"),
+            Allowance.of(
                     "may name a policy twice",
                     STEP,
                     "broker-config[^;]*key=log.cleanup.policy",

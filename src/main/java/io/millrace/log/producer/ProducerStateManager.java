@@ -232,11 +232,11 @@ public final class ProducerStateManager {
     }
 
     /**
-     * Drops snapshots outside {@code logStartOffset} to {@code logEndOffset}, or all if the log is empty, and, unless the state
+     * Drops snapshots outside {@code logStartOffset} to {@code logEndOffset} and, unless the state
      * already ends there, loads the newest valid one; the caller then appends the batches from {@link #endOffset} on.
      */
     public void truncateAndReload(long logStartOffset, long logEndOffset, long nowMs) throws IOException {
-        snapshots.deleteOutside(logStartOffset < logEndOffset ? logStartOffset - 1 : logStartOffset, logEndOffset);
+        snapshots.deleteOutside(logStartOffset - 1, logEndOffset);
         if (logEndOffset == endOffset && lastSnapshotOffset != NEVER && !needsReload()) {
             onLogStart(logStartOffset);
             return;

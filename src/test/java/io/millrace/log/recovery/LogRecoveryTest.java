@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LogRecoveryTest {
     private static final String FIRST_SEGMENT = "00000000000000000000.log";
@@ -283,13 +283,16 @@ class LogRecoveryTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {3, 4})
-    void remembersAProducerWithOnlyDeletedRecordsAfterAKill(int logStart, @TempDir Path directory) throws IOException {
+    @CsvSource({"3, true", "4, true", "4, false"})
+    void remembersAProducerWithOnlyDeletedRecordsAfterAKill(int logStart, boolean appendsLater, @TempDir Path directory)
+            throws IOException {
         try (LogFixture fixture = new LogFixture(directory.resolve("first"), TopicConfig.defaults())) {
             fixture.append(fixture.producerBatch(7, 0, 0, 3));
             fixture.append(1);
             fixture.log().trimmer().advanceLogStart(logStart);
-            fixture.append(1);
+            if (appendsLater) {
+                fixture.append(1);
+            }
             fixture.flush();
 
             fixture.crash(
