@@ -23,7 +23,9 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.ShareFetchRequestData;
 import org.apache.kafka.common.message.ShareFetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.ShareFetchRequestData.FetchTopic;
+import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,6 +56,30 @@ class GoneShareConsumerTest {
 
             assertThat(next(other)).isEqualTo("after");
         }
+    }
+
+    @Test
+    void freesItsSessionForAConsumerWithALongMaximumWait(@TempDir Path home) throws Exception {
+        try (HttpNode node = HttpNode.start(home, "group.share.max.share.sessions", "1");
+                Admin admin = Clients.admin(node.bootstrap())) {
+            Uuid topicId = prepare(admin);
+            String[] address = node.bootstrap().split(":", 2);
+            try (WireClient next = new WireClient(address[0], Integer.parseInt(address[1]))) {
+                try (WireClient gone = new WireClient(address[0], Integer.parseInt(address[1]))) {
+                    Await.until("the only session is open", () -> open(gone, topicId, 0) == Errors.NONE);
+
+                    assertThat(open(next, topicId, Integer.MAX_VALUE)).isEqualTo(Errors.SHARE_SESSION_LIMIT_REACHED);
+                }
+
+                Await.until("the session is free", () -> open(next, topicId, 0) == Errors.NONE);
+            }
+        }
+    }
+
+    private static Errors open(WireClient client, Uuid topicId, int maxWaitMs) {
+        ShareFetchResponseData response = (ShareFetchResponseData)
+                client.ask(ApiKeys.SHARE_FETCH, 1, waiting(topicId).setMaxWaitMs(maxWaitMs));
+        return Errors.forCode(response.errorCode());
     }
 
     private static Uuid prepare(Admin admin) throws Exception {
