@@ -14,8 +14,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.clients.admin.NewTopic;
 
-/** A DLQ, a share group that rejects records into it, and the records that are unresolved. Owned by the thread of its sequence. */
-record DeadLetters(String topic, ShareGroup group, Set<Message> unresolved) {
+/**
+ * A DLQ, a share group that rejects records into it, and the records that are unresolved. Owned by the thread of its sequence.
+ *
+ * @param written the unresolved records that the DLQ has listed
+ */
+record DeadLetters(String topic, ShareGroup group, Set<Message> unresolved, Set<Message> written) {
     static DeadLetters of(Life life) throws Exception {
         return life.state("dlq", () -> {
             String topic = life.create(new NewTopic("dlq." + life.topic(), 1, (short)
@@ -25,12 +29,23 @@ record DeadLetters(String topic, ShareGroup group, Set<Message> unresolved) {
                     topic,
                     new ShareGroup(
                             life, "rejecting", READ_COMMITTED, Map.of("errors.deadletterqueue.topic.name", topic)),
+                    new HashSet<>(),
                     new HashSet<>());
         });
     }
 
     String path() {
         return "/admin/dead-letters/" + topic;
+    }
+
+    void resolve(Message original) {
+        unresolved.remove(original);
+        written.remove(original);
+    }
+
+    /** Retention can delete a rejected record before it is copied to the DLQ. The broker then only logs its offset. */
+    private boolean expiredUnwritten(Life life, Message message) {
+        return !written.contains(message) && message.offset() < life.offsets().start(message.partition());
     }
 
     /** Checks the unresolved records, and returns them by their offset in the DLQ. */
@@ -49,7 +64,14 @@ record DeadLetters(String topic, ShareGroup group, Set<Message> unresolved) {
                                     .message());
                 }
             }
-            Life.expect(Set.copyOf(listed.values()).equals(unresolved), listed + " instead of " + unresolved);
+            written.addAll(listed.values());
+            written.retainAll(unresolved);
+            Life.expect(
+                    unresolved.containsAll(listed.values())
+                            && unresolved.stream()
+                                    .allMatch(message ->
+                                            listed.containsValue(message) || expiredUnwritten(life, message)),
+                    listed + " instead of " + unresolved);
             int count = http.get(path()).getInteger("open");
             Life.expect(count == listed.size(), count + " are counted for " + listed);
             return listed;
