@@ -27,7 +27,10 @@ public final class LogProducers {
      * @param deletedEpoch the leader epoch in which the partition was last deleted, or -1
      */
     public void restoredAfter(int deletedEpoch, boolean renamed) {
-        state().restorePoint(new RestorePoint(offsetAfter(deletedEpoch), renamed, new StoredRecords(log)));
+        long offset = offsetAfter(deletedEpoch);
+        // The leader epochs of deleted records are not kept.
+        boolean exact = offset > log.logStartOffset();
+        state().restorePoint(new RestorePoint(offset, exact, renamed, new StoredRecords(log)));
     }
 
     private long offsetAfter(int leaderEpoch) {

@@ -134,10 +134,28 @@ class RestoredProducerTest {
         assertThat(send(2, 2, 0)).containsExactly(RETRY, AMBIGUOUS, AMBIGUOUS);
     }
 
-    @Test
-    void aNewFirstBatchDiffersFromOneThatIsNoLongerInTheLogByItsTimestamp() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRetryOfADeletedBatchFromAfterTheRestoreIsNotStoredAgain(boolean renamed) throws IOException {
+        lead(4, 3, renamed);
+        timestampMs++;
+        assertThat(send(0, 1)).containsExactly("3", "4");
+        log.trimmer().advanceLogStart(5);
+
+        lead(5, 3, renamed);
+
+        assertThat(send(0, 1)).containsExactly(AMBIGUOUS, OUT_OF_ORDER);
+        epoch++;
+        assertThat(sendAsFirst(1)).isEqualTo(AMBIGUOUS);
+        timestampMs++;
+        assertThat(sendAsFirst(2)).isEqualTo("5");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aNewFirstBatchDiffersFromOneThatIsNoLongerInTheLogByItsTimestamp(boolean renamed) throws IOException {
         log.trimmer().advanceLogStart(3);
-        lead(4, 3, false);
+        lead(4, 3, renamed);
         timestampMs++;
 
         assertThat(send(0, 0)).containsExactly("3", "retry of 3");

@@ -11,10 +11,11 @@ import java.util.Optional;
  * deletion without a new epoch. A batch that matches one from before that offset, even in its records, may therefore be a retry or
  * new. Immutable.
  *
- * @param offset the first offset after the latest restore
+ * @param offset the first offset after the latest restore, or the log start offset if that is higher
+ * @param exact false if the log starts at that offset, so that the batches below it may also be from after the restore
  * @param renamed whether that restore changed the topic's name
  */
-public record RestorePoint(long offset, boolean renamed, StoredBatches stored) {
+public record RestorePoint(long offset, boolean exact, boolean renamed, StoredBatches stored) {
     /** Compares a batch with the log's content. */
     @FunctionalInterface
     public interface StoredBatches {
@@ -25,7 +26,7 @@ public record RestorePoint(long offset, boolean renamed, StoredBatches stored) {
     private static final long MAX_CLOCK_SKEW_MS = Duration.ofHours(1).toMillis();
 
     /** For a log that was never restored. */
-    public static final RestorePoint NONE = new RestorePoint(0, false, (lastOffset, batch) -> Optional.empty());
+    public static final RestorePoint NONE = new RestorePoint(0, true, false, (lastOffset, batch) -> Optional.empty());
 
     /** Returns whether a batch begins a sequence that is independent of the stored one. */
     boolean restartsSequence(ProducerState state, RecordBatch batch) {
@@ -43,7 +44,13 @@ public record RestorePoint(long offset, boolean renamed, StoredBatches stored) {
             return true;
         }
         // A request with an idempotency key gets new timestamps, but its producer ID identifies it.
-        return !renamed && (RequestProducerIds.contains(batch.producerId()) || mayHaveRecordsOf(state, slot, batch));
+        return !separatesNames()
+                && (RequestProducerIds.contains(batch.producerId()) || mayHaveRecordsOf(state, slot, batch));
+    }
+
+    /** Returns whether every batch below the offset was sent to another topic name, so that none of them can be retried here. */
+    private boolean separatesNames() {
+        return renamed && exact;
     }
 
     /** Returns whether a match with the retained batch in a slot may also be new records that equal the stored ones. */
@@ -53,7 +60,7 @@ public record RestorePoint(long offset, boolean renamed, StoredBatches stored) {
 
     /** When an ambiguous batch fails, clients send each of those behind it as the first of a new epoch, so they are in doubt too. */
     boolean mayBeRenumbered(ProducerState state, RecordBatch batch) throws IOException {
-        if (renamed
+        if (separatesNames()
                 || batch.baseSequence() != 0
                 || batch.producerEpoch() <= state.producerEpoch()
                 || batch.isTransactional()) {
