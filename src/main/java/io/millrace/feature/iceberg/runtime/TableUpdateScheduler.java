@@ -16,6 +16,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -123,11 +124,13 @@ public final class TableUpdateScheduler {
     }
 
     private @Nullable TopicJob newJob(TopicId id) {
-        return cluster.image()
-                .topic(id)
-                .filter(topic -> settings.apply(topic).enabled())
+        return enabledTopic(id)
                 .map(topic -> new TopicJob(topic, settings.apply(topic), clock.nowNanos()))
                 .orElse(null);
+    }
+
+    private Optional<TopicRegistration> enabledTopic(TopicId id) {
+        return cluster.image().topic(id).filter(topic -> settings.apply(topic).enabled());
     }
 
     private void poll() {
@@ -180,7 +183,9 @@ public final class TableUpdateScheduler {
             return;
         }
         List<Promise<Void>> waiting = job.begin();
-        if (!job.equals(jobs.get(job.topic().id()))) {
+        // A cycle creates the table if there is none, which would undo a drop since the last poll.
+        if (!job.equals(jobs.get(job.topic().id()))
+                || enabledTopic(job.topic().id()).isEmpty()) {
             waiting.forEach(Promise::tryComplete);
             next();
             return;
