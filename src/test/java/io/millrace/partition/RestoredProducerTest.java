@@ -249,6 +249,20 @@ class RestoredProducerTest {
         assertThat(send(0)).containsExactly(OUT_OF_ORDER);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aTransactionContinuesAfterItsRecordsAreDeleted(boolean renamed) throws IOException {
+        lead(4, 3, renamed);
+        epoch++;
+        assertThat(sendInTransaction(0)).isEqualTo("3");
+        log.trimmer().advanceLogStart(4);
+
+        lead(5, 3, renamed);
+
+        assertThat(sendInTransaction(2)).isEqualTo(OUT_OF_ORDER);
+        assertThat(List.of(sendInTransaction(1), sendInTransaction(1))).containsExactly(RETRY, "4");
+    }
+
     private void lead(int epoch, int deletedEpoch, boolean renamed) {
         PartitionRegistration sole = new PartitionRegistration(0, 1, epoch, epoch, List.of(1), List.of(1));
         stepped.run(() -> replica.command(writer -> writer.roles()
@@ -264,6 +278,23 @@ class RestoredProducerTest {
     /** Sends the record of a sequence number as the first batch of a sequence. */
     private String sendAsFirst(int record) {
         return describe(await(stepped.append(replica, batch(0, record), 1, TIMEOUT_MS)));
+    }
+
+    private String sendInTransaction(int sequence) {
+        ProduceTransaction transaction = new ProduceTransaction(
+                "payments", true, (partition, request) -> partition.onVerified(request, Optional.empty()));
+        AppendBatch request = AppendBatch.inTransaction(stepped.context, 1, (short) 1, Long.MAX_VALUE, transaction);
+        replica.append(
+                request,
+                0,
+                RecordBatchBuilder.uncompressed()
+                        .producer(7, epoch, sequence)
+                        .transactional()
+                        .append(timestampMs, null, ByteBuffer.allocate(10))
+                        .build());
+        stepped.settle();
+        stepped.settle(); // The result of the verification is a second command.
+        return describe(await(request.outcomes()).get(0));
     }
 
     private ByteBuffer batch(int sequence) {
