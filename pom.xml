@@ -1065,6 +1065,8 @@
                   <includes>**/*LICENSE*,**/*NOTICE*,THIRD-PARTY.txt,**/COPYING*,**/license/**,**/licenses/**</includes>
                   <excludes>**/*.class</excludes>
                   <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
+                  <!-- The plugin's markers of unpacked libraries outlive a deleted output directory. -->
+                  <overWriteReleases>true</overWriteReleases>
                   <outputDirectory>${millrace.notices.directory}</outputDirectory>
                   <silent>true</silent>
                 </configuration>
