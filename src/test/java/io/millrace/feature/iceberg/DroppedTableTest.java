@@ -39,8 +39,31 @@ class DroppedTableTest {
         }
     }
 
+    /** A load through the catalog starts an update at once, usually before the scheduler's next poll. */
+    @Test
+    void aDroppedTableIsCreatedAgainInTheCurrentMode(@TempDir Path home) throws Exception {
+        try (HttpNode node = HttpNode.start(home)) {
+            node.http().createTopic("orders", 1);
+            setEnabled(node, "orders", true);
+            Await.until("there is a table", () -> list(node).contains("orders"));
+
+            for (String mode : List.of("latest", "all", "latest", "all", "latest")) {
+                alter(node, "orders", "table.mode", mode);
+                node.http().delete("/admin/tables/orders");
+                node.http().get("/iceberg/v1/namespaces/topics/tables/orders");
+
+                Await.until("there is a table again", () -> list(node).contains("orders"));
+                assertThat(node.http().get("/admin/tables/orders").body()).contains("\"mode\":\"" + mode + "\"");
+            }
+        }
+    }
+
     private static void setEnabled(HttpNode node, String topic, boolean enabled) {
-        String configs = "{\"configs\":{\"table.enable\":\"" + enabled + "\",\"table.max.lag.ms\":\"1000\"}}";
+        alter(node, topic, "table.enable", Boolean.toString(enabled));
+    }
+
+    private static void alter(HttpNode node, String topic, String key, String value) {
+        String configs = "{\"configs\":{\"" + key + "\":\"" + value + "\",\"table.max.lag.ms\":\"1000\"}}";
         assertThat(node.http()
                         .send("PATCH", "/admin/topics/" + topic + "/configs", "application/json", configs)
                         .status())

@@ -183,13 +183,14 @@ public final class TableUpdateScheduler {
             return;
         }
         List<Promise<Void>> waiting = job.begin();
-        // A cycle creates the table if there is none, which would undo a drop since the last poll.
-        if (!job.equals(jobs.get(job.topic().id()))
-                || enabledTopic(job.topic().id()).isEmpty()) {
+        // A cycle creates the table if it was dropped, so it must not use the configs of the last poll.
+        TopicRegistration topic = enabledTopic(job.topic().id()).orElse(null);
+        if (topic == null || !job.equals(jobs.get(topic.id()))) {
             waiting.forEach(Promise::tryComplete);
             next();
             return;
         }
+        job.update(topic, settings.apply(topic));
         isBusy = true;
         // Inside compose, so that an exception fails this job instead of leaving isBusy set.
         Future.succeededFuture()
