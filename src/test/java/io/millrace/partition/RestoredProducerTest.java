@@ -13,6 +13,7 @@ import io.millrace.log.PartitionLog;
 import io.millrace.log.directory.LogManager;
 import io.millrace.log.producer.AppendOrigin;
 import io.millrace.log.record.RecordBatchBuilder;
+import io.millrace.log.record.RequestProducerIds;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.partition.role.PartitionLeadership;
 import io.millrace.testkit.GatedDisk;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The replica starts as a follower that has a producer's sequence numbers 0 to 2 from leader epoch 3. */
@@ -149,6 +151,35 @@ class RestoredProducerTest {
         assertThat(sendAsFirst(1)).isEqualTo(AMBIGUOUS);
         timestampMs++;
         assertThat(sendAsFirst(2)).isEqualTo("5");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theStoredBatchesBehindADeletedOneAreNotStoredAgainInANewEpoch(boolean renamed) throws IOException {
+        lead(4, 3, renamed);
+        timestampMs++;
+        assertThat(send(0, 1, 2)).containsExactly("3", "4", "5");
+        log.trimmer().advanceLogStart(4);
+
+        lead(5, 3, renamed);
+
+        assertThat(send(0)).containsExactly(AMBIGUOUS);
+        epoch++;
+        assertThat(sendAsFirst(1)).isEqualTo(AMBIGUOUS);
+        epoch++;
+        assertThat(List.of(sendAsFirst(2), sendAsFirst(3))).containsExactly(AMBIGUOUS, "6");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 0, retry of 3", "false, 4, retry of 3", "true, 0, 4", "true, 4, INVALID_RECORD"})
+    void anHttpRequestIsARetryOnlyUnderTheSameName(boolean renamed, long logStart, String expected) throws IOException {
+        log.append(httpRequest(), 3, AppendOrigin.CLIENT);
+        log.trimmer().advanceLogStart(logStart);
+
+        lead(4, 3, renamed);
+
+        assertThat(describe(await(stepped.append(replica, httpRequest(), 1, TIMEOUT_MS))))
+                .isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -295,6 +326,13 @@ class RestoredProducerTest {
         stepped.settle();
         stepped.settle(); // The result of the verification is a second command.
         return describe(await(request.outcomes()).get(0));
+    }
+
+    private ByteBuffer httpRequest() {
+        return RecordBatchBuilder.uncompressed()
+                .producer(RequestProducerIds.ofHash(7), epoch, RequestProducerIds.MIN_FINGERPRINT)
+                .append(timestampMs, null, ByteBuffer.allocate(10))
+                .build();
     }
 
     private ByteBuffer batch(int sequence) {

@@ -6,6 +6,7 @@ import io.millrace.common.TopicPartition;
 import io.millrace.log.record.ControlRecord;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.RecordBatch;
+import io.millrace.log.record.RequestProducerIds;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Optional;
@@ -126,9 +127,10 @@ final class ProducerChecks {
                 OperationError.Reason.INVALID_RECORD,
                 "%s was restored, and this batch matches one that producer %d wrote before the deletion. The broker"
                         + " cannot tell whether it is a retry, and has not written it again. If the records are new,"
-                        + " send them with a new producer.",
+                        + " send them with a new %s.",
                 partition,
-                batch.producerId());
+                batch.producerId(),
+                RequestProducerIds.isRequest(batch) ? "Idempotency-Key" : "producer");
     }
 
     private ProducerVerdict outOfOrder(ProducerState state, RecordBatch batch) {

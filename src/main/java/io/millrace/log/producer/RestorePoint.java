@@ -55,7 +55,8 @@ public record RestorePoint(long offset, boolean exact, boolean renamed, StoredBa
 
     /** Returns whether a match with the retained batch in a slot may also be new records that equal the stored ones. */
     boolean isAmbiguous(ProducerState state, int slot) {
-        return state.lastOffset(slot) < offset && !RequestProducerIds.contains(state.producerId());
+        // An idempotency key identifies a request only under one topic name.
+        return state.lastOffset(slot) < offset && (renamed || !RequestProducerIds.contains(state.producerId()));
     }
 
     /** When an ambiguous batch fails, clients send each of those behind it as the first of a new epoch, so they are in doubt too. */
@@ -63,11 +64,13 @@ public record RestorePoint(long offset, boolean exact, boolean renamed, StoredBa
         if (separatesNames()
                 || batch.baseSequence() != 0
                 || batch.producerEpoch() <= state.producerEpoch()
-                || batch.isTransactional()) {
+                || batch.isTransactional()
+                || state.batchCount() == 0
+                || !isAmbiguous(state, state.sequenceStart())) {
             return false;
         }
         for (int slot = state.sequenceStart() + 1; slot < state.batchCount(); slot++) {
-            if (isAmbiguous(state, slot) && mayHaveRecordsOf(state, slot, batch)) {
+            if (mayHaveRecordsOf(state, slot, batch)) {
                 return true;
             }
         }
