@@ -91,10 +91,10 @@ public enum ChangeKind {
     public static final int HIGHEST = values()[values().length - 1].number;
 
     /** The highest level that brokers reach without an operator: that of {@link #ROLLBACK_VERSION}. */
-    public static final int LAST_AUTOMATIC = APPLICATION_API.number;
+    public static final int LAST_AUTOMATIC = MIRROR_SOURCE_CONFIGS.number;
 
     /** The release that can open the data until an upgrade is finalized. */
-    public static final String ROLLBACK_VERSION = "0.4";
+    public static final String ROLLBACK_VERSION = "1.0.0-rc1";
 
     private final int number;
     private final String subject;

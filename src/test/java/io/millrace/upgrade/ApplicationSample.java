@@ -153,14 +153,6 @@ record ApplicationSample(FatJarNode node, String prefix) {
         assertThat(jobs).containsExactlyInAnyOrder("delayed", "locked", "waiting");
     }
 
-    /** Checks that a queue which is created before finalization has its DLQ topic, which 0.4 would not create. */
-    void checkNewQueueHasDlqTopic() throws Exception {
-        post(topic("jobs") + "/queues/" + name("new") + "/receive?wait_ms=1000", "");
-        try (ClientSession session = new ClientSession(node)) {
-            assertThat(session.admin().listTopics().names().get()).contains("dlq.queue." + name("new"));
-        }
-    }
-
     private JsonObject receive() {
         return Await.until(
                         "a job is received",

@@ -3,6 +3,7 @@ package io.millrace.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.fault.clock.ClockShift;
+import io.millrace.metadata.ChangeKind;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.ChildProcess;
 import io.millrace.testkit.ClientSession;
@@ -140,18 +141,27 @@ class SampleDataIT {
             }
             ApplicationSample application = new ApplicationSample(node, "app");
             application.check(SAMPLE_TOKEN);
-            application.checkNewQueueHasDlqTopic();
-            try (ChildProcess status = InProcessCommand.run("cluster", "status", "-b", node.bootstrap())) {
-                assertThat(status.awaitExit(Await.PATIENCE)).isZero();
-                assertThat(status.stdout()).contains("feature level 122", "return to version 0.4", "cluster finalize");
-            }
-            Await.untilAsserted("the check to find the unfinished upgrade", () -> {
-                try (ChildProcess check = InProcessCommand.run("cluster", "check", "--http", node.http())) {
-                    assertThat(check.awaitExit(Await.PATIENCE)).isEqualTo(1);
-                    assertThat(check.stdout()).contains("FAIL  upgrade", "upgrade_not_finalized", "cluster finalize");
-                }
-            });
+            checkUnfinalized(node);
         }
+    }
+
+    /** An upgrade stops at the level of the previous release, and reports it if this version has a higher one. */
+    private static void checkUnfinalized(FatJarNode node) throws Exception {
+        try (ChildProcess status = InProcessCommand.run("cluster", "status", "-b", node.bootstrap())) {
+            assertThat(status.awaitExit(Await.PATIENCE)).isZero();
+            if (ChangeKind.HIGHEST == ChangeKind.LAST_AUTOMATIC) {
+                assertThat(status.stdout()).doesNotContain("finalize");
+                return;
+            }
+            assertThat(status.stdout())
+                    .contains("feature level 162", "return to version 1.0.0-rc1", "cluster finalize");
+        }
+        Await.untilAsserted("the check to find the unfinished upgrade", () -> {
+            try (ChildProcess check = InProcessCommand.run("cluster", "check", "--http", node.http())) {
+                assertThat(check.awaitExit(Await.PATIENCE)).isEqualTo(1);
+                assertThat(check.stdout()).contains("FAIL  upgrade", "upgrade_not_finalized", "cluster finalize");
+            }
+        });
     }
 
     /** Truncates the segment as a power failure could, so that only the write-ahead log has its last record. */

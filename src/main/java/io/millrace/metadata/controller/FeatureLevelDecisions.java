@@ -44,10 +44,10 @@ public final class FeatureLevelDecisions {
 
     private FeatureLevelDecisions() {}
 
-    /** Returns the level of a new installation that has these members, if it is one that they would not reach anyway. */
+    /** Returns the level of a new installation that has these members. */
     public static List<MetadataChange> atBootstrap(Map<Integer, Integer> supported) {
         int all = lowest(supported);
-        return all > ChangeKind.LAST_AUTOMATIC ? List.of(new FeatureLevelRaised(all)) : List.of();
+        return all >= ChangeKind.LAST_AUTOMATIC ? List.of(new FeatureLevelRaised(all)) : List.of();
     }
 
     /** Returns the change with which a starting standalone broker records its level, before it writes anything else. */

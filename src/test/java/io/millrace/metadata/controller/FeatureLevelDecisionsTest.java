@@ -47,23 +47,22 @@ class FeatureLevelDecisionsTest {
 
     @Test
     void leavesLevelsAboveThePreviousReleaseToAnOperator() {
-        Map<Integer, Integer> upgraded = Map.of(1, NEWEST, 2, NEWEST, 3, NEWEST);
+        Map<Integer, Integer> upgraded = Map.of(1, NEWEST + 1, 2, NEWEST + 1, 3, NEWEST + 1);
 
         ClusterState raised = three.apply(FeatureLevelDecisions.raise(three, upgraded));
 
-        assertThat(raised.featureLevel()).isEqualTo(122);
+        assertThat(raised.featureLevel()).isEqualTo(162);
         assertThat(FeatureLevelDecisions.raise(raised, upgraded)).isEmpty();
-        assertThat(raised.isSupported(ChangeKind.FINALIZED_UPGRADES)).isFalse();
     }
 
     @Test
     void finalizesOnlyWhenEveryBrokerIsUpAndUpgraded() {
-        ClusterState state = three.apply(List.of(new FeatureLevelRaised(THIS)));
+        ClusterState state = three.apply(List.of(new FeatureLevelRaised(NEWEST - 1)));
 
         assertNotFinalized(
-                state, NEWEST, Map.of(1, NEWEST, 2, NEWEST, 3, THIS), "Broker 3 is running an older version");
+                state, NEWEST, Map.of(1, NEWEST, 2, NEWEST, 3, NEWEST - 1), "Broker 3 is running an older version");
         assertNotFinalized(state, NEWEST, Map.of(1, NEWEST, 2, NEWEST), "Broker 3 is unreachable");
-        assertNotFinalized(state, NEWEST, Map.of(1, NEWEST, 2, NEWEST, 3, NEWEST, 4, THIS), "Broker 4");
+        assertNotFinalized(state, NEWEST, Map.of(1, NEWEST, 2, NEWEST, 3, NEWEST, 4, NEWEST - 1), "Broker 4");
         assertThat(FeatureLevelDecisions.finalizeUpgrade(state, NEWEST, Map.of(1, NEWEST, 2, NEWEST, 3, NEWEST))
                         .changes())
                 .containsExactly(new FeatureLevelRaised(NEWEST));
@@ -74,7 +73,7 @@ class FeatureLevelDecisionsTest {
         ClusterState state = three.apply(List.of(new FeatureLevelRaised(NEWEST)));
         Map<Integer, Integer> later = Map.of(1, NEWEST + 1, 2, NEWEST + 1, 3, NEWEST + 1);
 
-        assertNotFinalized(state, THIS, later, "cannot be lowered");
+        assertNotFinalized(state, NEWEST - 1, later, "cannot be lowered");
         assertNotFinalized(state, NEWEST + 1, later, "does not know");
         assertThat(FeatureLevelDecisions.finalizeUpgrade(state, NEWEST, Map.of())
                         .reply())
@@ -93,7 +92,7 @@ class FeatureLevelDecisionsTest {
         assertThat(FeatureLevelDecisions.atBootstrap(Map.of(1, NEWEST, 2, NEWEST)))
                 .containsExactly(new FeatureLevelRaised(NEWEST));
         assertThat(FeatureLevelDecisions.atBootstrap(Map.of(1, NEWEST, 2, THIS)))
-                .isEmpty();
+                .containsExactly(new FeatureLevelRaised(THIS));
     }
 
     @Test
@@ -111,8 +110,8 @@ class FeatureLevelDecisionsTest {
 
     @Test
     void promisesTheWayBackOnlyAtALevelThatThePreviousReleaseOpens() {
-        assertThat(FeatureLevelDecisions.describeUnfinalized(THIS, NEWEST)).contains("return to version 0.4");
-        assertThat(FeatureLevelDecisions.describeUnfinalized(ChangeKind.FINALIZED_UPGRADES.number(), NEWEST))
+        assertThat(FeatureLevelDecisions.describeUnfinalized(THIS, NEWEST)).contains("return to version 1.0.0-rc1");
+        assertThat(FeatureLevelDecisions.describeUnfinalized(THIS + 1, THIS + 2))
                 .contains("cluster finalize")
                 .doesNotContain("return to version");
     }

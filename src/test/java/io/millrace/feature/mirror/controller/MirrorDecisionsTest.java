@@ -238,13 +238,6 @@ class MirrorDecisionsTest {
     }
 
     @Test
-    void recordsNoSourceConfigsBeforeTheUpgradeIsFinalized() {
-        ClusterState state = mirror(linked, orders(ID, 1, Map.of("retention.ms", "1000")));
-
-        assertThat(state.toChanges()).noneMatch(change -> change.kind().requiresFinalization());
-    }
-
-    @Test
     void raisesTermsToThoseOfTheSourceAndNeverLowersThem() {
         ClusterState state = mirror(linked, orders(ID, 1, Map.of()));
 
