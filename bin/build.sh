@@ -29,7 +29,8 @@ build() {
   [ -n "$jdk" ] || fail "cannot build the jar: $java is not part of a JDK." \
     "Install one, for example with: apt-get install openjdk-17-jdk-headless"
   echo "millrace: building target/millrace.jar (the first build takes about a minute) ..." >&2
-  (cd "$home" && JAVA_HOME=$jdk mvn -q -B -ntp -Dmaven.test.skip=true -Dquick package) >&2 ||
+  # Without jansi.noreset, Debian's Maven prints escape codes even in batch mode.
+  (cd "$home" && JAVA_HOME=$jdk MAVEN_OPTS="-Djansi.noreset=true ${MAVEN_OPTS:-}" mvn -q -B -ntp -Dmaven.test.skip=true -Dquick package) >&2 ||
     fail "the build failed. See the Maven output above."
   touch "$jar"
 }

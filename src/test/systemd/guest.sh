@@ -120,8 +120,8 @@ before_reboot() {
   sha256sum "$config" /etc/default/millrace >edited
 
   step 'Upgrade'
-  apt install ./newer.deb
   touch upgraded
+  apt install ./newer.deb
   expect_stopped
   port=$edited_port
   expect_running newer.deb
@@ -129,7 +129,7 @@ before_reboot() {
   expect_records upgraded
 
   step 'Wait for the CDS archive'
-  await 'the service has created its CDS archive' has_archive
+  await 'the package or the service has created the CDS archive' has_archive
 
   step 'Reboot'
   systemctl reboot

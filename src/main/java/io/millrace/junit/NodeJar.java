@@ -13,8 +13,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.jar.JarEntry;
@@ -108,23 +106,29 @@ final class NodeJar {
         }
     }
 
-    /** Returns the JVM options for running the jar. */
-    List<String> options() {
-        List<String> options = new ArrayList<>();
-        if (isCached) {
-            classes().ifPresent(options::add);
-        }
-        options.addAll(List.of("-Xlog:cds=off", "-Xlog:cds+dynamic=off", "-jar", jar.toString()));
-        return options;
+    Path path() {
+        return jar;
     }
 
-    private Optional<String> classes() {
-        String java = Runtime.version().toString().replaceAll("[^\\w.+-]", "_");
-        Path archive = jar.resolveSibling(jar.getFileName() + "-" + java + ".jsa");
+    /** Returns the JVM option that uses or writes the CDS archive. */
+    Optional<String> archiveOption() {
+        if (!isCached) {
+            return Optional.empty();
+        }
+        Path archive = archive();
         if (isWhole(archive)) {
             return Optional.of("-XX:SharedArchiveFile=" + archive);
         }
         return STARTED_BEFORE.getAndSet(true) ? Optional.of("-XX:ArchiveClassesAtExit=" + archive) : Optional.empty();
+    }
+
+    void deleteArchive() throws IOException {
+        Files.deleteIfExists(archive());
+    }
+
+    private Path archive() {
+        String java = Runtime.version().toString().replaceAll("[^\\w.+-]", "_");
+        return jar.resolveSibling(jar.getFileName() + "-" + java + ".jsa");
     }
 
     /** The JVM writes the archive header last. */

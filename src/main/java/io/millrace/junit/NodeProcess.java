@@ -53,8 +53,7 @@ public final class NodeProcess {
         this.defaults = new TreeMap<>(defaults);
         this.defaults.put("log.dirs", home.resolve("data").toString());
         this.jar = NodeJar.find(home);
-        this.process = launch();
-        this.ready = awaitReady();
+        launchUntilReady();
     }
 
     public static NodeProcess start(
@@ -74,14 +73,34 @@ public final class NodeProcess {
         }
     }
 
-    private Process launch() throws IOException {
+    /** The JVM crashes on a damaged CDS archive, so a start that fails with the archive is repeated without it. */
+    private void launchUntilReady() throws IOException, InterruptedException {
+        Optional<String> archiveOption = jar.archiveOption();
+        process = launch(archiveOption);
+        String line;
+        try {
+            line = awaitReady();
+        } catch (IllegalStateException failed) {
+            if (archiveOption.isEmpty()) {
+                throw failed;
+            }
+            process = launch(Optional.empty());
+            line = awaitReady();
+            jar.deleteArchive();
+        }
+        ready = line;
+    }
+
+    private Process launch(Optional<String> archiveOption) throws IOException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(
                 List.of("-Xmx256m", "-XX:MaxDirectMemorySize=128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
         command.addAll(List.of("-XX:-UsePerfData", "-Djava.io.tmpdir=" + home)); // Leave no files elsewhere.
         defaults.forEach((key, value) -> command.add("-Dmillrace.default." + key + "=" + value));
-        command.addAll(jar.options());
+        archiveOption.ifPresent(command::add);
+        command.addAll(List.of(
+                "-Xlog:cds=off", "-Xlog:cds+dynamic=off", "-jar", jar.path().toString()));
         command.addAll(List.of("start", "--on-leash", home.toString()));
         configFile.ifPresent(file -> command.add("--config=" + file));
         settings.forEach((key, value) -> command.addAll(List.of("--set", key + "=" + value)));
@@ -144,8 +163,7 @@ public final class NodeProcess {
             // Send only the signal. Process.destroy would also close standard input, which deletes the directory.
             process.toHandle().destroy();
             process.waitFor();
-            process = launch();
-            ready = awaitReady();
+            launchUntilReady();
         } catch (IOException failed) {
             throw new UncheckedIOException("Failed to restart Millrace: " + failed, failed);
         } catch (InterruptedException interrupted) {

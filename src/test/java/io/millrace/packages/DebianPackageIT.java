@@ -2,6 +2,7 @@ package io.millrace.packages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.testkit.ChildProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -23,6 +24,11 @@ class DebianPackageIT {
 
     private static final String JAR = "/usr/share/millrace/lib/millrace.jar";
 
+    /** The JDK of the build, which is usually Java 17 and so needs no training run. */
+    private static final Path JAVA_HOME = Path.of(System.getProperty("millrace.it.build.java", ChildProcess.java()))
+            .resolve("../..")
+            .normalize();
+
     @Test
     void installsRunsUpgradesAndLeavesNothing(@TempDir Path home) throws Exception {
         try (DebianRoot debian = DebianRoot.mount(home)) {
@@ -31,15 +37,21 @@ class DebianPackageIT {
                     debian.path("/tmp/millrace.deb"),
                     StandardCopyOption.REPLACE_EXISTING);
 
-            debian.run("dpkg", "-i", "/tmp/millrace.deb");
+            // At a low priority, the package would get little CPU time for its archive beside other tests.
+            Files.writeString(debian.path("/usr/local/bin/nice"), "#!/bin/sh\nexec \"$@\"\n");
+            debian.run("chmod", "755", "/usr/local/bin/nice");
+            Files.writeString(debian.path("/etc/default/millrace"), "JAVA_HOME=\"" + JAVA_HOME + "\"\n");
+
+            debian.run("dpkg", "--force-confold", "-i", "/tmp/millrace.deb");
+            assertThat(debian.path("/var/cache/millrace")).isDirectoryContaining("glob:**/millrace-*.jsa");
             Path notices = debian.path("/usr/share/doc/millrace/third-party");
             assertThat(notices).isDirectoryRecursivelyContaining("glob:**/kafka-clients-*/NOTICE");
             assertThat(notices.resolve("THIRD-PARTY.txt")).content().contains("EPL-2.0", "logback-core");
             assertThat(notices.resolve("millrace.cdx.json")).content().contains("pkg:maven/com.hazelcast/hazelcast@");
             assertThat(debian.run("systemd-analyze", "verify", UNIT)).doesNotContain("millrace");
-            debian.run("install", "-d", "-o", "millrace", "/var/cache/millrace"); // as systemd does for CacheDirectory
             List<String> service = service(debian);
-            List<String> program = debian.as("millrace", "env", "CACHE_DIRECTORY=/var/cache/millrace", service.get(0));
+            List<String> program = debian.as(
+                    "millrace", "env", "CACHE_DIRECTORY=/var/cache/millrace", "JAVA_HOME=" + JAVA_HOME, service.get(0));
             new InstalledMillrace(home, program)
                     .doesTheMainJob(
                             debian.path("/var/cache/millrace"),
@@ -50,7 +62,8 @@ class DebianPackageIT {
             Files.writeString(debian.path(SETTINGS), "log.dirs=/srv/millrace\n");
             debian.run("chown", "root:root", SETTINGS, "/etc/default/millrace"); // as older packages had them
             debian.run("chmod", "644", SETTINGS, "/etc/default/millrace");
-            debian.run("dpkg", "-i", "/tmp/millrace.deb");
+            debian.run("chmod", "555", "/var/cache/millrace");
+            assertThat(debian.run("dpkg", "-i", "/tmp/millrace.deb")).contains("The CDS archive was not created");
             assertThat(debian.run("stat", "-c", "%U:%G:%a", SETTINGS, "/etc/default/millrace"))
                     .as("there may be passwords in them")
                     .isEqualToIgnoringWhitespace("root:millrace:640 root:millrace:640");

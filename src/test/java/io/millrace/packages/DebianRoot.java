@@ -1,12 +1,12 @@
 package io.millrace.packages;
 
-import io.millrace.testkit.Await;
 import io.millrace.testkit.ChildProcess;
 import io.millrace.testkit.ExitCleanup;
 import io.millrace.testkit.Mounts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,6 +15,9 @@ import java.util.List;
  * root and the kernel's overlay file system. Owned by one test thread.
  */
 final class DebianRoot implements AutoCloseable {
+    /** An installation creates the CDS archive, and gives up after five minutes. */
+    private static final Duration PATIENCE = Duration.ofMinutes(6);
+
     private final Path root;
     private final Path changes;
 
@@ -67,7 +70,7 @@ final class DebianRoot implements AutoCloseable {
 
     private static String program(String... command) throws IOException, InterruptedException {
         try (ChildProcess program = ChildProcess.start(String.join(" ", command), List.of(command))) {
-            if (program.awaitExit(Await.PATIENCE) != 0) {
+            if (program.awaitExit(PATIENCE) != 0) {
                 throw new AssertionError("failed; mounting takes the rights of root\n" + program.story());
             }
             return program.stdout() + program.stderr();

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,16 +20,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code bin/millrace} with a Java that only says how it was called, and writes the archives that it is asked for. */
+/** {@code bin/millrace} with a Java that only prints its arguments, and writes the archives that it is asked for. */
 @Tag("slow")
 class StartScriptIT {
     private static final String JAVA = """
             #!/bin/sh
             for word; do
-              case $word in -XX:ArchiveClassesAtExit=*) echo "nice=$(nice)" "$@" >"${word#*=}" ;; esac
+              case $word in -XX:ArchiveClassesAtExit=* | -XX:AOTCacheOutput=*) echo "nice=$(nice)" "$@" >"${word#*=}" ;; esac
             done
-            case " $* " in *" start "*) while [ -n "$RUN_UNTIL" ] && [ ! -f "$RUN_UNTIL" ]; do sleep 0.1; done ;; esac
+            if [ "$1" = -XX:+PrintFlagsFinal ] && grep -q '"25' "$JAVA_HOME/release"; then echo AOTCacheOutput; fi
             echo "$@"
             """;
 
@@ -64,30 +66,44 @@ class StartScriptIT {
     }
 
     @Test
-    void trainsTheAotCacheOnlyForALongRunningBroker(@TempDir Path home) throws Exception {
+    void trainsTheAotCacheOnlyOnRequest(@TempDir Path home) throws Exception {
         install(home);
         Files.writeString(home.resolve("java/release"), "JAVA_VERSION=\"25.0.1\"\n");
-
         Path lib = home.resolve("lib");
 
-        run(home, "start --dev");
+        run(home, "start");
         Await.until("the archive exists", () -> archives(lib).size() == 1);
-        Path plain = archives(lib).get(0);
-        assertThat(plain).content().contains("-XX:-AOTRecordTraining").doesNotContain("--train");
-
-        Path trained = Path.of(plain.toString().replace(".jsa", "-trained.jsa"));
-        Files.writeString(Files.createDirectories(home.resolve("proc")).resolve("meminfo"), "MemTotal:  4194304 kB\n");
-        Map<String, String> environment = Map.of(
-                "RUN_UNTIL", trained.toString(),
-                "MILLRACE_SYSTEM_ROOT", home.toString(),
-                "MILLRACE_JAVA_OPTS", "-Xms8g -Xmx8g -XX:+AlwaysPreTouch -javaagent:exporter.jar=9404");
-        assertThat(run(home, "start", environment)).contains("-XX:AOTCache=" + plain);
-        assertThat(trained)
+        Path archive = archives(lib).get(0);
+        assertThat(archive)
                 .content()
-                .contains("--train", "TieredStopAtLevel=4")
+                .contains("-XX:-AOTRecordTraining", "-XX:-AOTAdapterCaching")
+                .doesNotContain("--train");
+
+        String options = "-Xms8g -Xmx8g -XX:+AlwaysPreTouch -javaagent:exporter.jar=9404";
+        run(home, "--create-archive", Map.of("MILLRACE_JAVA_OPTS", options));
+        assertThat(archive)
+                .content()
+                .contains("--train", "TieredStopAtLevel=4", "-XX:-AOTAdapterCaching")
                 .doesNotContain("AOTRecordTraining", "-Xms8g", "PreTouch", "javaagent");
-        assertThat(run(home, "start")).contains("-XX:AOTCache=" + trained).doesNotContain("AOTReplayTraining");
-        assertThat(run(home, "start --dev")).contains("-XX:AOTCache=" + trained, "-XX:-AOTReplayTraining");
+        assertThat(run(home, "start")).contains("-XX:AOTCache=" + archive).doesNotContain("AOTReplayTraining");
+        assertThat(run(home, "start --dev")).contains("-XX:AOTCache=" + archive, "-XX:-AOTReplayTraining");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void replacesADamagedArchive(boolean truncated, @TempDir Path home) throws Exception {
+        install(home);
+        Path archive = Path.of(run(home, "--create-archive"));
+        FileTime written = Files.getLastModifiedTime(archive);
+        byte[] content = Files.readAllBytes(archive);
+        content[content.length - 1] ^= 1;
+        Files.write(archive, Arrays.copyOf(content, content.length - (truncated ? 1 : 0)));
+        Files.setLastModifiedTime(archive, written);
+
+        assertThat(run(home, "version")).doesNotContain("SharedArchiveFile");
+        assertThat(run(home, "start")).doesNotContain("SharedArchiveFile");
+
+        Await.until("a new archive is used", () -> run(home, "version").contains("SharedArchiveFile=" + archive));
     }
 
     @ParameterizedTest

@@ -9,6 +9,7 @@ import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -46,6 +47,30 @@ class LifeTest {
 
         assertFalse(process.isAlive());
         assertFalse(Files.exists(folder), folder.toString());
+    }
+
+    @Test
+    void aDamagedCdsArchiveDoesNotPreventAStart() throws Exception {
+        Millrace.start().close();
+        Millrace.start().close(); // The second broker writes the archive.
+        List<Path> archives;
+        try (Stream<Path> files = Files.list(Path.of(System.getenv("XDG_CACHE_HOME"), "millrace"))) {
+            archives = files.filter(file -> file.toString().endsWith(".jsa")).toList();
+        }
+        assertFalse(archives.isEmpty());
+        for (Path archive : archives) {
+            byte[] content = Files.readAllBytes(archive);
+            Arrays.fill(content, 1 << 20, content.length, (byte) 0x55);
+            Files.delete(archive); // A shared broker may have mapped the file.
+            Files.write(archive, content);
+        }
+
+        try (Millrace node = Millrace.start()) {
+            node.createTopic("orders", 1);
+            Client.send(node.bootstrapServers(), "orders", "one");
+
+            assertEquals(List.of("one"), Client.receive(node.bootstrapServers(), "orders", 1));
+        }
     }
 
     @Test
