@@ -7,7 +7,6 @@ import io.millrace.testkit.ClientSession;
 import io.millrace.testkit.CommittedReader;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.HttpProbe;
-import io.millrace.testkit.HttpProbe.Answer;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -33,7 +32,6 @@ import org.apache.kafka.common.TopicPartition;
  */
 record ApplicationSample(FatJarNode node, String prefix) {
     private static final int HELD_RECORDS = 100;
-    private static final String JSON = "application/json";
 
     /** Returns the API token. */
     String write() throws Exception {
@@ -185,15 +183,8 @@ record ApplicationSample(FatJarNode node, String prefix) {
         node.start();
     }
 
-    /** Repeats the request after a 503, which a restart can cause. */
     private JsonObject post(String path, String body, String... headers) {
-        Answer answer = Await.until(
-                path + " is available",
-                Await.PATIENCE,
-                () -> http().send("POST", path, body.isEmpty() ? "" : JSON, body, headers),
-                response -> response.status() != 503);
-        assertThat(answer.status()).as("%s: %s", path, answer.body()).isBetween(200, 204);
-        return answer.body().isEmpty() ? new JsonObject() : answer.json();
+        return new SampleApi(node).post(path, body, headers);
     }
 
     private HttpProbe http() {

@@ -1,5 +1,6 @@
 package io.millrace.upgrade;
 
+import io.millrace.testkit.FatJarCluster;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.StoreServer;
 import java.io.IOException;
@@ -62,6 +63,11 @@ record Sample(Path home) {
     /** A node without a bucket or a mirror link. */
     FatJarNode standalone() throws IOException {
         return new FatJarNode(Files.createDirectories(home.resolve("node")), withoutExpiration());
+    }
+
+    /** Three brokers without a bucket or a mirror link. */
+    FatJarCluster cluster() {
+        return new FatJarCluster(home, 3, withoutExpiration());
     }
 
     private static Map<String, String> withoutExpiration() {

@@ -16,7 +16,8 @@ import java.util.zip.ZipOutputStream;
 
 /** The ZIP file of a {@link Sample}: its data directories, and its bucket if it has one. */
 final class SampleArchive {
-    private static final List<String> DIRECTORIES = List.of("node/data", "source/data", "store/objects");
+    private static final List<String> DIRECTORIES =
+            List.of("node/data", "node-1/data", "node-2/data", "node-3/data", "source/data", "store/objects");
 
     private SampleArchive() {}
 

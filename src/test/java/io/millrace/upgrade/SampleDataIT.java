@@ -7,6 +7,7 @@ import io.millrace.metadata.ChangeKind;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.ChildProcess;
 import io.millrace.testkit.ClientSession;
+import io.millrace.testkit.FatJarCluster;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.InProcessCommand;
@@ -32,10 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class SampleDataIT {
     private static final String COMMIT = "51feb6b2";
-
-    /** The API token in 7161c04f.zip, which holds only its hash. */
-    private static final String SAMPLE_TOKEN =
-            "mrt_832ef300b0fb8607_e720955c620dcacc88332e5ad80f9700212eb6da9658781b6d0c2b3dbff6a783";
+    private static final String RELEASE_CANDIDATE = "edf5a30a7";
 
     @Test
     void opensTheDataDirectory(@TempDir Path home) throws Exception {
@@ -117,17 +115,22 @@ class SampleDataIT {
         }
     }
 
-    @Test
+    /** The archives hold only the hashes of their API tokens. */
+    @ParameterizedTest
+    @CsvSource({
+        "7161c04f, 2027-01-02T10:36:24Z, mrt_832ef300b0fb8607_e720955c620dcacc88332e5ad80f9700212eb6da9658781b6d0c2b3dbff6a783",
+        "edf5a30a7, 2027-01-04T20:33:00Z, mrt_2080f7d6cfa608d5_d602eeaec1aff015653f14e53c399d30d62495e574566902addd3999ff57a768",
+        "edf5a30a7-backup, 2027-01-04T20:33:00Z, mrt_605834525aa9fbc7_94f1eb0facca0cb6a460ad40e84e052a3cc86e6a1c419dce33d1d07fac7f0083"
+    })
     @RequiresFeature({"iceberg", "views", "schedules", "queues", "holds"})
-    void opensTheDataDirectoryOfAKilledBrokerOf04WithoutFinalizingIt(@TempDir Path home) throws Exception {
-        try (FatJarNode node = SampleArchive.unpack("7161c04f", home).standalone()) {
-            assertThat(node.logDir()).isDirectoryContaining("glob:**/millrace-wal.*");
-            // No setting keeps an idempotency key for more than 25 days, so the broker runs on the day of the sample.
-            Instant overdueAt = Instant.parse("2027-01-02T10:36:24Z");
+    void opensAKilledBrokerOrItsBackupWithoutFinalizingIt(
+            String archive, Instant overdueAt, String token, @TempDir Path home) throws Exception {
+        try (FatJarNode node = SampleArchive.unpack(archive, home).standalone()) {
+            if (!archive.endsWith("backup")) {
+                assertThat(node.logDir()).isDirectoryContaining("glob:**/millrace-wal.*");
+            }
             ClockShift clock = new ClockShift(home);
-            clock.by(Duration.between(Instant.now(), overdueAt));
-            node.setJvmOptions(clock.jvmOption());
-            node.set("log.message.timestamp.after.max.ms", Sample.CENTURY_MS);
+            runAt(overdueAt, clock, node);
 
             node.start();
 
@@ -136,19 +139,58 @@ class SampleDataIT {
                 SampleChecks.checkIdempotentProducer(node, session);
                 SampleChecks.checkTransactionalProducer(session, /* idsWereSkipped= */ true);
                 SampleChecks.checkView(session);
-                SampleChecks.checkSchedules(node, overdueAt);
+                SampleChecks.checkSchedules(node, Instant.EPOCH);
                 SampleChecks.checkTables(node, session);
             }
-            ApplicationSample application = new ApplicationSample(node, "app");
-            application.check(SAMPLE_TOKEN);
+            new ApplicationSample(node, "app").check(token);
             checkUnfinalized(node);
+            if (archive.startsWith(RELEASE_CANDIDATE)) {
+                new ReleaseCandidateSample(node).check();
+                node.kill();
+                runAt(overdueAt.plus(Duration.ofDays(1)), clock, node);
+                node.start();
+                new ReleaseCandidateSample(node).checkDueJobs();
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"7161c04f-cluster, 2027-01-04T20:33:00Z", "edf5a30a7-cluster, 2027-01-04T20:33:00Z"})
+    @RequiresFeature({"views", "queues"})
+    void opensAKilledClusterWithTwoOfItsThreeBrokers(String archive, Instant writtenAt, @TempDir Path home)
+            throws Exception {
+        try (FatJarCluster cluster = SampleArchive.unpack(archive, home).cluster()) {
+            runAt(writtenAt, new ClockShift(home), cluster.node(1), cluster.node(2), cluster.node(3));
+            FatJarNode node = cluster.node(2);
+
+            cluster.start(2, 3);
+
+            SampleChecks.checkSmallWrites(node);
+            cluster.start(1);
+            cluster.awaitInSync("busy");
+            try (ClientSession session = new ClientSession(node)) {
+                SampleChecks.checkTransactionalProducer(session, /* idsWereSkipped= */ true);
+                SampleChecks.checkView(session);
+            }
+            if (archive.startsWith(RELEASE_CANDIDATE)) {
+                new ReleaseCandidateSample(node).check();
+            }
+        }
+    }
+
+    /** No setting keeps an idempotency key or a delay for long, so the brokers run on the day of the sample. */
+    private static void runAt(Instant time, ClockShift clock, FatJarNode... nodes) {
+        clock.by(Duration.between(Instant.now(), time));
+        for (FatJarNode node : nodes) {
+            node.setJvmOptions(clock.jvmOption());
+            node.set("log.message.timestamp.after.max.ms", Sample.CENTURY_MS);
         }
     }
 
     /** An upgrade stops at the level of the previous release, and reports it if this version has a higher one. */
     private static void checkUnfinalized(FatJarNode node) throws Exception {
         try (ChildProcess status = InProcessCommand.run("cluster", "status", "-b", node.bootstrap())) {
-            assertThat(status.awaitExit(Await.PATIENCE)).isZero();
+            assertThat(status.awaitExit(Await.PATIENCE)).as(status::story).isZero();
             if (ChangeKind.HIGHEST == ChangeKind.LAST_AUTOMATIC) {
                 assertThat(status.stdout()).doesNotContain("finalize");
                 return;

@@ -3,8 +3,10 @@ package io.millrace.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.testkit.Await;
+import io.millrace.testkit.ChildProcess;
 import io.millrace.testkit.ClientSession;
 import io.millrace.testkit.CommittedReader;
+import io.millrace.testkit.FatJarCluster;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.StoreServer;
@@ -14,10 +16,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -32,7 +37,8 @@ import org.apache.kafka.streams.state.Stores;
 
 /**
  * Writes the input of {@link SampleDataIT}. Run it on the test class path with {@code -Dmillrace.it.jar=JAR}, the jar of the version to record, and
- * the argument {@code src/test/resources/upgrade/COMMIT.zip}. With the second argument {@code killed}, it records a standalone node after a crash.
+ * the argument {@code src/test/resources/upgrade/COMMIT.zip}. With the second argument {@code killed}, it records a standalone node after a crash,
+ * with {@code backup} the backup directory of such a node, and with {@code cluster} three brokers after a crash.
  * An archive that is checked in is never written again.
  */
 public final class SampleWriter {
@@ -48,11 +54,14 @@ public final class SampleWriter {
 
     public static void main(String[] arguments) throws Exception {
         Sample sample = new Sample(Files.createTempDirectory("sample"));
-        if (arguments.length > 1 && arguments[1].equals("killed")) {
-            writeAndKill(sample);
-        } else {
-            writeAndStop(sample);
+        switch (arguments.length > 1 ? arguments[1] : "stopped") {
+            case "stopped" -> writeAndStop(sample);
+            case "killed" -> writeAndKill(sample, Optional.empty());
+            case "backup" -> writeBackup(sample);
+            case "cluster" -> writeClusterAndKill(sample);
+            default -> throw new IllegalArgumentException("Unknown kind of sample: " + arguments[1]);
         }
+        System.out.println("The sample was written at " + Instant.now());
         SampleArchive.pack(sample, Path.of(arguments[0]));
     }
 
@@ -83,13 +92,12 @@ public final class SampleWriter {
         }
     }
 
-    private static void writeAndKill(Sample sample) throws Exception {
+    private static void writeAndKill(Sample sample, Optional<Path> backup) throws Exception {
         try (FatJarNode node = sample.standalone()) {
-            node.set("log.dirs", "data");
-            node.set("log.wal.bytes", "4194304");
-            node.set("log.index.size.max.bytes", "4096"); // A crash leaves indexes at their full size.
+            keepFilesSmall(node);
             node.start();
             System.out.println("The API token is " + new ApplicationSample(node, "app").write());
+            new ReleaseCandidateSample(node).write();
             try (ClientSession session = new ClientSession(node)) {
                 SampleWriter writer = new SampleWriter(node, session);
                 writer.compactedTopicWithTable();
@@ -98,9 +106,48 @@ public final class SampleWriter {
                 writer.view();
                 writer.schedules();
                 writer.smallWrites();
+                if (backup.isPresent()) {
+                    try (ChildProcess command =
+                            FatJarNode.run(sample.home(), "backup", backup.get().toString(), "--http", node.http())) {
+                        assertThat(command.awaitExit(Await.PATIENCE))
+                                .as(command::story)
+                                .isZero();
+                    }
+                }
                 node.kill();
             }
         }
+    }
+
+    /** The backup takes the place of the sample's data directory. */
+    private static void writeBackup(Sample sample) throws Exception {
+        Path node = Files.createDirectories(sample.home().resolve("node"));
+        writeAndKill(new Sample(sample.home().resolve("original")), Optional.of(node.resolve("data")));
+    }
+
+    private static void writeClusterAndKill(Sample sample) throws Exception {
+        try (FatJarCluster cluster = sample.cluster()) {
+            IntStream.rangeClosed(1, 3).mapToObj(cluster::node).forEach(SampleWriter::keepFilesSmall);
+            cluster.start(1, 2, 3);
+            cluster.createTopics(new NewTopic("busy", Sample.BUSY_PARTITIONS, (short) 3));
+            new ReleaseCandidateSample(cluster.node(1)).write();
+            try (ClientSession session = new ClientSession(cluster.node(1))) {
+                SampleWriter writer = new SampleWriter(cluster.node(1), session);
+                writer.producers();
+                writer.view();
+                writer.fillBusyTopic();
+                for (int id = 1; id <= 3; id++) {
+                    cluster.node(id).kill();
+                }
+            }
+        }
+    }
+
+    private static void keepFilesSmall(FatJarNode node) {
+        node.set("log.dirs", "data");
+        node.set("log.wal.bytes", "4194304");
+        node.set("log.index.size.max.bytes", "4096"); // A crash leaves indexes at their full size.
+        node.set("share.coordinator.snapshot.update.records.per.snapshot", "1");
     }
 
     void view() throws Exception {
@@ -143,6 +190,10 @@ public final class SampleWriter {
 
     void smallWrites() throws Exception {
         session.create("busy", Sample.BUSY_PARTITIONS, Map.of());
+        fillBusyTopic();
+    }
+
+    private void fillBusyTopic() throws Exception {
         for (int offset = 0; offset < Sample.BUSY_RECORDS; offset++) {
             String value = "busy-" + offset;
             ClientSession.send(
