@@ -111,12 +111,12 @@ groups:
         annotations:
           summary: A group is falling behind. It makes progress, but its lag is not shrinking. See millrace_group_health for the group.
       - alert: GroupIsStopped
-        expr: sum(millrace_group_alerts{kind="no-owner"}) > 0
+        expr: sum(millrace_group_alerts{kind="unassigned_partitions"}) > 0
         labels: {severity: warning}
         annotations:
           summary: A group has partitions without a consumer. See millrace_group_health for the group.
       - alert: GroupIsStalled
-        expr: sum(millrace_group_alerts{kind="standstill"}) > 0
+        expr: sum(millrace_group_alerts{kind="group_stalled"}) > 0
         labels: {severity: warning}
         annotations:
           summary: A group is stalled. A partition has a consumer and lag, but no progress. See /admin/alerts for the group.

@@ -13,7 +13,7 @@ const KEY_CHARS = 60;
 const shortened = (text, cut) => (cut || text.length > KEY_CHARS ? `${text.slice(0, KEY_CHARS)}…` : text);
 
 /** The most frequent keys of a hot partition. The broker sends them only to users who may read the topic. */
-export const HotKeys = ({ keys = [] }) => keys.length > 0 && html` Most frequent keys: ${keys.map(({ key, key_base64: raw, key_cut: cut, share }, index) =>
+export const HotKeys = ({ keys = [] }) => keys.length > 0 && html` Most frequent keys: ${keys.map(({ key, key_base64: raw, key_truncated: cut, share }, index) =>
   html`${index > 0 && ', '}<code>${shortened(key ?? `base64 ${raw}`, cut)}</code> (${(100 * share).toFixed(1)}%)`)}.`;
 
 /** Lists alerts in the given order, pending ones in gray, and an outage as one row. `here` omits the action link, for the page that it would lead to. */

@@ -39,11 +39,6 @@ public record ApiRequest(
         return new ApiRequest(method, target, otherPath, query, headers, body, permissions);
     }
 
-    /** Returns a copy with a different body, for forwarding to another broker. */
-    public ApiRequest withBody(Buffer otherBody) {
-        return new ApiRequest(method, target, path, query, headers, otherBody, permissions);
-    }
-
     /** Returns a path parameter, whose presence the route guarantees. */
     public String pathParameter(String name) {
         return parameter(path, name);

@@ -1,7 +1,5 @@
 package io.millrace.http;
 
-import io.millrace.http.json.LegacyName;
-
 /**
  * The result of one readiness check, with a human-readable explanation. Immutable.
  *
@@ -17,7 +15,7 @@ public record HealthCheck(String name, boolean healthy, String detail, String pu
     public static final String GARBAGE_COLLECTION = "garbage collection";
 
     /** A check in a response. */
-    public record Result(String name, @LegacyName("good") boolean healthy, String detail) {}
+    public record Result(String name, boolean healthy, String detail) {}
 
     public HealthCheck(String name, boolean healthy, String detail) {
         this(name, healthy, detail, detail);

@@ -87,7 +87,6 @@ class WordingTest {
             }
         }
         // It lists the names of an earlier version, which cannot change.
-        files.removeIf(file -> file.endsWith("renamed-loggers.properties"));
         return files;
     }
 

@@ -10,7 +10,7 @@ import picocli.CommandLine.Model.CommandSpec;
 public final class CommandTree {
     private CommandTree() {}
 
-    /** Returns each command under its full name, such as "millrace topic list", and under each of its aliases. */
+    /** Returns each command under its full name, such as "millrace topic list". */
     public static Map<String, CommandSpec> byName() {
         Map<String, CommandSpec> commands = new TreeMap<>();
         collect("millrace", new CapturedConsole("").runner().commandLine(), commands);

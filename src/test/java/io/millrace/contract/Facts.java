@@ -116,7 +116,7 @@ final class Facts {
         return List.copyOf(subjects.keySet());
     }
 
-    Set<String> properties(String subject) {
+    private Set<String> properties(String subject) {
         return Collections.unmodifiableSet(subjects.getOrDefault(subject, Set.of()));
     }
 

@@ -59,11 +59,11 @@ final class Inventories {
         }
     }
 
-    static JsonObject child(JsonObject parent, String name) {
+    private static JsonObject child(JsonObject parent, String name) {
         return parent.getJsonObject(name, new JsonObject());
     }
 
-    /** Returns every command and alias with its options. An option that takes a value ends with "=". */
+    /** Returns every command with its options. An option that takes a value ends with "=". */
     static Facts options() {
         Facts facts = new Facts();
         CommandTree.byName().forEach((name, command) -> {

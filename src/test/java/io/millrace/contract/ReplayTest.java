@@ -2,7 +2,6 @@ package io.millrace.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.contract.Replay.Break;
 import io.millrace.server.ThreeHttpNodes;
 import io.millrace.testkit.FatJarCluster;
 import io.millrace.testkit.HttpNode;
@@ -18,74 +17,52 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Replays the calls that earlier releases accepted, from src/test/resources/contract/replay. */
+/** Replays the calls that the previous release's manual shows, from src/test/resources/contract/replay. */
 @RequiresFeature({"balancer", "iceberg", "mirror", "queues", "resources", "schedules", "schemas", "search"})
 @Tag("slow")
 class ReplayTest {
     private static final List<String> FILES =
             List.of("topics", "groups", "schemas", "security", "commands", "mirror", "cluster", "application");
 
-    private interface Visitor {
-        void visit(Replay replay, HttpProbe http) throws IOException;
-    }
-
-    /** Records the release on the class path. The arguments are a directory, the release and, optionally, some files. */
+    /** Records the release on the class path. The argument is a directory. */
     public static void main(String[] args) throws Exception {
         System.setProperty(Script.RECORD_PROPERTY, "true");
-        for (String file : args.length > 2 ? List.of(args).subList(2, args.length) : FILES) {
-            withBrokers(
-                    file,
-                    Path.of(args[0], file),
-                    (replay, http) -> replay.record(
-                            args[1],
-                            new VariantGenerator(http.get("/openapi.json").json())));
-        }
+        new ReplayTest().callsOfThePreviousReleaseStillWork(Path.of(args[0]));
     }
 
     @Test
-    void callsThatSucceededStillDoUnlessTheManualListsThem(@TempDir Path dir) throws Exception {
-        List<Correction> corrections = Correction.inManual();
-        List<Break> breaks = new ArrayList<>();
+    void callsOfThePreviousReleaseStillWork(@TempDir Path dir) throws Exception {
+        List<String> differences = new ArrayList<>();
 
         for (String file : FILES) {
-            withBrokers(file, dir.resolve(file), (replay, http) -> breaks.addAll(replay.compare()));
+            differences.addAll(
+                    file.equals("cluster") ? onCluster(dir.resolve(file)) : onBroker(file, dir.resolve(file)));
         }
 
-        List<String> unlisted = breaks.stream()
-                .filter(found -> corrections.stream().noneMatch(correction -> correction.covers(found)))
-                .map(found -> found.call() + " with " + found.variant() + "\n  " + found.difference())
-                .toList();
-        assertThat(unlisted)
-                .withFailMessage(
-                        "%d calls no longer work. Restore them. If the result was wrong, list them under '%s' in %s.%n%s",
-                        unlisted.size(), Correction.HEADING, Correction.PAGE, String.join("\n", unlisted))
-                .isEmpty();
-        assertThat(corrections)
-                .as("entries in %s whose calls have not changed", Correction.PAGE)
-                .filteredOn(correction -> breaks.stream().noneMatch(correction::covers))
+        assertThat(differences)
+                .withFailMessage(() -> String.join("\n", differences))
                 .isEmpty();
     }
 
-    private static void withBrokers(String file, Path dir, Visitor visitor) throws Exception {
-        if (!file.equals("cluster")) {
-            withBroker(file, dir, visitor);
-        } else if (Boolean.getBoolean(Script.RECORD_PROPERTY)) {
-            // A cluster in this process depends on internal classes, which differ between releases.
+    /** A recording starts processes, because a cluster in this one depends on internal classes, which differ between releases. */
+    private static List<String> onCluster(Path dir) throws Exception {
+        if (Boolean.getBoolean(Script.RECORD_PROPERTY)) {
             try (FatJarCluster brokers = new FatJarCluster(dir, 3, Map.of())) {
                 brokers.start(1, 2, 3);
                 brokers.createTopics(new NewTopic("orders", 3, (short) 2));
-                HttpProbe http = new HttpProbe(brokers.node(1).http());
-                visitor.visit(new Replay(file, new Script(http, brokers.bootstrap())), http);
+                return new Replay(
+                                "cluster",
+                                new Script(new HttpProbe(brokers.node(1).http()), brokers.bootstrap()))
+                        .run();
             }
-        } else {
-            try (ThreeHttpNodes brokers = new ThreeHttpNodes(dir)) {
-                brokers.createTopic("orders", 3, 2);
-                visitor.visit(new Replay(file, new Script(brokers.http(0), brokers.bootstrap())), brokers.http(0));
-            }
+        }
+        try (ThreeHttpNodes brokers = new ThreeHttpNodes(dir)) {
+            brokers.createTopic("orders", 3, 2);
+            return new Replay("cluster", new Script(brokers.http(0), brokers.bootstrap())).run();
         }
     }
 
-    private static void withBroker(String file, Path dir, Visitor visitor) throws IOException {
+    private static List<String> onBroker(String file, Path dir) throws IOException {
         try (HttpNode broker = ContractTest.start(dir.resolve("data"));
                 HttpNode source = file.equals("mirror") ? ContractTest.start(dir.resolve("source")) : null) {
             Script script = new Script(broker.http(), broker.bootstrap());
@@ -94,7 +71,7 @@ class ReplayTest {
                 source.http().produceNumbers("orders", 0, 1);
                 script.with("source", source.bootstrap());
             }
-            visitor.visit(new Replay(file, script), broker.http());
+            return new Replay(file, script).run();
         }
     }
 }

@@ -17,7 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Runs files of steps, each followed by the indented facts that a released version showed. docs/inside/tests.md describes the
+ * Runs files of steps, each followed by the indented facts that the previous release showed. docs/inside/tests.md describes the
  * format. Confined to the test's thread.
  */
 public final class Script {

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 /** Runs the steps of a {@link Script} against one broker. Confined to the test's thread. */
 final class StepRunner {
     /** Separates a request from the media type that it accepts, which selects one of the REST proxy dialects. */
-    static final String ACCEPT = " ACCEPT ";
+    private static final String ACCEPT = " ACCEPT ";
 
     private final HttpProbe http;
 

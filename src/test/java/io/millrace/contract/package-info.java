@@ -1,4 +1,4 @@
-/** Checks that everything a program could rely on in a released version is still there, with the same type. */
+/** Checks that everything a program could rely on in the previous release is still there, with the same type. */
 @NullMarked
 package io.millrace.contract;
 

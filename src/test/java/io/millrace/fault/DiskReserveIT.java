@@ -72,7 +72,7 @@ class DiskReserveIT {
                         .isEqualTo(1);
                 assertThat(http.get("/ready").status()).isEqualTo(200);
                 assertThat(http.get("/ready").body()).contains("Produce requests are rejected");
-                assertThat(http.get("/admin/alerts").body()).contains("disk_refuses_producers");
+                assertThat(http.get("/admin/alerts").body()).contains("disk_rejects_producers");
                 assertThat(http.get("/metrics").body()).contains("millrace_disk_refused_appends_total 2");
 
                 disk.makeRoom();

@@ -123,7 +123,7 @@ class TornTailIT {
                         () -> assertThat(new HttpProbe(node.http())
                                         .get("/admin/alerts")
                                         .body())
-                                .contains("damaged_records", "from offset 1 to 1", "resume at offset 2"));
+                                .contains("corrupt_records", "from offset 1 to 1", "resume at offset 2"));
                 assertThat(session.read(topic, 2, 1).get(0).offset()).isEqualTo(2);
             }
         }

@@ -4,11 +4,11 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.millrace.http.json.ApiJson;
-import io.millrace.http.json.LegacyName;
 import io.millrace.http.json.Range;
 import io.millrace.http.openapi.OpenApi;
 import io.millrace.testkit.OpenApiValidator;
@@ -41,7 +41,7 @@ class TypedRouteTest {
             Map<String, @Nullable String> configs,
             @JsonInclude(NON_NULL) @Nullable List<Color> colors,
             @JsonInclude(NON_NULL) @Nullable JsonObject extra,
-            @LegacyName("why") @Nullable String reason) {
+            @JsonAlias("why") @Nullable String reason) {
         Order {
             if (name.isEmpty()) {
                 throw new RequestRejectedException(ProblemCode.BAD_REQUEST, "empty name");
@@ -53,10 +53,7 @@ class TypedRouteTest {
         }
     }
 
-    record Receipt(
-            @JsonUnwrapped Order order,
-            @LegacyName("you") boolean isCaller,
-            @LegacyName("unanswered") List<Integer> missing) {}
+    record Receipt(@JsonUnwrapped Order order, boolean isCaller, List<Integer> missing) {}
 
     private static RouteTable table(UnaryOperator<RouteDeclaration> options) {
         RouteTable.Builder routes = RouteTable.builder();
@@ -89,10 +86,10 @@ class TypedRouteTest {
     }
 
     @Test
-    void appliesDefaultsAndWritesLegacyNames() {
+    void appliesDefaults() {
         assertThat(post(route -> route, "{'name':'a','parts':null}").body().toJsonObject())
-                .isEqualTo(json("{'name':'a','urgent':false,'parts':[],'configs':{},'reason':null,'why':null,"
-                                + "'is_caller':true,'you':true,'missing':[2],'unanswered':[2]}")
+                .isEqualTo(json("{'name':'a','urgent':false,'parts':[],'configs':{},'reason':null,"
+                                + "'is_caller':true,'missing':[2]}")
                         .toJsonObject());
     }
 
@@ -118,7 +115,7 @@ class TypedRouteTest {
 
     @Test
     void readsTheResponseOfAnotherVersion() {
-        Receipt receipt = ApiJson.read(json("{'name':'a','why':'b','unanswered':[3],'later':1}"), Receipt.class);
+        Receipt receipt = ApiJson.read(json("{'name':'a','why':'b','missing':[3],'later':1}"), Receipt.class);
 
         assertThat(receipt.missing()).containsExactly(3);
         assertThat(receipt.order().reason()).isEqualTo("b");
@@ -134,7 +131,7 @@ class TypedRouteTest {
             {'name':'a','parts':[{'part_number':-1}]} | UNPROCESSABLE | between 0 and 2147483647
             {'name':'a','configs':{'k':[]}}           | UNPROCESSABLE | configs.k
             {'name':'a','colors':[0]}                 | UNPROCESSABLE | one of red
-            {'name':'a','why':'b','reason':'c'}       | UNPROCESSABLE | another name
+            {'name':'a','why':'b','reason':'c'}       | UNKNOWN_FIELD | Unknown field 'why'
             {'name':'a','dry_run':true}               | UNKNOWN_FIELD | ?dry_run=true
             {'name':''}                               | BAD_REQUEST   | empty name
             {'name':'a'}}                             | BAD_JSON      | not valid JSON

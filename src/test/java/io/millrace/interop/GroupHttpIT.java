@@ -71,7 +71,9 @@ class GroupHttpIT {
         assertThat(rebalances).allSatisfy(rebalance -> {
             assertThat(rebalance.getJsonArray("reasons")).isNotEmpty();
             assertThat(rebalance.getLong("took_ms")).isNotNegative();
-            assertThat(rebalance.getValue("trouble")).as("nobody was lost").isNull();
+            assertThat(rebalance.getValue("failure_reason"))
+                    .as("nobody was lost")
+                    .isNull();
         });
     }
 
@@ -97,7 +99,7 @@ class GroupHttpIT {
 
         assertThat(watched.getString("group")).isEqualTo(groupId);
         assertThat(watched.getJsonArray("members")).hasSize(2);
-        assertThat(watched.getLong("since_heard_ms")).isBetween(0L, ClientSession.PATIENCE.toMillis());
+        assertThat(watched.getLong("heartbeat_age_ms")).isBetween(0L, ClientSession.PATIENCE.toMillis());
         assertThat(watched.getInteger("rebalance_count")).isEqualTo(2);
         assertThat(http.get("/admin/alerts").status()).isEqualTo(200);
     }

@@ -105,7 +105,7 @@ class IssuerIT {
                 "SASL_PLAINTEXT://" + ADDRESS,
                 "http.login",
                 "true",
-                "log.format",
+                "logging.format",
                 "text",
                 "authorizer.class.name",
                 "org.apache.kafka.metadata.authorizer.StandardAuthorizer",

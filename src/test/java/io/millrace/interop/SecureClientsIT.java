@@ -98,7 +98,7 @@ class SecureClientsIT {
                         "listener.name.sasl_ssl.plain.sasl.jaas.config",
                         "org.apache.kafka.common.security.plain.PlainLoginModule required user_bob=\"" + PASSWORD
                                 + "\";",
-                        "log.format",
+                        "logging.format",
                         "text"));
         node.addListener("NATIVE://127.0.0.1:" + BORINGSSL_PORT);
         node.set("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,SASL_SSL:SASL_SSL,SSL:SSL,NATIVE:SSL");

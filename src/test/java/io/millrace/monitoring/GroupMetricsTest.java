@@ -45,9 +45,9 @@ class GroupMetricsTest {
         assertThat(alerts.samples())
                 .containsExactly(
                         new Sample(2, List.of("kind", "lag")),
-                        new Sample(0, List.of("kind", "no-owner")),
+                        new Sample(0, List.of("kind", "unassigned_partitions")),
                         new Sample(1, List.of("kind", "data-loss")),
-                        new Sample(0, List.of("kind", "standstill")),
+                        new Sample(0, List.of("kind", "group_stalled")),
                         new Sample(0, List.of("kind", "rebalances")),
                         new Sample(0, List.of("kind", "poison")),
                         new Sample(0, List.of("kind", "dead-letters")),

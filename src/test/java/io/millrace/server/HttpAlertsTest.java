@@ -130,23 +130,26 @@ class HttpAlertsTest {
                 JsonObject muted =
                         http.get("/admin/alerts").json().getJsonArray("alerts").getJsonObject(0);
                 assertThat(muted.getBoolean("muted")).isTrue();
-                assertThat(muted.getString("alert")).isEqualTo("no-owner");
+                assertThat(muted.getString("alert")).isEqualTo("unassigned_partitions");
                 assertThat(muted.getString("name")).isEqualTo("unassigned_partitions");
                 assertThat(alert.getJsonObject("labels").getMap())
-                        .containsEntry("alertname", "no-owner")
+                        .containsEntry("alertname", "unassigned_partitions")
                         .containsEntry("name", "unassigned_partitions");
                 assertThat(muted.getLong("muted_until_ms")).isPositive();
                 Await.until("a muted alert is over for others", () -> posted.size() > 2);
                 assertThat(posted.get(2).getString("status")).isEqualTo("resolved");
 
-                http.delete("/admin/alerts/mutes?alert=no-owner&subject=gone");
+                assertThat(http.delete("/admin/alerts/mutes?alert=no-owner&subject=gone")
+                                .status())
+                        .isEqualTo(422);
+                http.delete("/admin/alerts/mutes?alert=unassigned_partitions&subject=gone");
                 assertThat(http.get("/admin/alerts").body()).doesNotContain("muted");
 
                 assertThat(http.get("/admin/alerts/receivers").body())
                         .contains("webhook at 127.0.0.1", "mail server 127.0.0.1")
                         .doesNotContain("secret");
                 int before = posted.size();
-                JsonArray told = http.post("/admin/alerts/test", "").json().getJsonArray("told");
+                JsonArray told = http.post("/admin/alerts/test", "").json().getJsonArray("results");
                 assertThat(told)
                         .hasSize(2)
                         .allSatisfy(each -> assertThat(((JsonObject) each).getString("problem"))
@@ -183,12 +186,12 @@ class HttpAlertsTest {
                         .all()
                         .get();
             }
-            Await.until("the disk is an alert", () -> told("firing").contains("disk_refuses_producers"));
+            Await.until("the disk is an alert", () -> told("firing").contains("disk_rejects_producers"));
 
             nodes.stop(3);
 
             Await.until("its broker is one", () -> told("firing").contains("broker_not_active"));
-            assertThat(told("resolved")).doesNotContain("disk_refuses_producers");
+            assertThat(told("resolved")).doesNotContain("disk_rejects_producers");
         } finally {
             webhook.stop(0);
         }

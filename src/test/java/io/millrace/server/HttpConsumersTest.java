@@ -259,7 +259,7 @@ class HttpConsumersTest {
         assertThat(whileUsed.errorCode()).as(whileUsed.body()).isEqualTo(40903);
         assertThat(planWhileUsed.body()).as("a plan is refused as the deed is").isEqualTo(whileUsed.body());
         assertThat(deletionWhileUsed.errorCode()).isEqualTo(40903);
-        assertThat(plan.json().getJsonArray("positions").getJsonObject(0))
+        assertThat(plan.json().getJsonArray("offsets").getJsonObject(0))
                 .isEqualTo(JsonObject.of("topic", "reset", "partition", 0, "before", 10, "offset", 4));
         assertThat(before.getInteger("lag")).isZero();
         assertThat(done.status()).as(done.body()).isEqualTo(200);
@@ -303,7 +303,7 @@ class HttpConsumersTest {
         Answer plan = http.post(path + "?dry_run=true", body);
         Answer done = http.post(path, body);
 
-        JsonObject position = plan.json().getJsonArray("positions").getJsonObject(0);
+        JsonObject position = plan.json().getJsonArray("offsets").getJsonObject(0);
         assertThat(position.getValue("before")).isNull();
         assertThat(position.getInteger("offset")).isEqualTo(3);
         assertThat(done.status()).as(done.body()).isEqualTo(200);

@@ -412,7 +412,7 @@ class HttpInOneProcessTest {
                     .isEqualTo(40406);
             Answer plan = looking.post("/admin/groups/g/reset?dry_run=true", "{\"topic\":\"t\",\"to\":\"latest\"}");
 
-            assertThat(plan.json().getJsonArray("positions")).hasSize(1);
+            assertThat(plan.json().getJsonArray("offsets")).hasSize(1);
             assertThat(looking.get("/admin/partitions").json().getInteger("total"))
                     .isEqualTo(1);
             looking.post("/admin/groups/g/reset", "{\"topic\":\"t\",\"to\":\"latest\"}");

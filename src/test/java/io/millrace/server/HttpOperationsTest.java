@@ -261,7 +261,7 @@ class HttpOperationsTest {
             Await.until(
                     "every node answers in time",
                     () -> ok(probe.get("/admin/alerts"))
-                            .getJsonArray("unanswered")
+                            .getJsonArray("unresponsive_brokers")
                             .isEmpty());
             for (int broker = 1; broker <= 3; broker++) {
                 JsonObject history = ok(probe.get("/admin/brokers/" + broker + "/history"));

@@ -133,7 +133,7 @@ class HttpPlansTest {
         http.post(reset, "{\"topic\":\"shifted\",\"to\":\"latest\"}");
         long end = http.post(reset + "?dry_run=true", "{\"topic\":\"shifted\",\"partitions\":[1],\"to\":\"latest\"}")
                 .json()
-                .getJsonArray("positions")
+                .getJsonArray("offsets")
                 .getJsonObject(0)
                 .getLong("offset");
 
@@ -142,9 +142,9 @@ class HttpPlansTest {
                 reset + "?dry_run=true", "{\"topic\":\"shifted\",\"partitions\":[1],\"to\":\"shift\",\"by\":-1000}");
         Answer nowhere = http.post("/admin/groups/nobody/reset", "{\"topic\":\"shifted\",\"to\":\"shift\",\"by\":1}");
 
-        assertThat(back.json().getJsonArray("positions"))
+        assertThat(back.json().getJsonArray("offsets"))
                 .containsExactly(JsonObject.of("topic", "shifted", "partition", 1, "before", end, "offset", end - 3));
-        assertThat(far.json().getJsonArray("positions").getJsonObject(0).getLong("offset"))
+        assertThat(far.json().getJsonArray("offsets").getJsonObject(0).getLong("offset"))
                 .as("the first record is as far as it goes")
                 .isZero();
         assertThat(nowhere.body()).contains("no committed offset");

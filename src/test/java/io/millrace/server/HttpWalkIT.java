@@ -86,7 +86,7 @@ class HttpWalkIT {
                     .contains("{\"n\":4}")
                     .contains("\"lock_ms\":30000")
                     .contains("\"in_place\"")
-                    .contains("\"letters\":1,\"missing\":[]");
+                    .contains("\"records\":1,\"missing\":[]");
         }
     }
 

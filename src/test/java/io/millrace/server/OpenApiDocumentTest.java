@@ -258,12 +258,6 @@ class OpenApiDocumentTest {
         assertThat(http.get("/subjects").array()).containsExactly("s");
     }
 
-    @Test
-    void listsBothNamesOfAlerts() {
-        assertThat(document.at("/paths/~1admin~1alerts/get/description").asText())
-                .contains("| `group_stalled` | `standstill` |");
-    }
-
     private static Answer send(String method, String target, String body) {
         return http.send(method, target, "application/json", body, "Accept", "*/*");
     }

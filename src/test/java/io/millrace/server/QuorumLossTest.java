@@ -87,12 +87,12 @@ class QuorumLossTest {
                     () -> assertThat(fields(
                                     http.get("/admin/topics?sort=records").json(), "topics", "records"))
                             .containsExactly(null, 30));
-            assertThat(http.get("/admin/topics/single/timeline").json().getJsonArray("unanswered"))
+            assertThat(http.get("/admin/topics/single/timeline").json().getJsonArray("unresponsive_brokers"))
                     .containsExactly(3);
-            assertThat(http.get("/admin/health").json().getJsonArray("unanswered"))
+            assertThat(http.get("/admin/health").json().getJsonArray("unresponsive_brokers"))
                     .containsExactly(3);
             JsonObject groups = http.get("/admin/groups").json();
-            assertThat(groups.getJsonArray("unanswered")).containsExactly(3);
+            assertThat(groups.getJsonArray("unresponsive_brokers")).containsExactly(3);
             assertThat(fields(groups, "groups", "lag")).hasSize(4).containsOnlyNulls();
             String group =
                     "/admin/groups/" + fields(groups, "groups", "group_id").get(0);
@@ -125,7 +125,7 @@ class QuorumLossTest {
 
             Await.until(
                     "its comparison has failed",
-                    () -> fields(http.get("/admin/tables").json(), "tables", "trouble").stream()
+                    () -> fields(http.get("/admin/tables").json(), "tables", "error").stream()
                             .anyMatch(trouble -> !trouble.equals("")));
             assertThat(fields(http.get("/admin/tables").json(), "tables", "lag_known"))
                     .containsExactly(false);

@@ -10,7 +10,6 @@ import picocli.CommandLine.Spec;
 /** Parent of the commands for a single broker. */
 @Command(
         name = "broker",
-        aliases = "node",
         synopsisSubcommandLabel = "COMMAND",
         description = "Drain or remove a broker, replace its disks, or set its number of partition threads.")
 public final class NodeCommand implements Runnable {

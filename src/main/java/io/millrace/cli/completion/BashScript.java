@@ -76,7 +76,7 @@ final class BashScript {
     private static String commandCase(CommandNode command) {
         return "    %s) commands=%s options=%s values=%s ;;\n"
                 .formatted(
-                        pattern(command.paths().stream()),
+                        quote(command.path()),
                         quote(command.subcommands().stream()
                                 .map(CommandNode.Subcommand::name)
                                 .collect(joining(" "))),
@@ -91,8 +91,7 @@ final class BashScript {
         StringBuilder cases = new StringBuilder();
         for (CommandNode command : commands) {
             for (CommandNode.Flag option : command.options()) {
-                Stream<String> spellings = command.paths().stream()
-                        .flatMap(path -> option.names().stream().map(name -> path + " " + name));
+                Stream<String> spellings = option.names().stream().map(name -> command.path() + " " + name);
                 option.values()
                         .ifPresent(values -> cases.append(
                                 "    %s) values=%s ;;\n".formatted(pattern(spellings), quote(values.text()))));
@@ -102,7 +101,7 @@ final class BashScript {
     }
 
     /** Returns a pattern of a case statement that matches any of the texts. */
-    static String pattern(Stream<String> texts) {
+    private static String pattern(Stream<String> texts) {
         return texts.map(BashScript::quote).collect(joining("|"));
     }
 

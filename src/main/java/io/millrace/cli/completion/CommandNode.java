@@ -15,10 +15,10 @@ import picocli.CommandLine.Model.OptionSpec;
 /**
  * What a shell can complete after one command. Immutable.
  *
- * @param paths the words that lead to the command, such as {@code millrace topic list}; the others contain aliases
+ * @param path the words that lead to the command, such as {@code millrace topic list}
  * @param arguments the values of its positional parameters
  */
-record CommandNode(List<String> paths, List<Subcommand> subcommands, List<Flag> options, Values arguments) {
+record CommandNode(String path, List<Subcommand> subcommands, List<Flag> options, Values arguments) {
 
     record Subcommand(String name, String summary) {}
 
@@ -46,18 +46,17 @@ record CommandNode(List<String> paths, List<Subcommand> subcommands, List<Flag> 
     /** Returns a command and all visible commands below it. */
     static List<CommandNode> tree(CommandSpec root) {
         List<CommandNode> nodes = new ArrayList<>();
-        add(root, List.of(root.name()), nodes);
+        add(root, root.name(), nodes);
         return nodes;
     }
 
-    private static void add(CommandSpec command, List<String> paths, List<CommandNode> nodes) {
+    private static void add(CommandSpec command, String path, List<CommandNode> nodes) {
         List<CommandSpec> children = command.subcommands().values().stream()
                 .map(CommandLine::getCommandSpec)
                 .filter(child -> !child.usageMessage().hidden())
-                .distinct()
                 .toList();
         nodes.add(new CommandNode(
-                paths,
+                path,
                 children.stream()
                         .map(child -> new Subcommand(
                                 child.name(), summary(child.usageMessage().description())))
@@ -70,12 +69,7 @@ record CommandNode(List<String> paths, List<Subcommand> subcommands, List<Flag> 
                         .findFirst()
                         .map(CommandNode::values)
                         .orElse(Values.NONE)));
-        for (CommandSpec child : children) {
-            List<String> childPaths = paths.stream()
-                    .flatMap(path -> child.names().stream().map(name -> path + " " + name))
-                    .toList();
-            add(child, childPaths, nodes);
-        }
+        children.forEach(child -> add(child, path + " " + child.name(), nodes));
     }
 
     private static Flag flag(OptionSpec option) {

@@ -36,7 +36,7 @@ final class FishScript {
 
     static String of(List<CommandNode> commands) {
         return TEMPLATE.formatted(
-                words(commands.stream().flatMap(command -> command.paths().stream())),
+                words(commands.stream().map(CommandNode::path)),
                 words(commands.get(0).options().stream()
                         .filter(option -> option.values().isPresent())
                         .flatMap(option -> option.names().stream())),
@@ -44,7 +44,7 @@ final class FishScript {
     }
 
     private static String completions(CommandNode command) {
-        String start = "complete -c millrace -n \"__millrace_at " + words(command.paths().stream()) + "\"";
+        String start = "complete -c millrace -n \"__millrace_at " + quote(command.path()) + "\"";
         StringBuilder lines = new StringBuilder();
         for (CommandNode.Subcommand subcommand : command.subcommands()) {
             lines.append(start + " -a " + quote(subcommand.name()) + " -d " + quote(subcommand.summary()) + "\n");

@@ -68,7 +68,7 @@ final class ZshScript {
     private static String commandCase(CommandNode command) {
         return "    %s)\n      subcommands=(%s)\n      flags=(%s)\n      values=%s ;;\n"
                 .formatted(
-                        BashScript.pattern(command.paths().stream()),
+                        BashScript.quote(command.path()),
                         command.subcommands().stream()
                                 .map(subcommand -> BashScript.quote(subcommand.name() + ":" + subcommand.summary()))
                                 .collect(joining(" ")),

@@ -15,7 +15,6 @@ import picocli.CommandLine.Mixin;
 /** Grants a role to users and groups. The role does not have to exist yet. */
 @Command(
         name = "grant",
-        aliases = "create",
         description = {
             "Grant a role to users and groups. The role is created if it does not exist.",
             "  millrace role grant analyst ann bob group:ops"

@@ -84,12 +84,6 @@ public final class DevClusterCommand implements Callable<Integer> {
         this.clock = clock;
     }
 
-    /** The former name of {@code --brokers}. */
-    @Option(names = "--nodes", hidden = true)
-    void nodes(int count) {
-        nodes = count;
-    }
-
     /** The CA file with which the brokers authenticate each other, created on the first run. */
     private Path caFile() {
         return data.resolve("cluster-ca.pem");

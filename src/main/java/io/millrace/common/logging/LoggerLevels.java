@@ -8,13 +8,10 @@ import io.millrace.common.Outcome;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 
-/**
- * Describes and changes this broker's log levels at runtime. A name that no logger has is looked up in {@link
- * RenamedLoggers}. Thread-safe because logback's loggers are.
- */
+/** Describes and changes this broker's log levels at runtime. Thread-safe because logback's loggers are. */
 public final class LoggerLevels {
     /** The name of the logger that all others inherit their level from. */
     public static final String ROOT = "root";
@@ -22,23 +19,16 @@ public final class LoggerLevels {
     private static final List<String> LEVELS = List.of("TRACE", "DEBUG", "INFO", "WARN", "ERROR");
 
     private final LoggerContext loggers;
-    private final RenamedLoggers renamed = new RenamedLoggers();
 
     public LoggerLevels(LoggerContext loggers) {
         this.loggers = loggers;
     }
 
-    /** Returns the effective level of every logger. Includes old names, because kafka-configs.sh sets only listed ones. */
+    /** Returns the effective level of every logger. */
     public Map<String, String> describe() {
         Map<String, String> levels = new TreeMap<>();
         for (Logger logger : loggers.getLoggerList()) {
             levels.put(nameOf(logger), logger.getEffectiveLevel().toString());
-        }
-        for (String old : renamed.oldNames()) {
-            find(old).stream()
-                    .findFirst()
-                    .ifPresent(
-                            logger -> levels.put(old, logger.getEffectiveLevel().toString()));
         }
         return levels;
     }
@@ -57,7 +47,7 @@ public final class LoggerLevels {
 
     /** Sets a level that passed {@link #check}. */
     public void set(String name, String level) {
-        find(name).forEach(logger -> logger.setLevel(Level.toLevel(level)));
+        find(name).ifPresent(logger -> logger.setLevel(Level.toLevel(level)));
     }
 
     /** Validates that a logger's level can be cleared. */
@@ -67,24 +57,18 @@ public final class LoggerLevels {
                     Reason.INVALID_REQUEST,
                     "The level of the root logger cannot be removed. Set a different level instead.");
         }
-        return !find(name).isEmpty()
+        return find(name).isPresent()
                 ? Outcome.done(name)
                 : Outcome.refused(Reason.INVALID_CONFIG, "Logger " + name + " does not exist.");
     }
 
     /** Makes a logger that passed {@link #checkClear} inherit its parent's level again. */
     public void clear(String name) {
-        find(name).forEach(logger -> logger.setLevel(null));
+        find(name).ifPresent(logger -> logger.setLevel(null));
     }
 
-    private List<Logger> find(String name) {
-        Logger current = loggers.exists(name.equals(ROOT) ? Logger.ROOT_LOGGER_NAME : name);
-        return current != null
-                ? List.of(current)
-                : renamed.currentNames(name).stream()
-                        .map(loggers::exists)
-                        .filter(Objects::nonNull)
-                        .toList();
+    private Optional<Logger> find(String name) {
+        return Optional.ofNullable(loggers.exists(name.equals(ROOT) ? Logger.ROOT_LOGGER_NAME : name));
     }
 
     private static String nameOf(Logger logger) {

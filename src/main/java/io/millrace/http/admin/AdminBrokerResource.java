@@ -86,7 +86,7 @@ public final class AdminBrokerResource {
                         "/admin/brokers/{broker}/configs",
                         onCluster(DESCRIBE_CONFIGS),
                         "Lists broker configs with their value, default, source and documentation")
-                .via(forwarded.toOwner("broker-configs", this::owner, TIMEOUT_MS, ConfigList.class))
+                .via(forwarded.toOwner("broker-configs", this::owner, TIMEOUT_MS))
                 .handleSync(
                         ConfigList.class, request -> ConfigList.of(Problems.valueOf(configs.describeBroker(nodeId))));
         routes.patch(

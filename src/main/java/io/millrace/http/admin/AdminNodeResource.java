@@ -13,7 +13,6 @@ import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.json.Doc;
-import io.millrace.http.json.LegacyName;
 import io.millrace.http.json.Range;
 import io.millrace.http.proxy.NamedPartition;
 import io.millrace.http.spec.Param;
@@ -64,7 +63,7 @@ public final class AdminNodeResource {
             int stuckPartitions,
             List<ReplicaMove> moves,
 
-            @Doc("Partitions that cannot be moved to another broker") @LegacyName("stuck")
+            @Doc("Partitions that cannot be moved to another broker")
             List<NamedPartition> unmovable) {}
 
     public record DrainStatus(

@@ -28,7 +28,6 @@ import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.json.Doc;
-import io.millrace.http.json.LegacyName;
 import io.millrace.http.proxy.NamedPartition;
 import io.millrace.http.spec.Param;
 import io.millrace.metadata.InternalTopics;
@@ -90,8 +89,7 @@ public final class AdminTransactionResource {
             int pageSize,
             List<TransactionRow> transactions,
 
-            @Doc(ScatterGather.UNRESPONSIVE) @LegacyName("unanswered")
-            List<Integer> unresponsiveBrokers) {}
+            @Doc(ScatterGather.UNRESPONSIVE) List<Integer> unresponsiveBrokers) {}
 
     public record TransactionDetails(@JsonUnwrapped TransactionRow row, List<NamedPartition> partitions) {}
 

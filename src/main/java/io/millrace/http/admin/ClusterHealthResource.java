@@ -15,7 +15,6 @@ import io.millrace.http.cluster.BrokerCall.None;
 import io.millrace.http.cluster.ReportedState;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.json.Doc;
-import io.millrace.http.json.LegacyName;
 import io.millrace.http.json.OneOf;
 import io.millrace.monitoring.LogDirReports;
 import io.millrace.partition.logdir.LogDirService;
@@ -46,8 +45,7 @@ public final class ClusterHealthResource {
     record ClusterHealth(
             List<BrokerHealth> brokers,
 
-            @Doc(ScatterGather.UNRESPONSIVE) @LegacyName("unanswered")
-            List<Integer> unresponsiveBrokers) {}
+            @Doc(ScatterGather.UNRESPONSIVE) List<Integer> unresponsiveBrokers) {}
 
     record Disk(
             int broker,
@@ -64,8 +62,7 @@ public final class ClusterHealthResource {
     record DiskList(
             List<Disk> disks,
 
-            @Doc(ScatterGather.UNRESPONSIVE) @LegacyName("unanswered")
-            List<Integer> unresponsiveBrokers) {}
+            @Doc(ScatterGather.UNRESPONSIVE) List<Integer> unresponsiveBrokers) {}
 
     private final LogDirService logDirs;
     private final LogDirReports reports;

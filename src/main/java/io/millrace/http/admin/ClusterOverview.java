@@ -1,7 +1,6 @@
 package io.millrace.http.admin;
 
 import io.millrace.http.json.Doc;
-import io.millrace.http.json.LegacyName;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.PartitionRegistration;
@@ -52,7 +51,7 @@ public record ClusterOverview(
             long brokerEpoch,
             boolean controller,
 
-            @Doc("Number of partitions that the broker leads") @LegacyName("leads") @Nullable
+            @Doc("Number of partitions that the broker leads") @Nullable
             Long leaderCount,
 
             long replicas,

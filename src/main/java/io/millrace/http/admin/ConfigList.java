@@ -3,7 +3,6 @@ package io.millrace.http.admin;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.millrace.common.config.ConfigValue;
 import io.millrace.http.json.Doc;
-import io.millrace.http.json.LegacyName;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -20,8 +19,7 @@ record ConfigList(List<Entry> configs) {
             boolean dynamic,
             boolean sensitive,
 
-            @Doc("The value from each config source") @LegacyName("layers")
-            List<Synonym> synonyms,
+            @Doc("The value from each config source") List<Synonym> synonyms,
 
             String documentation) {}
 

@@ -7,7 +7,6 @@ import io.millrace.common.config.HttpConfig;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.json.Doc;
-import io.millrace.http.json.LegacyName;
 import java.util.List;
 
 /**
@@ -22,8 +21,7 @@ public final class ConsoleAddresses {
     public record ConsoleList(
             List<ConsoleAddress> consoles,
 
-            @Doc(ScatterGather.UNRESPONSIVE) @LegacyName("unanswered")
-            List<Integer> unresponsiveBrokers) {}
+            @Doc(ScatterGather.UNRESPONSIVE) List<Integer> unresponsiveBrokers) {}
 
     private final HttpConfig http;
     private final ScatterGather nodes;

@@ -16,7 +16,6 @@ import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.ReportedState;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.json.Doc;
-import io.millrace.http.json.LegacyName;
 import io.millrace.http.spec.Param;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
@@ -84,8 +83,7 @@ public final class HistoryResource {
     record HotPartitions(
             List<HotPartition> partitions,
 
-            @Doc(ScatterGather.UNRESPONSIVE) @LegacyName("unanswered")
-            List<Integer> unresponsiveBrokers) {}
+            @Doc(ScatterGather.UNRESPONSIVE) List<Integer> unresponsiveBrokers) {}
 
     record TopicMetricsList(Collection<TopicMetrics> topics) {}
 

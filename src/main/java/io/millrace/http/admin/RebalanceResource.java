@@ -9,7 +9,6 @@ import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.json.Doc;
-import io.millrace.http.json.LegacyName;
 import io.millrace.http.json.Range;
 import io.millrace.http.proxy.NamedPartition;
 import io.millrace.metadata.BrokerRegistration;
@@ -57,7 +56,7 @@ public final class RebalanceResource {
             List<Integer> to,
             @Nullable Long sizeBytes,
 
-            @Doc("Reason why the partition cannot be reassigned") @LegacyName("stays_because") @Nullable
+            @Doc("Reason why the partition cannot be reassigned") @Nullable
             String skipReason) {}
 
     record ProposedLoad(int id, int leadsBefore, int leadsAfter, int replicasBefore, int replicasAfter) {}

@@ -106,7 +106,7 @@ public final class ReplicaResource {
                         Param.number(
                                 "max_bytes",
                                 "Maximum number of bytes to read. The first record is returned even if it is larger"))
-                .via(forwarded.toOwner("keys", this::leader, TIMEOUT_MS, KeyRanking.class))
+                .via(forwarded.toOwner("keys", this::leader, TIMEOUT_MS))
                 .handle(KeyRanking.class, this::keys);
     }
 

@@ -9,7 +9,6 @@ import io.millrace.common.config.TopicConfig;
 import io.millrace.http.cluster.BrokerCall;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.json.Doc;
-import io.millrace.http.json.LegacyName;
 import io.millrace.http.json.OneOf;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.MetadataChange;
@@ -50,8 +49,7 @@ public final class RetentionEffects {
     public record DataLosses(
             List<DataLoss> losses,
 
-            @Doc(ScatterGather.UNRESPONSIVE) @LegacyName("unanswered")
-            List<Integer> unresponsiveBrokers) {}
+            @Doc(ScatterGather.UNRESPONSIVE) List<Integer> unresponsiveBrokers) {}
 
     /** The new overrides of a topic ID or, without one, of a broker. */
     private record Overrides(

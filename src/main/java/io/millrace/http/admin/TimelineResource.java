@@ -9,7 +9,6 @@ import io.millrace.http.ApiRequest;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.json.Doc;
-import io.millrace.http.json.LegacyName;
 import io.millrace.http.proxy.TopicViews;
 import io.millrace.http.spec.Param;
 import io.millrace.metadata.TopicRegistration;
@@ -39,8 +38,7 @@ public final class TimelineResource {
             @Nullable Long lastMs,
             List<Long> records,
 
-            @Doc(ScatterGather.UNRESPONSIVE) @LegacyName("unanswered")
-            List<Integer> unresponsiveBrokers) {}
+            @Doc(ScatterGather.UNRESPONSIVE) List<Integer> unresponsiveBrokers) {}
 
     private record Span(long fromMs, long toMs) {}
 

@@ -14,7 +14,6 @@ import io.millrace.http.cluster.AssignedReplicas;
 import io.millrace.http.cluster.ReportedState;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.json.Doc;
-import io.millrace.http.json.LegacyName;
 import io.millrace.http.proxy.TopicViews;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
@@ -66,8 +65,7 @@ final class TopicReplicas {
             String topic,
             List<PartitionReplicas> partitions,
 
-            @Doc(ScatterGather.UNRESPONSIVE) @LegacyName("unanswered")
-            List<Integer> unresponsiveBrokers) {}
+            @Doc(ScatterGather.UNRESPONSIVE) List<Integer> unresponsiveBrokers) {}
 
     private record Key(int partition, int nodeId) {}
 

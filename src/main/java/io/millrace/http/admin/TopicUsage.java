@@ -10,7 +10,6 @@ import io.millrace.http.cluster.BrokerCall.OfTopic;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.group.TopicGroup;
 import io.millrace.http.json.Doc;
-import io.millrace.http.json.LegacyName;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.TopicRegistration;
@@ -45,8 +44,7 @@ public final class TopicUsage {
             @Nullable Integer producers,
             List<TopicGroup> groups,
 
-            @Doc(ScatterGather.UNRESPONSIVE) @LegacyName("unanswered")
-            List<Integer> unresponsiveBrokers) {}
+            @Doc(ScatterGather.UNRESPONSIVE) List<Integer> unresponsiveBrokers) {}
 
     private record LocalUse(
             long records, long bytes, double recordsInPerS, Set<Long> producers, List<TopicGroup> groups) {}

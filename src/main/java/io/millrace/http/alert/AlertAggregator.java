@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * Aggregates alerts from all brokers, each of which reports on its groups and disks. A condition that a restart could
- * explain is pending ("young") and not raised yet. Thread-safe because its state is.
+ * explain is pending ("pending") and not raised yet. Thread-safe because its state is.
  */
 public final class AlertAggregator {
     static final String NO_QUORUM = "no_quorum";
@@ -114,7 +114,7 @@ public final class AlertAggregator {
                         .flatMap(List::stream)
                         .filter(alert -> !alert.containsKey("group"))
                         .map(alert -> new Condition(
-                                Alerts.name(alert), alert.getString("message"), alert.containsKey("muted")))
+                                Alerts.kind(alert), alert.getString("message"), alert.containsKey("muted")))
                         .toList());
     }
 
@@ -143,19 +143,19 @@ public final class AlertAggregator {
             all.addAll(unresponsiveAlerts(answers.unresponsive()));
             MutedAlerts muted = MutedAlerts.of(configs.effective().alerts().muted());
             List<JsonObject> marked = all.stream()
-                    .map(alert -> alert.copy().put("name", Alerts.name(alert)))
+                    .map(Alerts::named)
                     .map(alert -> muted.of(alert, nowMs.getAsLong())
                             .map(mute -> alert.copy()
                                     .put("muted", true)
                                     .put("muted_until_ms", mute.untilMs().orElse(null)))
                             .orElse(alert))
                     .toList();
-            Predicate<JsonObject> young = Alerts::isPending;
+            Predicate<JsonObject> pending = Alerts::isPending;
             Predicate<JsonObject> notice = Alerts::isNotice;
             return new Findings(
                     nowMs.getAsLong(),
-                    marked.stream().filter(young.or(notice).negate()).toList(),
-                    marked.stream().filter(young.and(notice.negate())).toList(),
+                    marked.stream().filter(pending.or(notice).negate()).toList(),
+                    marked.stream().filter(pending.and(notice.negate())).toList(),
                     SingleReplicaTopics.restrict(
                             MissingTopics.restrict(
                                     marked.stream().filter(notice).toList(), visibleTopic),
@@ -177,7 +177,7 @@ public final class AlertAggregator {
             return List.of();
         }
         JsonObject alert = Alerts.of(NO_QUORUM, Alerts.CRITICAL, status.message())
-                .put("waits_for", new JsonArray(status.unreachable()));
+                .put("unavailable_brokers", new JsonArray(status.unreachable()));
         return List.of(Alerts.withTimestamps(alert, quorumLoss.ageMs(NO_QUORUM, now), 0, nowMs.getAsLong()));
     }
 
@@ -187,7 +187,7 @@ public final class AlertAggregator {
         return unanswered.stream()
                 .map(node -> Alerts.withTimestamps(
                         Alerts.of(
-                                        "node_silent",
+                                        "broker_unresponsive",
                                         Alerts.CRITICAL,
                                         "Broker " + node + " does not respond to status requests.")
                                 .put("broker", node),

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.json.ApiJson;
 import io.millrace.http.json.Doc;
-import io.millrace.http.json.LegacyName;
 import io.millrace.http.json.OneOf;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -16,20 +15,18 @@ record AlertList(
         long timeMs,
         List<Alert> alerts,
 
-        @Doc("Alerts whose condition has not yet lasted for alert.after.ms") @LegacyName("young")
+        @Doc("Alerts whose condition has not yet lasted for alert.after.ms")
         List<Alert> pending,
 
         @Doc("Conditions to review that do not affect the cluster's health")
         List<Alert> notices,
 
-        @Doc(ScatterGather.UNRESPONSIVE) @LegacyName("unanswered")
-        List<Integer> unresponsiveBrokers) {
+        @Doc(ScatterGather.UNRESPONSIVE) List<Integer> unresponsiveBrokers) {
 
     record Alert(
-            @Doc("Standard name of the alert") String name,
+            String name,
 
-            @Doc("Legacy name of the alert. The metric label `kind` and the webhook label `alertname` also use it")
-            String alert,
+            @Doc("The same as `name`") String alert,
 
             @OneOf({Alerts.CRITICAL, Alerts.WARNING, Alerts.NOTICE})
             String severity,
@@ -38,11 +35,10 @@ record AlertList(
             @Doc("When the condition began") long sinceMs,
             long raisedMs,
 
-            @LegacyName("young") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
             Boolean pending,
 
             @Doc("IDs of the unavailable brokers that cause the alert")
-            @LegacyName("waits_for")
             @JsonInclude(JsonInclude.Include.NON_NULL)
             @Nullable
             List<Integer> unavailableBrokers,
@@ -60,7 +56,7 @@ record AlertList(
                     read.message,
                     read.sinceMs,
                     read.raisedMs,
-                    read.pending,
+                    Alerts.isPending(exchanged) ? true : null,
                     read.unavailableBrokers,
                     read.subject,
                     read.mute != null && read.mute.muted() ? read.mute : null);
@@ -107,7 +103,7 @@ record AlertList(
     record HotKey(
             @Nullable String key,
             @Nullable String keyBase64,
-            @Doc("Whether the key is truncated") boolean keyCut,
+            @Doc("Whether the key is truncated") boolean keyTruncated,
             @Doc("Fraction of the sampled records") double share) {}
 
     record Mute(

@@ -108,7 +108,7 @@ record AlertNotification(List<JsonObject> raised, List<JsonObject> ongoing, List
     private JsonObject toJson(JsonObject alert, String status, String clusterId) {
         JsonObject labels = new JsonObject()
                 .put("alertname", Alerts.kind(alert))
-                .put("name", Alerts.name(alert))
+                .put("name", Alerts.kind(alert))
                 .put("severity", alert.getString("severity"))
                 .put("cluster", clusterId);
         for (String label : List.of("group", "broker")) {

@@ -4,14 +4,12 @@ import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.ALTER;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
-import io.millrace.common.AlertNames;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.json.Doc;
-import io.millrace.http.json.LegacyName;
 import io.millrace.http.json.Range;
 import io.millrace.http.spec.Param;
 import io.millrace.metadata.ClusterImage;
@@ -24,14 +22,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Lists and mutes active alerts. Thread-safe because it has no mutable state. */
 public final class AlertResource {
     private static final long MAX_HOURS = 24 * 366;
     private static final long HOUR_MS = 3_600_000;
-    private static final String NAME_DOC = "Standard or legacy name of the alert, such as lag";
+    private static final String NAME_DOC = "Name of the alert, such as lag";
     private static final String SUBJECT_DOC = "Group or broker of the alert. Omit it for a cluster-wide alert";
 
     private final AlertAggregator aggregator;
@@ -43,8 +40,7 @@ public final class AlertResource {
     record AlertReceivers(List<String> receivers) {}
 
     record AlertTest(
-            @Doc("Delivery result for each receiver") @LegacyName("told")
-            List<Result> results) {
+            @Doc("Delivery result for each receiver") List<Result> results) {
         record Result(
                 String receiver,
 
@@ -91,7 +87,6 @@ public final class AlertResource {
                         "/admin/alerts",
                         onCluster(DESCRIBE),
                         "Lists the active alerts for brokers, partitions, disks, mirrors and groups")
-                .description(namesTable())
                 .handle(AlertList.class, this::list);
         routes.get(
                         "/admin/alerts/receivers",
@@ -109,14 +104,6 @@ public final class AlertResource {
                 .destructive()
                 .query(Param.text("alert", NAME_DOC), Param.text("subject", SUBJECT_DOC))
                 .handle(AlertUnmute.class, this::unmute);
-    }
-
-    /** Returns a Markdown table of the alerts that have two names. */
-    private static String namesTable() {
-        return AlertNames.renamed().entrySet().stream()
-                .map(names -> "| `" + names.getKey() + "` | `" + names.getValue() + "` |")
-                .collect(Collectors.joining(
-                        "\n", "The two names differ for these alerts:\n\n| `name` | `alert` |\n| --- | --- |\n", ""));
     }
 
     private Future<AlertList> list(ApiRequest request) {
@@ -143,20 +130,29 @@ public final class AlertResource {
     }
 
     private Future<AlertMute> mute(NewAlertMute body) {
-        String kind = AlertNames.legacyName(body.alert());
+        String kind = checkName(body.alert());
         String subject = Objects.requireNonNullElse(body.subject(), "");
         Optional<Long> untilMs = Optional.ofNullable(body.hours()).map(hours -> nowMs.getAsLong() + hours * HOUR_MS);
         return change(kind, subject, Optional.of(new MutedAlerts.Mute(kind, subject, untilMs)))
-                .map(new AlertMute(kind, AlertNames.standardName(kind), subject, untilMs.orElse(null)));
+                .map(new AlertMute(kind, kind, subject, untilMs.orElse(null)));
     }
 
     private Future<AlertUnmute> unmute(ApiRequest request) {
-        String kind = AlertNames.legacyName(request.queryParameter("alert").orElse(""));
+        String kind = checkName(request.queryParameter("alert").orElse(""));
         String subject = request.queryParameter("subject").orElse("");
-        AlertUnmute result = new AlertUnmute(request.dryRun(), kind, AlertNames.standardName(kind), subject);
+        AlertUnmute result = new AlertUnmute(request.dryRun(), kind, kind, subject);
         return request.dryRun()
                 ? Future.succeededFuture(result)
                 : change(kind, subject, Optional.empty()).map(result);
+    }
+
+    private static String checkName(String name) {
+        String current = FormerAlertNames.current(name);
+        if (!current.equals(name)) {
+            throw new RequestRejectedException(
+                    ProblemCode.UNPROCESSABLE, "There is no alert '" + name + "'. Use '" + current + "'.");
+        }
+        return name;
     }
 
     /** Replaces the entries for the same alert, and drops expired entries. */

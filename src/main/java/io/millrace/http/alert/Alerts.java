@@ -1,6 +1,5 @@
 package io.millrace.http.alert;
 
-import io.millrace.common.AlertNames;
 import io.millrace.common.text.Amounts;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
@@ -11,7 +10,7 @@ import java.util.stream.Collectors;
 /**
  * The JSON representation of alerts, for brokers and users. The fields are {@code alert}, {@code severity}, {@code
  * message}, {@code since_ms} (when the condition began) and {@code raised_ms} (when the alert was raised). If known,
- * there are also {@code group}, {@code broker}, {@code link} and {@code waits_for} (the brokers whose return would
+ * there are also {@code group}, {@code broker}, {@code link} and {@code unavailable_brokers} (the brokers whose return would
  * resolve it). Stateless.
  */
 final class Alerts {
@@ -20,6 +19,7 @@ final class Alerts {
     /** The severity of a configured state that nevertheless deserves attention. */
     static final String NOTICE = "notice";
 
+    /** Brokers exchange this field with those of 1.0.0-rc1. The API calls it {@code pending}. */
     private static final String PENDING = "young";
 
     private static final int MAX_LISTED_NAMES = 3;
@@ -59,9 +59,10 @@ final class Alerts {
         return alert.getString("alert");
     }
 
-    /** Returns the standard name. It is derived from {@code alert}, because older brokers report no other name. */
-    static String name(JsonObject alert) {
-        return AlertNames.standardName(kind(alert));
+    /** Returns a copy of an alert that any broker has reported, with its current name in both fields of the API. */
+    static JsonObject named(JsonObject alert) {
+        String name = FormerAlertNames.current(kind(alert));
+        return alert.copy().put("alert", name).put("name", name);
     }
 
     /** Returns the alert's group or broker, or an empty string for a cluster-wide alert. */

@@ -32,8 +32,8 @@ final class ClusterConditions {
             " The last in-sync replicas may have lost records. Start all replicas with their log directories mounted."
                     + " If a disk is permanently lost, run 'millrace partition elect --unclean', which shows each replica's"
                     + " end offset and elects the most recent log.";
-    private static final String LEADERLESS = "leaderless";
-    private static final String UNDER_MIN_ISR = "too_few_in_sync";
+    private static final String LEADERLESS = "offline_partitions";
+    private static final String UNDER_MIN_ISR = "under_min_isr";
 
     private final long afterMs;
     private final ToIntFunction<TopicRegistration> minInsyncReplicas;
@@ -135,7 +135,7 @@ final class ClusterConditions {
         away.forEach((state, broker) -> now.add(Alerts.withTimestamps(
                 Alerts.of("broker_not_active", Alerts.WARNING, describe(broker))
                         .put("broker", broker.nodeId())
-                        .put("waits_for", new JsonArray().add(broker.nodeId())),
+                        .put("unavailable_brokers", new JsonArray().add(broker.nodeId())),
                 conditionAges.ageMs(state, nowNanos),
                 afterMs,
                 nowMs)));
@@ -218,7 +218,7 @@ final class ClusterConditions {
             default -> are + "under-replicated: " + names + ".";
         };
         JsonObject alert = Alerts.of(fault.kind(), fault.severity(), message).put("partitions", states.size());
-        return waitsFor.isEmpty() ? alert : alert.put("waits_for", new JsonArray(List.copyOf(waitsFor)));
+        return waitsFor.isEmpty() ? alert : alert.put("unavailable_brokers", new JsonArray(List.copyOf(waitsFor)));
     }
 
     /** Names the brokers that hold the missing data. Without them, the only options are to wait or to lose records. */

@@ -38,7 +38,7 @@ public final class LocalAlertDetector {
     private static final List<String> COVERED_BY_OTHER_ALERTS = List.of("log dir", "registration");
     /** Health checks that pass but raise a notice, and the name of the alert. */
     private static final Map<String, String> NOTICES =
-            Map.of("login", "open_to_clients", "cluster", "open_to_nodes", "issuer", "issuer_trouble");
+            Map.of("login", "open_to_clients", "cluster", "open_to_nodes", "issuer", "identity_provider_error");
     /** Health checks that pass but raise a warning, and the name of the alert. */
     private static final Map<String, String> WARNINGS =
             Map.of(HealthCheck.HEAP, "heap_nearly_full", HealthCheck.HEAP_LIMIT, "heap_limit_reached");
@@ -149,7 +149,7 @@ public final class LocalAlertDetector {
             String notice = NOTICES.get(check.name());
             if (!check.healthy() && !COVERED_BY_OTHER_ALERTS.contains(check.name())) {
                 found.add(Alerts.of(
-                        "node_unwell",
+                        "broker_unhealthy",
                         Alerts.CRITICAL,
                         "Broker " + nodeId + " is not ready: " + check.name() + " " + check.detail() + "."));
             } else if (check.healthy() && notice != null) {
@@ -169,7 +169,7 @@ public final class LocalAlertDetector {
         }
         var first = damaged.entrySet().iterator().next();
         return Optional.of(Alerts.of(
-                "damaged_records",
+                "corrupt_records",
                 Alerts.CRITICAL,
                 "Broker %s has corrupt records in %s. In %s %s"
                         .formatted(
@@ -235,7 +235,7 @@ public final class LocalAlertDetector {
 
     private static JsonObject diskSpaceAlert(DiskHeadroom room) {
         return room.rejectsWrites()
-                ? Alerts.of("disk_refuses_producers", Alerts.CRITICAL, room.describe())
-                : Alerts.of("disk_slows_producers", Alerts.WARNING, room.describe());
+                ? Alerts.of("disk_rejects_producers", Alerts.CRITICAL, room.describe())
+                : Alerts.of("disk_throttles_producers", Alerts.WARNING, room.describe());
     }
 }

@@ -1,6 +1,5 @@
 package io.millrace.http.alert;
 
-import io.millrace.common.AlertNames;
 import io.vertx.core.json.JsonObject;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -29,9 +28,9 @@ record MutedAlerts(List<Mute> mutes) {
             return untilMs.filter(until -> until <= nowMs).isPresent();
         }
 
-        /** Returns whether this entry is for the alert. Each of them can use either name. */
+        /** Returns whether this entry is for the alert. An earlier version may have stored it under a former name. */
         boolean isFor(String name) {
-            return AlertNames.standardName(kind).equals(AlertNames.standardName(name));
+            return FormerAlertNames.current(kind).equals(name);
         }
 
         String format() {

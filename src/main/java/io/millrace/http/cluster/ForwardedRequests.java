@@ -30,8 +30,6 @@ import org.slf4j.LoggerFactory;
 public final class ForwardedRequests {
     private static final Logger log = LoggerFactory.getLogger(ForwardedRequests.class);
 
-    private static final int OK = 200;
-
     private final PeerCalls peers;
     private final int nodeId;
     private final AclAuthorizer access;
@@ -105,20 +103,9 @@ public final class ForwardedRequests {
                 .compose(node -> node == nodeId ? handler.handle(request) : onNode(node, name, request, timeoutMs));
     }
 
-    /**
-     * Like {@link #byOwner}, for a response that has legacy names. Another broker's response is bound to the record,
-     * because an older broker sends only those names.
-     */
-    public UnaryOperator<ApiHandler> toOwner(
-            String name, Function<ApiRequest, Future<Integer>> owner, long timeoutMs, Class<?> response) {
-        return handler -> {
-            handlers.put(name, handler);
-            return request -> owner.apply(request)
-                    .compose(node -> node == nodeId
-                            ? handler.handle(request)
-                            : onNode(node, name, request, timeoutMs)
-                                    .map(reply -> reply.status() == OK ? ApiReply.ok(reply.bodyAs(response)) : reply));
-        };
+    /** Like {@link #byOwner}, for the handler that a route declares next. */
+    public UnaryOperator<ApiHandler> toOwner(String name, Function<ApiRequest, Future<Integer>> owner, long timeoutMs) {
+        return handler -> byOwner(name, owner, timeoutMs, handler);
     }
 
     /** Runs a request on the given broker, which may be this one. */

@@ -17,7 +17,6 @@ import io.millrace.http.cluster.BrokerCall.OfTopic;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.json.Doc;
-import io.millrace.http.json.LegacyName;
 import io.millrace.http.proxy.TopicViews;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
@@ -47,8 +46,7 @@ public final class AdminGroupResource {
     record TopicGroups(
             List<TopicGroup> groups,
 
-            @Doc(ScatterGather.UNRESPONSIVE) @LegacyName("unanswered")
-            List<Integer> unresponsiveBrokers) {}
+            @Doc(ScatterGather.UNRESPONSIVE) List<Integer> unresponsiveBrokers) {}
 
     record GroupDeletion(boolean dryRun, String groupId) {}
 
@@ -79,22 +77,18 @@ public final class AdminGroupResource {
         routes.get("/admin/topics/{topic}/groups", onTopic(DESCRIBE), "Lists the groups that consume a topic")
                 .handle(TopicGroups.class, this::ofTopic);
         routes.get("/admin/groups/{group}", onGroup(DESCRIBE), "Describes a group and its members")
-                .via(forwarding.as("group", GroupDetails.class))
+                .via(forwarding.as("group"))
                 .handle(GroupDetails.class, this::describe);
         routes.post("/admin/groups/{group}/reset", onGroup(READ), "Resets the committed offsets of an empty group")
                 .destructive()
-                .via(forwarded.toOwner(
-                        "group-reset",
-                        this::resetBy,
-                        CoordinatorForwarding.TIMEOUT_MS,
-                        GroupOffsetReset.OffsetResetPlan.class))
+                .via(forwarded.toOwner("group-reset", this::resetBy, CoordinatorForwarding.TIMEOUT_MS))
                 .handle(
                         GroupOffsetReset.OffsetReset.class,
                         GroupOffsetReset.OffsetResetPlan.class,
                         (request, body) -> GroupOffsetReset.handle(reset, request, body));
         routes.delete("/admin/groups/{group}", onGroup(DELETE), "Deletes an empty group and its committed offsets")
                 .destructive()
-                .via(forwarding.as("group-delete", GroupDeletion.class))
+                .via(forwarding.as("group-delete"))
                 .handle(GroupDeletion.class, this::delete);
     }
 

@@ -12,13 +12,12 @@ record CoordinatorForwarding(CoordinatorLookup coordinators, ForwardedRequests f
     static final int TIMEOUT_MS = 10_000;
 
     /** Returns the forwarding for a request about an existing group. */
-    UnaryOperator<ApiHandler> as(String name, Class<?> response) {
+    UnaryOperator<ApiHandler> as(String name) {
         return forwarded.toOwner(
                 name,
                 request -> Future.succeededFuture(
                         Problems.valueOf(coordinators.ofKnownGroup(request.pathParameter("group")))
                                 .nodeId()),
-                TIMEOUT_MS,
-                response);
+                TIMEOUT_MS);
     }
 }

@@ -63,17 +63,17 @@ public final class GroupMonitorResource {
                         "/admin/groups/{group}/watch",
                         onGroup(DESCRIBE),
                         "Returns the health, lag and members of a group and its partitions")
-                .via(forwarding.as("group-watch", GroupStatus.class))
+                .via(forwarding.as("group-watch"))
                 .handle(GroupStatus.class, request -> visibleLag(request).map(GroupStatus::of));
         routes.get("/admin/groups/{group}/lag", onGroup(DESCRIBE), "Returns a group's lag per partition")
-                .via(forwarding.as("group-lag", GroupOffsetLag.class))
+                .via(forwarding.as("group-lag"))
                 .handle(GroupOffsetLag.class, request -> visibleLag(request).map(GroupMonitorResource::offsetLag));
         routes.get("/admin/groups/{group}/lag-history", onGroup(DESCRIBE), "Returns a group's lag over time")
                 .query(Param.number("partitions", "Number of partitions to return, starting with the highest lag"))
-                .via(forwarding.as("group-lag-history", GroupLagHistory.class))
+                .via(forwarding.as("group-lag-history"))
                 .handle(GroupLagHistory.class, this::lagHistory);
         routes.get("/admin/groups/{group}/history", onGroup(DESCRIBE), "Lists a group's rebalances with their reasons")
-                .via(forwarding.as("group-history", GroupRebalances.class))
+                .via(forwarding.as("group-history"))
                 .handle(
                         GroupRebalances.class,
                         request -> diagnostics

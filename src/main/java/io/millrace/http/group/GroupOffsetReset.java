@@ -5,7 +5,6 @@ import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.json.Doc;
-import io.millrace.http.json.LegacyName;
 import io.millrace.http.json.OneOf;
 import io.millrace.http.json.Range;
 import io.millrace.service.OffsetResetService;
@@ -81,7 +80,7 @@ final class GroupOffsetReset {
             boolean dryRun,
             String groupId,
 
-            @Doc("Committed offsets before and after the reset") @LegacyName("positions")
+            @Doc("Committed offsets before and after the reset")
             List<Partition> offsets,
 
             @Doc("Topics that hold the state of a Kafka Streams application, which a reset does not change")

@@ -8,7 +8,6 @@ import io.millrace.coordinator.group.monitor.Health;
 import io.millrace.http.Page;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.json.Doc;
-import io.millrace.http.json.LegacyName;
 import io.millrace.monitoring.UnavailablePartitions;
 import io.vertx.core.json.JsonArray;
 import java.util.List;
@@ -20,8 +19,7 @@ public record GroupPage(
         @JsonUnwrapped Page.Position position,
         List<Row> groups,
 
-        @Doc(ScatterGather.UNRESPONSIVE) @LegacyName("unanswered")
-        List<Integer> unresponsiveBrokers) {
+        @Doc(ScatterGather.UNRESPONSIVE) List<Integer> unresponsiveBrokers) {
 
     /** One group. The numbers are null until the group's first check, and the lag also while it is unknown. */
     public record Row(

@@ -2,7 +2,6 @@ package io.millrace.http.group;
 
 import io.millrace.coordinator.group.command.RebalanceHistory;
 import io.millrace.http.json.Doc;
-import io.millrace.http.json.LegacyName;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +20,7 @@ public record GroupRebalances(
             int members,
             List<String> reasons,
 
-            @Doc("Failure that caused the rebalance, if it was unplanned") @LegacyName("trouble") @Nullable
+            @Doc("Failure that caused the rebalance, if it was unplanned") @Nullable
             String failureReason) {}
 
     static GroupRebalances of(RebalanceHistory.Reply history) {

@@ -10,7 +10,6 @@ import io.millrace.coordinator.group.monitor.HealthMessages;
 import io.millrace.coordinator.group.monitor.LogView;
 import io.millrace.coordinator.group.monitor.PartitionLag;
 import io.millrace.http.json.Doc;
-import io.millrace.http.json.LegacyName;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -35,12 +34,12 @@ public record GroupStatus(
 
         @Nullable Long sinceCommitMs,
 
-        @Doc("Milliseconds since the last heartbeat") @LegacyName("since_heard_ms") @Nullable
+        @Doc("Milliseconds since the last heartbeat") @Nullable
         Long heartbeatAgeMs,
 
         long rebalanceCount,
 
-        @Doc("Failure that caused the latest rebalance, if it was unplanned") @LegacyName("last_trouble") @Nullable
+        @Doc("Failure that caused the latest rebalance, if it was unplanned") @Nullable
         String lastFailureReason,
 
         List<Member> members,
@@ -53,10 +52,10 @@ public record GroupStatus(
             String client,
             String host,
 
-            @Doc("Whether a rebalance is waiting for this member to rejoin") @LegacyName("awaited")
+            @Doc("Whether a rebalance is waiting for this member to rejoin")
             boolean blocksRebalance,
 
-            @Doc("Milliseconds since the last heartbeat") @LegacyName("since_heard_ms") @Nullable
+            @Doc("Milliseconds since the last heartbeat") @Nullable
             Long heartbeatAgeMs) {
 
         static Member of(MemberView member, long nowMs) {

@@ -1,7 +1,6 @@
 package io.millrace.http.group;
 
 import io.millrace.http.json.Doc;
-import io.millrace.http.json.LegacyName;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -41,19 +40,12 @@ record StreamsApplication(
             List<String> active,
             List<Standby> standby,
 
-            @Doc("Active tasks that the member is about to be assigned") @LegacyName("to_get")
+            @Doc("Active tasks that the member is about to be assigned")
             List<String> pendingAssignment,
 
-            @Doc("Active tasks that the member must revoke") @LegacyName("to_give_up")
-            List<String> pendingRevocation) {}
+            @Doc("Active tasks that the member must revoke") List<String> pendingRevocation) {}
 
-    record Standby(
-            String task, @LegacyName("behind") @Nullable Long lag) {}
+    record Standby(String task, @Nullable Long lag) {}
 
-    record Move(
-            String task,
-            @Nullable String from,
-            String to,
-            long atMs,
-            @LegacyName("why") String reason) {}
+    record Move(String task, @Nullable String from, String to, long atMs, String reason) {}
 }

@@ -55,7 +55,7 @@ public final class StreamsGroupResource {
                         "/admin/groups/{group}/streams",
                         onGroup(DESCRIBE),
                         "Describes a Kafka Streams application: its topology, tasks, standby lag and task moves")
-                .via(forwarding.as("group-streams", StreamsApplication.class))
+                .via(forwarding.as("group-streams"))
                 .handle(StreamsApplication.class, this::describe);
     }
 

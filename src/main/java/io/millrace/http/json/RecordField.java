@@ -1,11 +1,13 @@
 package io.millrace.http.json;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonRawValue;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
+import io.vertx.core.json.JsonObject;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -64,8 +66,12 @@ record RecordField(String name, JsonShape shape, boolean omittable, AnnotatedMem
         return Optional.ofNullable(accessor.getAnnotation(type));
     }
 
-    Optional<String> legacyName() {
-        return annotation(LegacyName.class).map(LegacyName::value);
+    /** Returns the name under which an object has this field. The previous release may send an alias. */
+    String nameIn(JsonObject object) {
+        return annotation(JsonAlias.class)
+                .map(alias -> alias.value()[0])
+                .filter(alias -> object.containsKey(alias) && !object.containsKey(name))
+                .orElse(name);
     }
 
     boolean isRequiredInRequests() {

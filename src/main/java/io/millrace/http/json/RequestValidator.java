@@ -4,7 +4,6 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -30,10 +29,7 @@ public final class RequestValidator {
     /** Returns the names in an object that are not fields of the record. */
     public static Set<String> unknownFields(JsonObject object, Class<?> type) {
         Set<String> unknown = new LinkedHashSet<>(object.fieldNames());
-        for (RecordField field : RecordField.of(type)) {
-            unknown.remove(field.name());
-            field.legacyName().ifPresent(unknown::remove);
-        }
+        RecordField.of(type).forEach(field -> unknown.remove(field.nameIn(object)));
         return unknown;
     }
 
@@ -41,13 +37,8 @@ public final class RequestValidator {
         List<RecordField> fields = RecordField.of(type);
         Set<String> unknown = unknownFields(object, type);
         for (RecordField field : fields) {
-            String name = field.legacyName().filter(object::containsKey).orElse(field.name());
+            String name = field.nameIn(object);
             Object value = object.getValue(name);
-            if (!name.equals(field.name())
-                    && object.containsKey(field.name())
-                    && !Objects.equals(value, object.getValue(field.name()))) {
-                throw invalid(name, where, "omitted, because it is another name for '" + field.name() + "'");
-            }
             if (value != null) {
                 checkValue(value, field.shape(), field, name, where);
             } else if (field.isRequiredInRequests()) {

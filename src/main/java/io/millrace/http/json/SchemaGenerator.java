@@ -85,12 +85,6 @@ public final class SchemaGenerator {
         JsonArray required = new JsonArray();
         for (RecordField field : RecordField.of(type)) {
             properties.put(field.name(), property(field, use));
-            field.legacyName()
-                    .ifPresent(legacy -> properties.put(
-                            legacy,
-                            property(field, use)
-                                    .put("description", "Legacy name of `" + field.name() + "`")
-                                    .put("deprecated", true)));
             if (use == Use.RESPONSE ? !field.omittable() : field.isRequiredInRequests()) {
                 required.add(field.name());
             }

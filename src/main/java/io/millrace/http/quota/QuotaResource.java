@@ -14,7 +14,6 @@ import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.json.Doc;
-import io.millrace.http.json.LegacyName;
 import io.millrace.http.json.Required;
 import io.millrace.metadata.service.QuotaService;
 import io.millrace.security.quota.QuotaChange;
@@ -60,8 +59,7 @@ public final class QuotaResource {
     record QuotaUsage(
             List<ClientUsage> clients,
 
-            @Doc(ScatterGather.UNRESPONSIVE) @LegacyName("unanswered")
-            List<Integer> unresponsiveBrokers) {}
+            @Doc(ScatterGather.UNRESPONSIVE) List<Integer> unresponsiveBrokers) {}
 
     record AlterQuota(
             @Required Map<String, @Nullable String> entity,

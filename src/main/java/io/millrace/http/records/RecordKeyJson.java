@@ -1,6 +1,5 @@
 package io.millrace.http.records;
 
-import io.millrace.http.json.LegacyName;
 import io.millrace.log.record.RecordKey;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -9,10 +8,7 @@ import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
 /** The JSON representation of a hot key. Immutable. */
-public record RecordKeyJson(
-        @Nullable String key,
-        String keyBase64,
-        @LegacyName("key_cut") boolean keyTruncated) {
+public record RecordKeyJson(@Nullable String key, String keyBase64, boolean keyTruncated) {
 
     /** Renders the key as base64, and also as text if it is valid UTF-8. */
     public static RecordKeyJson of(RecordKey key) {

@@ -96,7 +96,6 @@ final class HealthRoutes {
             reasons.add(new JsonObject()
                     .put("name", check.name())
                     .put("healthy", check.healthy())
-                    .put("good", check.healthy())
                     .put("detail", shown.apply(check)));
         }
         return reasons;

@@ -2,7 +2,6 @@ package io.millrace.http.user;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.millrace.http.json.Doc;
-import io.millrace.http.json.LegacyName;
 import io.millrace.http.user.AclImpactChecks.Check;
 import io.millrace.security.access.AclAuthorizer;
 import io.millrace.security.access.AclEntry;
@@ -46,15 +45,15 @@ record AclChangeImpact(List<Loss> losses, boolean complete, boolean callerKeepsA
     record Summary(
             List<Revoked> losses,
 
-            @Doc("Number of principals that lose permissions") @LegacyName("people")
+            @Doc("Number of principals that lose permissions")
             long affectedPrincipals,
 
             boolean complete,
 
-            @Doc("Whether the caller loses the permission to manage users and ACLs") @LegacyName("locks_you_out")
+            @Doc("Whether the caller loses the permission to manage users and ACLs")
             boolean callerLosesAdmin,
 
-            @Doc("Whether no principal would be left that can manage users and ACLs") @LegacyName("nobody_left")
+            @Doc("Whether no principal would be left that can manage users and ACLs")
             boolean noAdminRemains) {}
 
     /**

@@ -11,7 +11,6 @@ import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.json.Doc;
-import io.millrace.http.json.LegacyName;
 import io.millrace.http.spec.Param;
 import io.millrace.http.user.AclJson.Acl;
 import io.millrace.metadata.access.AccessService;
@@ -37,10 +36,7 @@ final class ExplainResource {
     record DecidingAcl(
             @JsonUnwrapped Acl acl,
 
-            @Doc("Role member (user or group) through which the ACL applies")
-            @LegacyName("through")
-            @JsonInclude(NON_NULL)
-            @Nullable
+            @Doc("Role member (user or group) through which the ACL applies") @JsonInclude(NON_NULL) @Nullable
             String viaMember) {}
 
     record AclDecision(Operation operation, boolean allowed, String reason, List<DecidingAcl> acls, int aclsTotal) {}

@@ -18,7 +18,6 @@ import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.access.CallerHeaders;
 import io.millrace.http.json.Doc;
-import io.millrace.http.json.LegacyName;
 import io.millrace.http.spec.Param;
 import io.millrace.http.user.AclJson.Acl;
 import io.millrace.metadata.access.AccessService;
@@ -48,11 +47,7 @@ final class UserResource {
 
     private static final int MAX_NAME = 1_000;
 
-    record User(
-            String name,
-            List<String> mechanisms,
-            long acls,
-            @LegacyName("you") boolean isCaller) {}
+    record User(String name, List<String> mechanisms, long acls, boolean isCaller) {}
 
     record UserList(
             @JsonUnwrapped Page.Position position,
@@ -96,9 +91,9 @@ final class UserResource {
             String name,
             List<Acl> acls,
             List<String> roles,
-            @LegacyName("you") boolean isCaller,
+            boolean isCaller,
 
-            @Doc("Whether no principal would be left that can manage users and ACLs") @LegacyName("nobody_left")
+            @Doc("Whether no principal would be left that can manage users and ACLs")
             boolean noAdminRemains) {}
 
     private final Vertx vertx;

@@ -23,9 +23,9 @@ class CompletionCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"zsh", "fish"})
-    void coversSubcommandsAliasesAndValuesButNoHiddenCommand(String shell) {
+    void coversSubcommandsAndValuesButNoHiddenCommand(String shell) {
         assertThat(script(shell))
-                .contains("'millrace topic create'", "'millrace node drain'", "none gzip snappy lz4 zstd")
+                .contains("'millrace topic create'", "'millrace broker drain'", "none gzip snappy lz4 zstd")
                 .doesNotContain("load-classes");
     }
 
@@ -35,7 +35,7 @@ class CompletionCommandTest {
         Path file = Files.writeString(dir.resolve("try.bash"), script("bash") + """
                 try() { COMP_WORDS=(millrace "$@") COMP_CWORD=$#; _millrace; echo "${COMPREPLY[*]}"; }
                 try top
-                try --log-level debug node dr
+                try --log-level debug broker dr
                 try topic create orders --part
                 try produce orders --compression = z
                 """);

@@ -59,28 +59,18 @@ class ConfigSourcesTest {
     }
 
     @Test
-    void acceptsTheFormerNameOfLoggingFormatFromEverySource() throws Exception {
-        List<ConfigSources> sources = List.of(
-                new ConfigSources().set("logging.format=json"),
-                new ConfigSources().set("log.format=json"),
-                new ConfigSources().environment(Map.of("MILLRACE_LOG_FORMAT", "json")),
-                new ConfigSources().file(write("log.format=json\n")));
-
-        for (ConfigSources source : sources) {
-            BrokerConfig config = source.load();
-            assertThat(config.logsJson()).isTrue();
-            assertThat(ConfigDescriptions.ofKafka(config))
-                    .filteredOn(value -> value.key().name().equals("log.format"))
-                    .singleElement()
-                    .satisfies(alias -> assertThat(alias.value()).hasValue("json"));
+    void rejectsTheFormerNameOfLoggingFormat() throws Exception {
+        for (ConfigSources source : List.of(
+                new ConfigSources().set("log.format=json"), new ConfigSources().file(write("log.format=json\n")))) {
+            assertThatThrownBy(source::load).hasMessageContaining("Unknown config key log.format");
         }
     }
 
     @Test
     void prefersAConfigToItsAliasInTheSameFile() throws Exception {
-        Path file = write("logging.format=text\nlog.format=json\n");
+        Path file = write("node.id=3\nbroker.id=4\n");
 
-        assertThat(new ConfigSources().file(file).load().logsJson()).isFalse();
+        assertThat(new ConfigSources().file(file).load().nodeId()).isEqualTo(3);
     }
 
     @Test

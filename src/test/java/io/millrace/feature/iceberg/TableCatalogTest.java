@@ -84,8 +84,8 @@ class TableCatalogTest {
 
         load("spelled");
 
-        assertThat(table("spelled").getString("trouble")).isEmpty();
-        assertThat(http.delete("/admin/tables/spelled?dry_run=true").json().getBoolean("begins_again"))
+        assertThat(table("spelled").getString("error")).isEmpty();
+        assertThat(http.delete("/admin/tables/spelled?dry_run=true").json().getBoolean("recreated"))
                 .isTrue();
     }
 

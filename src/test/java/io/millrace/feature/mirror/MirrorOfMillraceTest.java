@@ -223,11 +223,11 @@ class MirrorOfMillraceTest {
             assertThat(link(east, west, false, "?dry_run")
                             .getJsonArray("topics")
                             .getJsonObject(0)
-                            .getString("trouble"))
+                            .getString("error"))
                     .contains("already a writable topic");
             link(east, west, true);
 
-            assertThat(planToReverse(east, west).getString("trouble"))
+            assertThat(planToReverse(east, west).getString("error"))
                     .contains("orders is also a mirror topic in the source");
             east.http().produceNumbers("orders", 10, 11);
             awaitEnd(west, 11);

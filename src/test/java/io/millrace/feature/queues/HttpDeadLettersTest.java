@@ -144,9 +144,9 @@ class HttpDeadLettersTest {
     }
 
     private static List<JsonObject> letters(String group, String query) {
-        JsonArray letters = http.get("/admin/dead-letters/dlq." + group + "/letters" + query)
+        JsonArray letters = http.get("/admin/dead-letters/dlq." + group + "/records" + query)
                 .json()
-                .getJsonArray("letters");
+                .getJsonArray("records");
         return letters.stream().map(JsonObject.class::cast).toList();
     }
 
@@ -160,29 +160,22 @@ class HttpDeadLettersTest {
     }
 
     @Test
-    void recordsIsTheStandardNameOfLetters() throws Exception {
-        reject("aliased", 3);
-        String dlq = "/admin/dead-letters/dlq.aliased";
+    void servesTheCommandsOfThePreviousRelease() throws Exception {
+        reject("previous", 3);
+        String dlq = "/admin/dead-letters/dlq.previous";
         String first = "[{\"partition\":0,\"offset\":0}]";
 
-        JsonArray listed = http.get(dlq + "/records").json().getJsonArray("records");
-        assertThat(listed)
+        assertThat(http.get(dlq + "/letters").json().getJsonArray("letters"))
                 .hasSize(3)
-                .isEqualTo(http.get(dlq + "/letters").json().getJsonArray("letters"));
-        assertThat(http.get(dlq).json().getJsonArray("reasons").getJsonObject(0).getMap())
-                .containsEntry("records", 2)
-                .containsEntry("letters", 2);
-
-        Answer both = http.post(dlq + "/discard", "{\"records\":" + first + ",\"letters\":" + first + "}");
-        assertThat(both.status()).isEqualTo(422);
-        assertThat(both.body()).contains("not both");
-
-        String one = "{\"records\":" + first + "}";
-        assertThat(post(dlq + "/redrive?dry_run=true", one).json().getLong("records"))
-                .isEqualTo(1);
-        assertThat(post(dlq + "/discard", one).json().getMap())
-                .containsEntry("records", 1)
-                .containsEntry("letters", 1);
+                .isEqualTo(http.get(dlq + "/records").json().getJsonArray("records"));
+        assertThat(http.post(dlq + "/discard", "{\"records\":" + first + ",\"letters\":" + first + "}")
+                        .status())
+                .isEqualTo(400);
+        for (String action : List.of("/redrive?dry_run=true", "/discard")) {
+            assertThat(post(dlq + action, "{\"letters\":" + first + "}").json().getMap())
+                    .containsEntry("records", 1)
+                    .doesNotContainKey("letters");
+        }
     }
 
     @Test
@@ -206,7 +199,7 @@ class HttpDeadLettersTest {
     void aLetterGoesBackToItsGroupInItsPlace() throws Exception {
         reject("mended", 3);
         String redrive = "/admin/dead-letters/dlq.mended/redrive";
-        String one = "{\"letters\":[{\"partition\":0,\"offset\":1}]}";
+        String one = "{\"records\":[{\"partition\":0,\"offset\":1}]}";
 
         JsonObject letter = letters("mended", "").get(1);
         JsonObject plan = post(redrive + "?dry_run=true", one).json();
@@ -224,7 +217,7 @@ class HttpDeadLettersTest {
         assertThat(plan.getJsonArray("in_place"))
                 .containsExactly(new JsonObject()
                         .put("group", "mended")
-                        .put("letters", 1)
+                        .put("records", 1)
                         .put("records", 1));
         assertThat(done.getLong("redriven")).isEqualTo(1);
         assertThat(record.getString("value")).isEqualTo("v1");
@@ -294,7 +287,7 @@ class HttpDeadLettersTest {
             assertThat(value.getString("text")).isEqualTo("{\"who\":\"Bob\"}");
             assertThat(value.getJsonObject("schema").getString("name")).isEqualTo("Sale");
         });
-        assertThat(plan.getLong("letters")).isEqualTo(1);
+        assertThat(plan.getLong("records")).isEqualTo(1);
     }
 
     /** A program in any language that meets a record it cannot work on, in a group that commits positions. */
@@ -321,13 +314,13 @@ class HttpDeadLettersTest {
         }
         JsonObject plan = post(path + "?dry_run=true", body).json();
         JsonObject done = post(path, body).json();
-        post("/admin/dead-letters/dlq.nack/redrive", "{\"letters\":[{\"partition\":0,\"offset\":1}]}");
+        post("/admin/dead-letters/dlq.nack/redrive", "{\"records\":[{\"partition\":0,\"offset\":1}]}");
 
         assertThat(unset.body()).contains("errors.deadletterqueue.topic.name");
         assertThat(plan.put("dry_run", false)).isEqualTo(done);
-        assertThat(done.getInteger("letters")).isEqualTo(2);
+        assertThat(done.getInteger("records")).isEqualTo(2);
         assertThat(done.getJsonArray("missing")).containsExactly(9);
-        assertThat(done.getJsonObject("position"))
+        assertThat(done.getJsonObject("committed"))
                 .isEqualTo(new JsonObject().put("before", 1).put("after", 3));
         assertThat(letters("nack", "").get(1).getString("error")).isEqualTo("no such field");
         assertThat(read("nack", 4, 1)).extracting(ConsumerRecord::value).containsExactly("v1");
@@ -397,7 +390,7 @@ class HttpDeadLettersTest {
                         "{\"topic\":\"trimmed\",\"partition\":0,\"offsets\":[1],\"advance\":true}")
                 .json();
 
-        assertThat(result.getJsonObject("position").getMap())
+        assertThat(result.getJsonObject("committed").getMap())
                 .containsEntry("before", 0)
                 .containsEntry("after", 2);
     }
@@ -480,7 +473,7 @@ class HttpDeadLettersTest {
                 .json()
                 .getJsonArray("partitions")
                 .getJsonObject(0);
-        assertThat(partition.getInteger("resting")).isEqualTo(2);
+        assertThat(partition.getInteger("in_backoff")).isEqualTo(2);
         assertThat(partition.getInteger("lag")).isEqualTo(2);
     }
 
@@ -523,7 +516,7 @@ class HttpDeadLettersTest {
         assertThat(described.getLong("open")).isEqualTo(3);
         assertThat(described.getJsonArray("groups")).containsExactly("gone");
         assertThat(described.getJsonArray("reasons")).hasSize(2);
-        assertThat(plan.getLong("letters")).isEqualTo(2);
+        assertThat(plan.getLong("records")).isEqualTo(2);
         assertThat(letters("gone", ""))
                 .extracting(letter -> letter.getLong("offset"))
                 .containsExactly(2L);

@@ -56,7 +56,7 @@ class HangingUploadsTest {
 
             Await.until(
                     "the other is copied",
-                    () -> node.http().get("/admin/topics/good/store").json().getLong("store_bytes") > 0);
+                    () -> node.http().get("/admin/topics/good/store").json().getLong("remote_bytes") > 0);
             assertThat(hanging).hasValue(2);
         }
     }
@@ -90,7 +90,7 @@ class HangingUploadsTest {
 
             Await.until(
                     "the upload is committed",
-                    () -> node.http().get("/admin/topics/orders/store").json().getLong("store_bytes") > 0);
+                    () -> node.http().get("/admin/topics/orders/store").json().getLong("remote_bytes") > 0);
             assertThat(admin.listOffsets(Map.of(partition, OffsetSpec.earliest()))
                             .partitionResult(partition)
                             .get()

@@ -77,7 +77,7 @@ class StoreGuardsTest {
         }
         Await.until(
                 "it is copied",
-                () -> node.http().get("/admin/topics/secret/store").json().getLong("store_bytes") > 0);
+                () -> node.http().get("/admin/topics/secret/store").json().getLong("remote_bytes") > 0);
         admin.deleteTopics(List.of("secret")).all().get();
         Await.until("it can come back", () -> node.http().get(DELETED).body().contains("secret"));
 

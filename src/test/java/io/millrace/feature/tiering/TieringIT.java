@@ -145,10 +145,10 @@ class TieringIT {
         HttpProbe.Answer listed = Await.until(
                 "the DLQ is listed",
                 Await.PATIENCE,
-                () -> http.get("/admin/dead-letters/dlq.tiered/letters"),
+                () -> http.get("/admin/dead-letters/dlq.tiered/records"),
                 response -> response.status() == 200);
 
-        assertThat(listed.json().getJsonArray("letters")).as(listed.body()).hasSize(1);
+        assertThat(listed.json().getJsonArray("records")).as(listed.body()).hasSize(1);
     }
 
     @Test
@@ -380,9 +380,9 @@ class TieringIT {
                 new HttpProbe(node.http()).get("/admin/topics/shown/store").json();
 
         assertThat(shown.getLong("store_objects")).isEqualTo(4);
-        assertThat(shown.getLong("store_bytes")).isBetween(4_160_000L, 4_200_000L);
+        assertThat(shown.getLong("remote_bytes")).isBetween(4_160_000L, 4_200_000L);
         assertThat(shown.getDouble("cost_per_month"))
-                .isEqualTo(shown.getLong("store_bytes") / (double) (1 << 30) * 0.023);
+                .isEqualTo(shown.getLong("remote_bytes") / (double) (1 << 30) * 0.023);
         assertThat(shown.getLong("next_copy_in_ms")).isNotNegative();
         assertThat(shown.getJsonArray("partitions").getJsonObject(0).getMap())
                 .containsEntry("store_end_offset", 416)
@@ -547,7 +547,7 @@ class TieringIT {
                 .contains("is truncated");
         assertThat(http.get("/admin/alerts").body())
                 .contains("remote_records_unreadable", "--topic holed:0 --to ")
-                .doesNotContain("remote_store_away");
+                .doesNotContain("remote_store_unavailable");
     }
 
     private static TopicPartition topic(String name, Map<String, String> more) throws Exception {

@@ -91,7 +91,7 @@ class ClusterConditionsTest {
         assertThat(standing()).allSatisfy(alert -> {
             assertThat(alert.getLong("since_ms")).isEqualTo(nowMs - 61_000);
             assertThat(alert.getLong("raised_ms")).isEqualTo(nowMs - 1_000);
-            assertThat(alert.getJsonArray("waits_for")).containsExactly(2);
+            assertThat(alert.getJsonArray("unavailable_brokers")).containsExactly(2);
         });
 
         node2(State.ACTIVE);
@@ -138,7 +138,7 @@ class ClusterConditionsTest {
         assertThat(offline.getString("message"))
                 .startsWith("1 partition is offline")
                 .contains("orders-0.", "on broker 2, which is down");
-        assertThat(offline.getJsonArray("waits_for")).containsExactly(2);
+        assertThat(offline.getJsonArray("unavailable_brokers")).containsExactly(2);
     }
 
     @Test
@@ -167,7 +167,7 @@ class ClusterConditionsTest {
         assertThat(unwritable.getString("message"))
                 .startsWith("1 partition cannot accept acks=all")
                 .contains("min.insync.replicas", "orders-0.");
-        assertThat(unwritable.getJsonArray("waits_for")).containsExactly(2);
-        assertThat(standing()).extracting(Alerts::kind).contains("too_few_in_sync", "under_replicated");
+        assertThat(unwritable.getJsonArray("unavailable_brokers")).containsExactly(2);
+        assertThat(standing()).extracting(Alerts::kind).contains("under_min_isr", "under_replicated");
     }
 }

@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Test;
 
 class MutedAlertsTest {
     @Test
-    void acceptEitherNameOfAnAlert() {
+    void applyAnEntryThatWasStoredUnderAFormerName() {
         JsonObject stalled =
-                Alerts.of("standstill", Alerts.WARNING, "It is stalled.").put("group", "g");
+                Alerts.of("group_stalled", Alerts.WARNING, "It is stalled.").put("group", "g");
 
         assertThat(MutedAlerts.of(List.of("standstill:g")).of(stalled, 0)).isPresent();
         assertThat(MutedAlerts.of(List.of("group_stalled:g")).of(stalled, 0)).isPresent();

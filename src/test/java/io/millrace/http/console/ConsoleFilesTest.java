@@ -5,14 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayInputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 
@@ -91,32 +85,5 @@ class ConsoleFilesTest {
 
     private static String text(ConsoleFile file) {
         return file.content().toString(StandardCharsets.UTF_8);
-    }
-
-    @Test
-    void modulesReadNoDeprecatedFields() throws Exception {
-        Pattern annotation = Pattern.compile("@LegacyName\\(\"(\\w+)\"");
-        Set<String> legacy = new TreeSet<>();
-        try (Stream<Path> sources = Files.walk(Path.of("src/main/java"))) {
-            for (Path source : sources.filter(Files::isRegularFile).toList()) {
-                annotation.matcher(Files.readString(source)).results().forEach(found -> legacy.add(found.group(1)));
-            }
-        }
-        // These are also current fields of other responses, or the console's own properties.
-        legacy.removeAll(Set.of("away", "cut", "key_cut", "own", "position", "told"));
-        String names = String.join("|", legacy);
-        Pattern read = Pattern.compile("\\.(" + names + ")\\b|[{,] (" + names + ")(,| \\}| =|: \\w)");
-        ConsoleFiles files = ConsoleFiles.load();
-
-        assertThat(legacy).contains("unanswered");
-        for (String name : ConsoleResources.read().keySet()) {
-            if (name.endsWith(".js") && !name.startsWith("vendor/")) {
-                assertThat(read.matcher(text(files.file(name).orElseThrow()))
-                                .results()
-                                .map(MatchResult::group))
-                        .as(name)
-                        .isEmpty();
-            }
-        }
     }
 }

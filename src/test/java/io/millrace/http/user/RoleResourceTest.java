@@ -161,8 +161,8 @@ class RoleResourceTest {
         JsonObject effects =
                 ask("PATCH", "chief", "{\"remove\":[\"ann\"]}", true).getJsonObject("effects");
 
-        assertThat(effects.getBoolean("locks_you_out")).isTrue();
-        assertThat(effects.getBoolean("nobody_left")).isTrue();
+        assertThat(effects.getBoolean("caller_loses_admin")).isTrue();
+        assertThat(effects.getBoolean("no_admin_remains")).isTrue();
         assertThat(access.roles().of("chief")).containsExactly("User:ann");
     }
 

@@ -218,7 +218,7 @@ class SecurityRoutesTest {
                 .isEqualTo(
                         "[{\"resource_type\":\"TOPIC\",\"resource_name\":\"orders\",\"pattern_type\":\"LITERAL\",\"principal\":\"User:ann\",\"operations\":[\"READ\"]},"
                                 + "{\"resource_type\":\"TOPIC\",\"resource_name\":\"shop\",\"pattern_type\":\"LITERAL\",\"principal\":\"User:bob\",\"operations\":[\"READ\"]}]");
-        assertThat(effects.getBoolean("locks_you_out")).isFalse();
+        assertThat(effects.getBoolean("caller_loses_admin")).isFalse();
     }
 
     @Test
@@ -230,9 +230,12 @@ class SecurityRoutesTest {
                 make("?dry_run", rule("ann", "ALL", "CLUSTER", "kafka-cluster").put("permission", "DENY"));
         JsonObject removed = ask("DELETE", "/admin/acls?principal=ann&dry_run", "");
 
-        assertThat(denied.getJsonObject("effects").getBoolean("locks_you_out")).isTrue();
-        assertThat(removed.getJsonObject("effects").getBoolean("locks_you_out")).isTrue();
-        assertThat(removed.getJsonObject("effects").getBoolean("nobody_left")).isTrue();
+        assertThat(denied.getJsonObject("effects").getBoolean("caller_loses_admin"))
+                .isTrue();
+        assertThat(removed.getJsonObject("effects").getBoolean("caller_loses_admin"))
+                .isTrue();
+        assertThat(removed.getJsonObject("effects").getBoolean("no_admin_remains"))
+                .isTrue();
         assertThat(get("/admin/acls").getInteger("total")).isEqualTo(1);
     }
 
@@ -246,9 +249,9 @@ class SecurityRoutesTest {
         JsonObject last = ask("DELETE", "/admin/users/root?dry_run", "");
         JsonObject other = ask("DELETE", "/admin/users/ann?acls", "");
 
-        assertThat(last.getBoolean("nobody_left")).isTrue();
-        assertThat(last.getBoolean("you")).isTrue();
-        assertThat(other.getBoolean("nobody_left")).isFalse();
+        assertThat(last.getBoolean("no_admin_remains")).isTrue();
+        assertThat(last.getBoolean("is_caller")).isTrue();
+        assertThat(other.getBoolean("no_admin_remains")).isFalse();
         assertThat(other.getJsonArray("roles")).containsExactly("analyst");
         assertThat(metadata.image().security().acls().roles().members()).isEmpty();
         assertThat(metadata.image().security().users().credentials()).containsOnlyKeys("root");
@@ -286,7 +289,7 @@ class SecurityRoutesTest {
         JsonObject yes = get(question + "&groups=dev,ops");
 
         assertThat(yes.getBoolean("allowed")).isTrue();
-        assertThat(yes.getJsonArray("acls").getJsonObject(0).getString("through"))
+        assertThat(yes.getJsonArray("acls").getJsonObject(0).getString("via_member"))
                 .isEqualTo("Group:ops");
         assertThat(get(question).getBoolean("allowed")).isFalse();
     }

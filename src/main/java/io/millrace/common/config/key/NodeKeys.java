@@ -137,7 +137,7 @@ public final class NodeKeys {
                         STRING,
                         "text",
                         oneOf("text", "json"),
-                        "The format of the broker's application log: human-readable text, or one JSON object per line. The former name log.format is an alias."),
+                        "The format of the broker's application log: human-readable text, or one JSON object per line."),
                 broker(
                                 "default.replication.factor",
                                 INT,

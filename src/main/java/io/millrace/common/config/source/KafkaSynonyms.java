@@ -5,10 +5,9 @@ import io.millrace.common.config.key.ValueRule;
 import java.util.List;
 import java.util.Map;
 
-/** Aliases of broker configs: Kafka's synonyms, and the former names of renamed Millrace configs. */
+/** Kafka's synonyms of broker configs. */
 public final class KafkaSynonyms {
-    private static final Map<String, String> CANONICAL_NAMES =
-            Map.of("broker.id", "node.id", "log.dir", "log.dirs", "log.format", "logging.format");
+    private static final Map<String, String> CANONICAL_NAMES = Map.of("broker.id", "node.id", "log.dir", "log.dirs");
 
     private KafkaSynonyms() {}
 

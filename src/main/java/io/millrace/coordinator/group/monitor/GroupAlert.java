@@ -13,13 +13,13 @@ public record GroupAlert(Kind kind, String groupId, String message, long raisedM
         LAG("lag"),
 
         /** A partition is stopped: it has no consumer. */
-        NO_OWNER("no-owner"),
+        NO_OWNER("unassigned_partitions"),
 
         /** Retention has deleted unconsumed records, or is about to. */
         DATA_LOSS("data-loss"),
 
         /** A partition is stalled: its consumer does not commit, or waits for a member that does not rejoin. */
-        STANDSTILL("standstill"),
+        STANDSTILL("group_stalled"),
 
         /** The group rebalances repeatedly because members are lost or too slow. */
         REBALANCES("rebalances"),

@@ -1,6 +1,5 @@
 package io.millrace.coordinator.group.service;
 
-import io.millrace.common.AlertNames;
 import io.millrace.coordinator.group.command.Rebalance;
 import io.millrace.coordinator.group.monitor.GroupAlert;
 import io.millrace.coordinator.group.monitor.GroupAlerts;
@@ -12,8 +11,8 @@ import io.vertx.core.json.JsonObject;
  * Publishes group events on the event bus, for listeners on any broker. Stateless and thread-safe.
  *
  * <pre>
- *  rebalance: {"group", "generation", "began_ms", "took_ms", "members", "reasons": [], "trouble"}
- *  alert:     {"alert", "name", "group", "raised": true or false, "message", "raised_ms"}
+ *  rebalance: {"group", "generation", "began_ms", "took_ms", "members", "reasons": [], "failure_reason"}
+ *  alert:     {"name", "group", "raised": true or false, "message", "raised_ms"}
  * </pre>
  */
 final class GroupEvents {
@@ -35,7 +34,7 @@ final class GroupEvents {
                 .put("took_ms", publishRebalance.durationMs())
                 .put("members", publishRebalance.memberCount())
                 .put("reasons", new JsonArray(publishRebalance.reasons()))
-                .put("trouble", publishRebalance.failureReason().orElse(null));
+                .put("failure_reason", publishRebalance.failureReason().orElse(null));
     }
 
     void publishAlerts(GroupAlerts.Changes changes) {
@@ -45,8 +44,7 @@ final class GroupEvents {
 
     private static JsonObject json(GroupAlert alert, boolean raised) {
         return new JsonObject()
-                .put("alert", alert.kind().label())
-                .put("name", AlertNames.standardName(alert.kind().label()))
+                .put("name", alert.kind().label())
                 .put("group", alert.groupId())
                 .put("raised", raised)
                 .put("message", alert.message())

@@ -1,6 +1,5 @@
 package io.millrace.coordinator.group.service;
 
-import io.millrace.common.AlertNames;
 import io.millrace.common.Clock;
 import io.millrace.common.Outcome;
 import io.millrace.coordinator.group.command.RebalanceHistory;
@@ -140,14 +139,9 @@ public final class GroupMonitor implements GroupDiagnostics {
     private void publish() {
         GroupAlerts.Changes changes = monitored.endRound();
         alerts = changes.active();
-        changes.raised()
-                .forEach(alert -> log.warn(
-                        "ALERT {}: {}", AlertNames.standardName(alert.kind().label()), alert.message()));
+        changes.raised().forEach(alert -> log.warn("ALERT {}: {}", alert.kind().label(), alert.message()));
         changes.cleared()
-                .forEach(alert -> log.info(
-                        "Alert {} resolved: {}",
-                        AlertNames.standardName(alert.kind().label()),
-                        alert.message()));
+                .forEach(alert -> log.info("Alert {} resolved: {}", alert.kind().label(), alert.message()));
         events.publishAlerts(changes);
         if (monitored.untrackedWithMembers() > 0 && !warnedOfUntracked) {
             warnedOfUntracked = true;

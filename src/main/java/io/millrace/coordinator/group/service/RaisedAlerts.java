@@ -1,6 +1,5 @@
 package io.millrace.coordinator.group.service;
 
-import io.millrace.common.AlertNames;
 import io.millrace.common.Clock;
 import io.millrace.coordinator.group.monitor.GroupAlert;
 import io.millrace.coordinator.group.monitor.GroupAlert.Kind;
@@ -37,7 +36,7 @@ public final class RaisedAlerts {
         GroupAlert alert = new GroupAlert(kind, groupId, message, before == null ? clock.nowMs() : before.raisedMs());
         active.put(subject, alert);
         if (before == null) {
-            log.warn("ALERT {}: {}", AlertNames.standardName(kind.label()), message);
+            log.warn("ALERT {}: {}", kind.label(), message);
             events.publishAlerts(new GroupAlerts.Changes(List.of(alert), List.of(), List.of()));
         }
     }
@@ -46,7 +45,7 @@ public final class RaisedAlerts {
     public void clear(Kind kind, String groupId) {
         GroupAlert alert = active.remove(new AlertKey(kind, groupId));
         if (alert != null) {
-            log.info("Alert {} resolved: {}", AlertNames.standardName(kind.label()), alert.message());
+            log.info("Alert {} resolved: {}", kind.label(), alert.message());
             events.publishAlerts(new GroupAlerts.Changes(List.of(), List.of(alert), List.of()));
         }
     }

@@ -1,7 +1,6 @@
 package io.millrace.feature.iceberg.http;
 
 import io.millrace.http.json.Doc;
-import io.millrace.http.json.LegacyName;
 import java.util.List;
 
 /** The tables that the caller may see. Immutable. */
@@ -9,5 +8,4 @@ public record TableList(
         List<TableSummary> tables,
 
         @Doc("IDs of the brokers that did not respond. If any are listed, the result may be incomplete")
-        @LegacyName("unanswered")
         List<Integer> unresponsiveBrokers) {}

@@ -146,8 +146,7 @@ public final class TableResource {
                         name,
                         request -> Future.succeededFuture(
                                 tables.leader(request.pathParameter("topic")).orElse(forwarded.nodeId())),
-                        timeoutMs,
-                        response))
+                        timeoutMs))
                 .handle(
                         response,
                         request -> tables.find(request.pathParameter("topic"))

@@ -1,7 +1,6 @@
 package io.millrace.feature.iceberg.http;
 
 import io.millrace.http.json.Doc;
-import io.millrace.http.json.LegacyName;
 import io.millrace.http.json.OneOf;
 
 /** The size and lag of a table. Immutable. */
@@ -17,8 +16,7 @@ public record TableSummary(
         long lagMs,
         long lostRecords,
 
-        @Doc("Why the table is stalled, or empty") @LegacyName("trouble")
-        String error,
+        @Doc("Why the table is stalled, or empty") String error,
 
         long committedMs,
         long createdMs) {}

@@ -30,6 +30,6 @@ public record TableLag(String table, long lagRecords, boolean lagKnown, long lag
                 : "Table " + table + " lags its topic by " + Amounts.count(lagRecords, "record") + " ("
                         + Amounts.duration(lagMs) + ").";
         return Optional.of(new TableAlert(
-                "table_behind", table, error.isEmpty() ? behind : behind + " " + EmbeddedMessage.asSentence(error)));
+                "table_lag", table, error.isEmpty() ? behind : behind + " " + EmbeddedMessage.asSentence(error)));
     }
 }

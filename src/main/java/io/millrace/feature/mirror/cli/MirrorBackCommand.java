@@ -77,11 +77,7 @@ final class MirrorBackCommand implements Callable<Integer> {
                     + " topic ID on both clusters.")
     private List<String> topics = List.of("*");
 
-    @Option(
-            names = {"--exclude-topics", "--without-topics"},
-            paramLabel = "name",
-            split = ",",
-            description = "Topics to exclude.")
+    @Option(names = "--exclude-topics", paramLabel = "name", split = ",", description = "Topics to exclude.")
     private List<String> withoutTopics = List.of();
 
     @Option(

@@ -54,7 +54,7 @@ final class MirrorUpdateCommand implements Callable<Integer> {
     private List<String> topics = new ArrayList<>();
 
     @Option(
-            names = {"--exclude-topics", "--without-topics"},
+            names = "--exclude-topics",
             paramLabel = "name",
             split = ",",
             description = "Replace the list of topics to exclude. Use '' to clear it.")
@@ -64,20 +64,16 @@ final class MirrorUpdateCommand implements Callable<Integer> {
     private List<String> groups = new ArrayList<>();
 
     @Option(
-            names = {"--exclude-groups", "--without-groups"},
+            names = "--exclude-groups",
             paramLabel = "name",
             split = ",",
             description = "Replace the list of groups to exclude. Use '' to clear it.")
     private List<String> withoutGroups = new ArrayList<>();
 
-    @Option(
-            names = {"--with-acls", "--with-rules"},
-            description = "Start mirroring ACLs.")
+    @Option(names = "--with-acls", description = "Start mirroring ACLs.")
     private boolean withAcls;
 
-    @Option(
-            names = {"--without-acls", "--without-rules"},
-            description = "Stop mirroring ACLs. Existing ACLs are kept.")
+    @Option(names = "--without-acls", description = "Stop mirroring ACLs. Existing ACLs are kept.")
     private boolean withoutAcls;
 
     @Option(

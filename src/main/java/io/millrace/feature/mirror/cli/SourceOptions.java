@@ -38,11 +38,7 @@ final class SourceOptions {
                     + " later.")
     private List<String> topics = new ArrayList<>();
 
-    @Option(
-            names = {"--exclude-topics", "--without-topics"},
-            paramLabel = "name",
-            split = ",",
-            description = "Topics to exclude.")
+    @Option(names = "--exclude-topics", paramLabel = "name", split = ",", description = "Topics to exclude.")
     private List<String> withoutTopics = new ArrayList<>();
 
     @Option(
@@ -52,15 +48,11 @@ final class SourceOptions {
             description = "Groups whose committed offsets are mirrored. Default: all.")
     private List<String> groups = new ArrayList<>();
 
-    @Option(
-            names = {"--exclude-groups", "--without-groups"},
-            paramLabel = "name",
-            split = ",",
-            description = "Groups to exclude.")
+    @Option(names = "--exclude-groups", paramLabel = "name", split = ",", description = "Groups to exclude.")
     private List<String> withoutGroups = new ArrayList<>();
 
     @Option(
-            names = {"--with-acls", "--with-rules"},
+            names = "--with-acls",
             description = "Mirror ACLs until the cut-over. ACLs that are revoked at the source are also revoked on this"
                     + " cluster.")
     private boolean rules;

@@ -1,7 +1,6 @@
 package io.millrace.feature.mirror.http;
 
 import io.millrace.http.json.Doc;
-import io.millrace.http.json.LegacyName;
 import java.util.List;
 
 /** All links, without their topics. Immutable. */
@@ -9,5 +8,4 @@ public record LinkList(
         List<LinkStatus> mirrors,
 
         @Doc("IDs of the brokers that did not respond. If any are listed, the result may be incomplete")
-        @LegacyName("unanswered")
         List<Integer> unresponsiveBrokers) {}

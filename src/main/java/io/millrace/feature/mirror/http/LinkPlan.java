@@ -1,7 +1,7 @@
 package io.millrace.feature.mirror.http;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.millrace.http.json.Doc;
-import io.millrace.http.json.LegacyName;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,13 +19,17 @@ public record LinkPlan(
             int partitions,
             @Nullable Long bytes,
 
-            @Doc("Number of local records that are truncated because the source does not have them")
-            @LegacyName("cut")
-            @Nullable
+            @Doc("Number of local records that are truncated because the source does not have them") @Nullable
             Long truncatedRecords,
 
-            @Doc("Why the topic cannot be mirrored") @LegacyName("trouble") @Nullable
-            String error) {}
+            @Doc("Why the topic cannot be mirrored") @Nullable
+            String error) {
+        @JsonProperty
+        @Doc("The same as `truncated_records`")
+        public @Nullable Long cut() {
+            return truncatedRecords;
+        }
+    }
 
     public record Group(String group, String kind) {}
 }

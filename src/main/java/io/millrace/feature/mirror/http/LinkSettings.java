@@ -1,7 +1,6 @@
 package io.millrace.feature.mirror.http;
 
 import io.millrace.http.json.Doc;
-import io.millrace.http.json.LegacyName;
 import io.millrace.metadata.MirrorLink;
 import java.util.List;
 
@@ -9,10 +8,10 @@ import java.util.List;
 public record LinkSettings(
         String name,
         String source,
-        @LegacyName("topics_wanted") List<String> topicIncludes,
-        @LegacyName("topics_unwanted") List<String> topicExcludes,
-        @LegacyName("groups_wanted") List<String> groupIncludes,
-        @LegacyName("groups_unwanted") List<String> groupExcludes,
+        List<String> topicIncludes,
+        List<String> topicExcludes,
+        List<String> groupIncludes,
+        List<String> groupExcludes,
         boolean paused,
         long maxBytesPerSecond,
         @Doc("Whether ACLs are mirrored") boolean rules) {

@@ -2,7 +2,6 @@ package io.millrace.feature.mirror.http;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.millrace.http.json.Doc;
-import io.millrace.http.json.LegacyName;
 import io.millrace.http.json.OneOf;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -10,24 +9,23 @@ import org.jspecify.annotations.Nullable;
 /** The progress of a link. Immutable. */
 public record LinkStatus(
         @JsonUnwrapped LinkSettings settings,
-        @LegacyName("following") long mirroringTopics,
-        @LegacyName("own") long promotedTopics,
-        @LegacyName("records_behind") long lagRecords,
-        @LegacyName("ms_behind") long lagMs,
+        long mirroringTopics,
+        long promotedTopics,
+        long lagRecords,
+        long lagMs,
         boolean lagKnown,
         long stalledPartitions,
-        @LegacyName("troubles") List<Failure> errors,
+        List<Failure> errors,
         @Doc("Empty in the list of all links") List<Topic> topics,
 
         @Doc("IDs of the brokers that did not respond. If any are listed, the result may be incomplete")
-        @LegacyName("unanswered")
         List<Integer> unresponsiveBrokers)
         implements MirrorLag {
     /** The topic is empty for an error of the whole link. */
     public record Failure(
             String topic,
             @OneOf({"sync", "offsets", "left_behind"}) String kind,
-            @LegacyName("trouble") String error) {}
+            String error) {}
 
     public record Topic(
             String topic,
@@ -35,8 +33,8 @@ public record LinkStatus(
             @Doc("follows for a mirror topic, own for a promoted one") @OneOf({"follows", "own"})
             String state,
 
-            @LegacyName("records_behind") long lagRecords,
-            @LegacyName("ms_behind") long lagMs,
+            long lagRecords,
+            long lagMs,
             boolean lagKnown,
             long end,
             long bytes,
@@ -53,10 +51,10 @@ public record LinkStatus(
             long end,
             long bytes,
             @Nullable Long sourceEnd,
-            @LegacyName("records_behind") long lagRecords,
-            @LegacyName("ms_behind") long lagMs,
+            long lagRecords,
+            long lagMs,
             boolean lagKnown,
-            @LegacyName("first_copy") boolean initialSync,
-            @LegacyName("trouble") @Nullable String error)
+            boolean initialSync,
+            @Nullable String error)
             implements MirrorLag {}
 }

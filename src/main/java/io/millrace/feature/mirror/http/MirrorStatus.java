@@ -11,7 +11,6 @@ import io.millrace.feature.mirror.runtime.MirrorService;
 import io.millrace.feature.mirror.runtime.MirroredPartition;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.cluster.ScatterGather;
-import io.millrace.http.json.LegacyName;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.MirrorLink;
@@ -50,11 +49,11 @@ final class MirrorStatus {
             long end,
             long bytes,
             @Nullable Long sourceEnd,
-            @LegacyName("records_behind") long lagRecords,
-            @LegacyName("ms_behind") long lagMs,
+            long lagRecords,
+            long lagMs,
             boolean lagKnown,
-            @LegacyName("first_copy") boolean initialSync,
-            @LegacyName("trouble") @Nullable String error) {
+            boolean initialSync,
+            @Nullable String error) {
         static Row failure(String link, String topic, String kind, String error) {
             return new Row(link, topic, kind, null, 0, 0, null, 0, 0, false, false, error);
         }

@@ -56,13 +56,13 @@ public final class MirrorHealthChecks {
                     .filter(MirroredPartition::isAtRetentionRisk)
                     .findFirst()
                     .ifPresent(next -> found.add(new Finding(
-                            "mirror_overtaken",
+                            "mirror_retention_risk",
                             link,
                             next.topicPartition() + " lags by " + Amounts.count(next.recordLag(), "record")
                                     + ", and retention at the source is about to delete the oldest of them.")));
             if (!behind.isEmpty()) {
                 found.add(new Finding(
-                        "mirror_behind",
+                        "mirror_lag",
                         link,
                         ("Link %s is lagging on %s, and %s has the highest time lag. A failover now would"
                                         + " lose up to %s s of writes.")

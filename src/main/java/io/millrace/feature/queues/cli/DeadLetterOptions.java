@@ -57,7 +57,6 @@ final class DeadLetterOptions {
             throw CommandFailure.usage("Specify exactly one of: partition:offset arguments, --filter or --all.");
         }
         return new DlqSelection(
-                null,
                 isExplicit() ? records.stream().map(DeadLetterOptions::parse).toList() : null,
                 filter.orElse(null),
                 all,

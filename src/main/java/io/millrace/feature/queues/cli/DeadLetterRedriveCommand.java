@@ -45,9 +45,7 @@ final class DeadLetterRedriveCommand implements Callable<Integer> {
     @Option(names = "--rate", paramLabel = "n", description = "Maximum records per second. Default: 100.")
     private Optional<Integer> rate = Optional.empty();
 
-    @Option(
-            names = {"--force", "--again"},
-            description = "Include records that have already been redriven three times.")
+    @Option(names = "--force", description = "Include records that have already been redriven three times.")
     private boolean again;
 
     @Option(names = "--execute", description = "Apply the plan. Without this option, the command is a dry run.")

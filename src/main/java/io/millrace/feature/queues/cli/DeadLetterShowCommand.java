@@ -57,9 +57,9 @@ final class DeadLetterShowCommand implements Callable<Integer> {
         DlqOffset next = new DlqOffset(0, 0);
         // Each request has a time limit, so it may return fewer records than requested.
         while (left > 0 && next != null) {
-            DlqRecordPage.Legacy page = fetch(next, Math.min(left, MAX_PAGE));
-            page.letters().forEach(json.enabled() ? records::add : this::print);
-            left -= page.letters().size();
+            DlqRecordPage page = fetch(next, Math.min(left, MAX_PAGE));
+            page.records().forEach(json.enabled() ? records::add : this::print);
+            left -= page.records().size();
             next = page.next();
         }
         if (json.enabled()) {
@@ -70,12 +70,11 @@ final class DeadLetterShowCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    /** Uses the route that brokers of every version have. */
-    private DlqRecordPage.Legacy fetch(DlqOffset from, int count) throws InterruptedException {
+    private DlqRecordPage fetch(DlqOffset from, int count) throws InterruptedException {
         String query = "?limit=" + count + "&partition=" + from.partition() + "&offset=" + from.offset()
                 + filter.map(text -> "&filter=" + BrokerHttpClient.urlEncode(text))
                         .orElse("");
-        return http.node().get(HttpOption.path(topic, "/letters" + query), DlqRecordPage.Legacy.class);
+        return http.node().get(HttpOption.path(topic, "/records" + query), DlqRecordPage.class);
     }
 
     private void print(DlqRecord record) {

@@ -64,12 +64,6 @@ public final class GroupDeadLetterCommand implements Callable<Integer> {
         this.console = console;
     }
 
-    /** The former name of {@code --no-advance}. */
-    @Option(names = "--stay", hidden = true)
-    void stay(boolean given) {
-        stay = given;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
         int colon = place.lastIndexOf(':');

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.millrace.feature.schedules.runtime.ScheduleQueries.Position;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.json.Doc;
-import io.millrace.http.json.LegacyName;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,8 +17,7 @@ public final class ScheduleJson {
     public record ScheduleList(
             List<ScheduleSummary> schedules,
 
-            @Doc(ScatterGather.UNRESPONSIVE) @LegacyName("unanswered")
-            List<Integer> unresponsiveBrokers) {}
+            @Doc(ScatterGather.UNRESPONSIVE) List<Integer> unresponsiveBrokers) {}
 
     /** The state of a schedule topic. */
     public record ScheduleSummary(

@@ -94,11 +94,11 @@ final class RegistryRequest {
                 .orElse(false);
     }
 
-    /** Like {@link #booleanParam}, but rejects a value that may have been meant as true. For requests that delete something. */
+    /** Like {@link #booleanParam}, but rejects a value that is not a boolean. For requests that delete something. */
     static boolean strictFlag(ApiRequest request, String name) {
         boolean set = booleanParam(request, name);
         String text = request.queryParameter(name).orElse("false");
-        if (!set && !text.matches("(?i)false|0|no|off|null|none")) {
+        if (!set && !text.equalsIgnoreCase("false")) {
             throw new RequestRejectedException(
                     ProblemCode.BAD_PARAMETER, name + "=" + text + " must be true or false.");
         }

@@ -24,7 +24,6 @@ import picocli.CommandLine.Parameters;
 /** Shows how much of a topic is in remote storage and how much is on local disks. */
 @Command(
         name = "storage",
-        aliases = "store",
         description = "Show a topic's tiered storage status: local and remote size, cost, and the next upload.")
 public final class TopicStoreCommand implements Callable<Integer> {
     private final Console console;

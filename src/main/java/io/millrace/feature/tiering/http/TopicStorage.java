@@ -4,7 +4,6 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.millrace.http.json.Doc;
-import io.millrace.http.json.LegacyName;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -12,17 +11,16 @@ import org.jspecify.annotations.Nullable;
 public record TopicStorage(
         String topic,
         boolean enabled,
-        @LegacyName("store_bytes") long remoteBytes,
+        long remoteBytes,
         long storeObjects,
         double costPerMonth,
         long diskBytes,
         long waitingBytes,
         @Nullable Long nextCopyInMs,
-        @LegacyName("away") List<Outage> remoteErrors,
+        List<Outage> remoteErrors,
         List<Partition> partitions,
 
         @Doc("IDs of the brokers that did not respond. If any are listed, the result may be incomplete")
-        @LegacyName("unanswered")
         List<Integer> unresponsiveBrokers,
 
         @JsonInclude(NON_NULL) @Nullable Requests clusterRequests) {
@@ -35,7 +33,7 @@ public record TopicStorage(
             @JsonInclude(NON_NULL) @Nullable Long waitingBytes,
             @Nullable Long nextCopyInMs,
             @Nullable Long storeEndOffset,
-            @LegacyName("store_bytes") long remoteBytes,
+            long remoteBytes,
             long storeObjects) {}
 
     public record Outage(int broker, long seconds, @Nullable String reason) {}
@@ -49,6 +47,5 @@ public record TopicStorage(
             long windowMs,
 
             @Doc("IDs of the brokers that did not respond. If any are listed, the result may be incomplete")
-            @LegacyName("unanswered")
             List<Integer> unresponsiveBrokers) {}
 }

@@ -52,7 +52,7 @@ public final class Tiering {
     private static final long SHUTDOWN_REQUEST_SECONDS = 2;
 
     /** The name of the alert for a remote storage outage. */
-    static final String OUTAGE_ALERT = "remote_store_away";
+    static final String OUTAGE_ALERT = "remote_store_unavailable";
 
     private static final int UPLOAD_CONNECTIONS = 8;
     private static final int READ_CONNECTIONS = 16;
@@ -297,9 +297,9 @@ public final class Tiering {
             scheduler
                     .stalls()
                     .alertMessage("Uploads or deletions in remote storage are failing for")
-                    .ifPresent(sentence -> complaints.put("remote_copies_held_up", sentence));
-            backups.alertMessage().ifPresent(sentence -> complaints.put("remote_backups_held_up", sentence));
-            reads.slowReadAlert().ifPresent(sentence -> complaints.put("remote_reads_held_up", sentence));
+                    .ifPresent(sentence -> complaints.put("remote_uploads_stalled", sentence));
+            backups.alertMessage().ifPresent(sentence -> complaints.put("remote_backups_stalled", sentence));
+            reads.slowReadAlert().ifPresent(sentence -> complaints.put("remote_reads_stalled", sentence));
         }
         reads.unreadableAlert().ifPresent(sentence -> complaints.put("remote_records_unreadable", sentence));
         checks.alertMessage().ifPresent(sentence -> complaints.put("remote_copies_missing", sentence));

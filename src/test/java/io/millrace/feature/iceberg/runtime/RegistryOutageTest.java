@@ -41,7 +41,7 @@ class RegistryOutageTest {
             Await.untilAsserted("the table reports the outage", () -> {
                 JsonObject table =
                         http.get("/admin/tables").json().getJsonArray("tables").getJsonObject(0);
-                assertThat(table.getString("trouble")).contains("the schema registry is unavailable");
+                assertThat(table.getString("error")).contains("the schema registry is unavailable");
                 assertThat(table.getLong("rejected")).isZero();
             });
         }

@@ -54,7 +54,7 @@ class MigrationVerificationTest {
             commit(both.eastAdmin, "billing", 3);
             configure(both.eastAdmin, GROUP, "billing", "consumer.session.timeout.ms", "50000");
             configure(both.eastAdmin, TOPIC, "orders", "leader.replication.throttled.replicas", "0:1");
-            both.migrate("--with-rules --throttle 5MB")
+            both.migrate("--with-acls --throttle 5MB")
                     .succeeds("leader.replication.throttled.replicas=0:1", "mirrored for: billing");
             assertThat(config(both.westAdmin, GROUP, "billing", "consumer.session.timeout.ms"))
                     .isEqualTo("50000");
@@ -150,7 +150,7 @@ class MigrationVerificationTest {
                     .contains("group secret are not mirrored", "would lose their progress")
                     .doesNotContain("would also lose their most recent");
             run(both.west, "migrate --cut-over --wait 0s --quiet-period 0s").fails("group secret");
-            run(both.west, "mirror update --without-groups secret").succeeds();
+            run(both.west, "mirror update --exclude-groups secret").succeeds();
             both.cutOver().succeeds("Its consumers have moved here");
             assertThat(committed(both.westAdmin, "early")).isEqualTo(9);
         }
@@ -315,7 +315,7 @@ class MigrationVerificationTest {
             String back = "mirror back -y --finish --quiet-period 0s --to " + both.east.bootstrap();
 
             run(both.west, back).fails("Replicated 3 records", "different (topics): refunds");
-            run(both.west, back + " --without-topics refunds").succeeds("no differences", "Applications can resume");
+            run(both.west, back + " --exclude-topics refunds").succeeds("no differences", "Applications can resume");
 
             assertThat(CommittedReader.read(both.east.bootstrap(), "orders", 2))
                     .hasSize(13)

@@ -16,7 +16,7 @@ class SourcePlanTest {
         JsonObject found = new JsonObject()
                 .put(
                         "topics",
-                        new JsonArray().add(topic("orders")).add(topic("state").put("trouble", "no right")))
+                        new JsonArray().add(topic("orders")).add(topic("state").put("error", "no right")))
                 .put("groups", new JsonArray());
         JsonObject link = new JsonObject()
                 .put("source", new JsonObject().put("bootstrap.servers", "kafka:9092"))

@@ -60,7 +60,7 @@ class MirrorHealthChecksTest {
 
         clock.advanceMs(1);
 
-        assertThat(findings.activeFindings()).extracting(Finding::kind).containsExactly("mirror_behind");
+        assertThat(findings.activeFindings()).extracting(Finding::kind).containsExactly("mirror_lag");
         partition.updateSourceOffsets(0, 3);
         assertThat(findings.activeFindings()).isEmpty();
     }
@@ -78,11 +78,11 @@ class MirrorHealthChecksTest {
         partition.updateSourceOffsets(0, 3);
         partition.updateSourceOffsets(0, 1_000);
         clock.advanceMs(2 * BEHIND_MAX_MS);
-        assertThat(findings.activeFindings()).extracting(Finding::kind).doesNotContain("mirror_overtaken");
+        assertThat(findings.activeFindings()).extracting(Finding::kind).doesNotContain("mirror_retention_risk");
 
         partition.updateSourceOffsets(2, 1_000);
 
-        assertThat(findings.activeFindings()).extracting(Finding::kind).contains("mirror_overtaken");
+        assertThat(findings.activeFindings()).extracting(Finding::kind).contains("mirror_retention_risk");
     }
 
     @Test

@@ -338,12 +338,12 @@ class UnreadableRecordsExceptionTest {
         assertThat(read(baseOffset(keys.get(11)), 20_000)).isNotEqualTo(Outcome.done(0));
         assertThat(tiering.health().outage()).isEmpty();
         clock.advanceMs(StallTracker.REPORT_AFTER_MS);
-        assertThat(tiering.alertMessages(0).get("remote_reads_held_up")).contains("at offset 0", "and 7 more");
+        assertThat(tiering.alertMessages(0).get("remote_reads_stalled")).contains("at offset 0", "and 7 more");
     }
 
     @Test
     void saysWhenAStoreThatPassesEveryTrialTakesNoSegments() {
-        String alert = "remote_copies_held_up";
+        String alert = "remote_uploads_stalled";
         memory.forbid((method, key) -> method.equals("PUT") && key.endsWith(".seg"));
         write();
 

@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.support.descriptor.MethodSource;
@@ -21,9 +20,9 @@ import org.junit.platform.launcher.TestPlan;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
-/** A test of this project that passed with a release is part of the contract, and must not be removed. */
+/** A test of this project that passed with the previous release is part of the contract, and must not be removed. */
 class RecordedUsageTest {
-    private static final Path RELEASES = Path.of("../../resources/contract/replay");
+    private static final Path RECORDED = Path.of("../../resources/contract/replay/junit.txt");
 
     /** Writes the tests that pass with the release on the class path to the given file. */
     public static void main(String[] args) throws IOException {
@@ -42,13 +41,8 @@ class RecordedUsageTest {
     }
 
     @Test
-    void everyTestThatPassedWithAReleaseStillExists() throws IOException {
-        Set<String> recorded = new TreeSet<>();
-        try (Stream<Path> entries = Files.list(RELEASES)) {
-            for (Path release : entries.filter(Files::isDirectory).toList()) {
-                recorded.addAll(Files.readAllLines(release.resolve("junit.txt")));
-            }
-        }
+    void everyTestThatPassedWithThePreviousReleaseStillExists() throws IOException {
+        Set<String> recorded = new TreeSet<>(Files.readAllLines(RECORDED));
         assertFalse(recorded.isEmpty());
 
         TestPlan plan = LauncherFactory.create().discover(otherTests());

@@ -98,7 +98,7 @@ final class DeadLetterResource {
         this.scans = scans;
         this.forwarded = forwarded;
         this.coordinators = coordinators;
-        this.redrive = forwardRedrive(request -> scans.run(request, caller -> redrive(request, caller)));
+        this.redrive = owned(REDRIVE, request -> scans.run(request, caller -> redrive(request, caller)));
     }
 
     void addTo(RouteTable.Builder routes) {
@@ -132,7 +132,7 @@ final class DeadLetterResource {
         routes.post(topic + "/discard", onTopic(ALTER), "Marks DLQ records as resolved without redriving them")
                 .destructive()
                 .onUndelivered(onDisconnect)
-                .via(this::forwardDiscard)
+                .via(handler -> owned("letter-discard", handler))
                 .handle(
                         DlqSelection.class,
                         DiscardResult.class,
@@ -170,8 +170,7 @@ final class DeadLetterResource {
     }
 
     private Future<RedriveResult> redrivePart(TopicRegistration topic, List<DlqOffset> records, boolean mayCopy) {
-        ChosenRedrive chosen =
-                new ChosenRedrive(topic.name(), new DlqSelection(null, records, null, false, null, null));
+        ChosenRedrive chosen = new ChosenRedrive(topic.name(), new DlqSelection(records, null, false, null, null));
         return owner().compose(owner -> mayCopy && owner == forwarded.nodeId()
                         ? redriveChosen(chosen, RedriveDestination.Kind.AUTO)
                         : forwarded.call(owner, mayCopy ? REDRIVE_CHOSEN : REDRIVE_IN_PLACE, chosen, TIMEOUT_MS))
@@ -180,24 +179,6 @@ final class DeadLetterResource {
                         ? Future.succeededFuture(new RedriveResult(
                                 false, 0, List.of(rejected.problem().detail())))
                         : Future.failedFuture(failure));
-    }
-
-    private ApiHandler forwardRedrive(ApiHandler handler) {
-        ApiHandler owner = owned(REDRIVE, handler);
-        return request -> owner.handle(RecordsAlias.withEarlierName(
-                        request, request.bodyAs(RedriveRequest.class).selection()))
-                .map(reply -> request.dryRun() ? withAllNames(reply, RedrivePlan.class) : reply);
-    }
-
-    private ApiHandler forwardDiscard(ApiHandler handler) {
-        ApiHandler owner = owned("letter-discard", handler);
-        return request -> owner.handle(RecordsAlias.withEarlierName(request, request.bodyAs(DlqSelection.class)))
-                .map(reply -> withAllNames(reply, DiscardResult.class));
-    }
-
-    /** An owner of an earlier version sends only the legacy field names. */
-    private static ApiReply withAllNames(ApiReply reply, Class<?> type) {
-        return reply.status() == OK ? ApiReply.ok(reply.bodyAs(type)) : reply;
     }
 
     private TopicRegistration topicOf(ApiRequest request) {

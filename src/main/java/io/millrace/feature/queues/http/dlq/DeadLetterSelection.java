@@ -32,14 +32,7 @@ record DeadLetterSelection(Map<Integer, TreeSet<Long>> chosen, String filter, bo
 
     /** Validates a request. */
     static DeadLetterSelection of(DlqSelection request) {
-        if (request.records() != null && request.letters() != null) {
-            throw new RequestRejectedException(
-                    ProblemCode.UNPROCESSABLE,
-                    "Specify either \"records\" or its alias \"" + RecordsAlias.EARLIER + "\", not both.");
-        }
-        List<DlqOffset> offsets = request.records() != null
-                ? request.records()
-                : Objects.requireNonNullElse(request.letters(), List.of());
+        List<DlqOffset> offsets = Objects.requireNonNullElse(request.records(), List.of());
         Map<Integer, TreeSet<Long>> chosen = new TreeMap<>();
         offsets.forEach(record -> chosen.computeIfAbsent(record.partition(), partition -> new TreeSet<>())
                 .add(record.offset()));
@@ -47,7 +40,7 @@ record DeadLetterSelection(Map<Integer, TreeSet<Long>> chosen, String filter, bo
         if ((offsets.isEmpty() ? 0 : 1) + (filter.isEmpty() ? 0 : 1) + (request.all() ? 1 : 0) != 1) {
             throw new RequestRejectedException(
                     ProblemCode.UNPROCESSABLE,
-                    "Select the DLQ records with \"" + RecordsAlias.STANDARD + "\":[{\"partition\":0,\"offset\":7}],"
+                    "Select the DLQ records with \"records\":[{\"partition\":0,\"offset\":7}],"
                             + " \"filter\":\"headers['dlq.reason'] == 'rejected'\", or \"all\":true.");
         }
         if (filter.length() > MAX_FILTER_CHARS) {

@@ -94,7 +94,7 @@ final class DeadLetterViews {
         routes.get(
                         "/admin/dead-letters/{topic}/letters",
                         onTopic(READ),
-                        "Alias of GET /admin/dead-letters/{topic}/records that returns the records in a field named after the last path segment")
+                        "Lists DLQ records for the command line of 1.0.0-rc1. Use GET /admin/dead-letters/{topic}/records")
                 .query(LIST_QUERY)
                 .onUndelivered(scans::onDisconnect)
                 .handle(
@@ -209,7 +209,7 @@ final class DeadLetterViews {
         }
         String filter = request.queryParameter("filter").orElse("");
         DeadLetterSelection page =
-                DeadLetterSelection.of(new DlqSelection(null, null, filter, filter.isBlank(), true, (long) limit));
+                DeadLetterSelection.of(new DlqSelection(null, filter, filter.isBlank(), true, (long) limit));
         List<DlqRecord> found = new ArrayList<>();
         return vertx.executeBlocking(page::compiled).compose(compiled -> {
             DeadLetterScan walk = new DeadLetterScan(reads, ledger, topic, page, compiled, Long.MAX_VALUE, caller)

@@ -173,7 +173,7 @@ final class FailedJobResource {
     private Future<RedrivenJobs> redrive(
             ApiRequest request, List<DlqOffset> chosen, List<String> unwritten, ScanCaller caller) {
         DeadLetterSelection selection =
-                DeadLetterSelection.of(new DlqSelection(chosen, null, null, chosen.isEmpty(), true, null));
+                DeadLetterSelection.of(new DlqSelection(chosen, null, chosen.isEmpty(), true, null));
         Optional<TopicRegistration> dlq = dlqOf(request);
         boolean mayCopy = request.permissions().mayWrite(request.pathParameter("topic"));
         Set<DlqOffset> unknown = new LinkedHashSet<>(chosen);

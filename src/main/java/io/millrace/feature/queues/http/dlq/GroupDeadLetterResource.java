@@ -86,7 +86,7 @@ final class GroupDeadLetterResource {
                 .description(
                         "For a share group, the records must be pending. They are archived, which unblocks their keys.")
                 .destructive()
-                .via(forwarded.toOwner("group-dead-letters", this::coordinator, TIMEOUT_MS, GroupDlqResult.class))
+                .via(forwarded.toOwner("group-dead-letters", this::coordinator, TIMEOUT_MS))
                 .handle(GroupDlqRequest.class, GroupDlqResult.class, this::dispatch);
         forwarded.register(
                 ON_LEADER,

@@ -1,10 +1,9 @@
 package io.millrace.feature.queues.http.model;
 
 import io.millrace.http.json.Doc;
-import io.millrace.http.json.LegacyName;
 
 /** The result or plan of discarding DLQ records. Immutable. */
 public record DiscardResult(
         boolean dryRun,
-        @LegacyName("letters") long records,
+        long records,
         @Doc("If false, repeat the request") boolean complete) {}

@@ -1,7 +1,6 @@
 package io.millrace.feature.queues.http.model;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.millrace.http.json.LegacyName;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -13,9 +12,5 @@ public record DlqDescription(
         int counted,
         boolean countedAll) {
     /** The number of records that failed in the same way. */
-    public record Failure(
-            String group,
-            String reason,
-            String error,
-            @LegacyName("letters") long records) {}
+    public record Failure(String group, String reason, String error, long records) {}
 }

@@ -4,7 +4,6 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.millrace.http.json.Doc;
-import io.millrace.http.json.LegacyName;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +41,7 @@ public record DlqRecord(
             String format,
             int size,
             String text,
-            @LegacyName("cut") boolean truncated,
+            boolean truncated,
             @JsonInclude(NON_NULL) @Nullable Map<String, Object> schema) {}
 
     /** A header of the original record. */

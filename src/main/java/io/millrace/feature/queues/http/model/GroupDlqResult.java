@@ -1,7 +1,6 @@
 package io.millrace.feature.queues.http.model;
 
 import io.millrace.http.json.Doc;
-import io.millrace.http.json.LegacyName;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -10,9 +9,9 @@ public record GroupDlqResult(
         boolean dryRun,
         String groupId,
         String deadLetterTopic,
-        @LegacyName("letters") long records,
+        long records,
         @Doc("The requested offsets that have no record") List<Long> missing,
-        @LegacyName("position") Committed committed) {
+        Committed committed) {
     /** The group's committed offset, or null if it has none. */
     public record Committed(@Nullable Long before, @Nullable Long after) {}
 }

@@ -1,13 +1,12 @@
 package io.millrace.feature.queues.http.model;
 
 import io.millrace.http.json.Doc;
-import io.millrace.http.json.LegacyName;
 import java.util.List;
 
 /** What a redrive would do. Immutable. */
 public record RedrivePlan(
         boolean dryRun,
-        @LegacyName("letters") long records,
+        long records,
         boolean countedAll,
 
         @Doc("Records that are redelivered to their share group without being produced again")
@@ -15,10 +14,8 @@ public record RedrivePlan(
 
         @Doc("Records that are produced to a topic again") List<Copies> copies) {
     /** The records for one share group. */
-    public record InPlace(
-            String group, @LegacyName("letters") long records) {}
+    public record InPlace(String group, long records) {}
 
     /** The records for one topic, and the groups that consume it. */
-    public record Copies(
-            String topic, @LegacyName("letters") long records, List<String> readBy) {}
+    public record Copies(String topic, long records, List<String> readBy) {}
 }

@@ -2,7 +2,6 @@ package io.millrace.feature.queues.http.model;
 
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.json.Doc;
-import io.millrace.http.json.LegacyName;
 import java.util.List;
 
 /** The partitions of a share group. Immutable. */
@@ -10,5 +9,4 @@ public record ShareGroupProgress(
         String groupId,
         List<SharePartitionProgress> partitions,
 
-        @Doc(ScatterGather.UNRESPONSIVE) @LegacyName("unanswered")
-        List<Integer> unresponsiveBrokers) {}
+        @Doc(ScatterGather.UNRESPONSIVE) List<Integer> unresponsiveBrokers) {}

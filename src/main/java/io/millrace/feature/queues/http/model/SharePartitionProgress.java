@@ -5,7 +5,6 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.millrace.http.json.Doc;
-import io.millrace.http.json.LegacyName;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +26,7 @@ public record SharePartitionProgress(
             long inFlight,
             long released,
 
-            @Doc("Number of released records that are in backoff") @LegacyName("resting")
+            @Doc("Number of released records that are in backoff")
             long inBackoff,
 
             long awaitingDeadLetter,

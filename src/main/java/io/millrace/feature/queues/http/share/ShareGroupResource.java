@@ -24,7 +24,6 @@ import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.Gathered;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.json.Doc;
-import io.millrace.http.json.LegacyName;
 import io.millrace.http.json.Range;
 import io.millrace.http.masking.RecordMask;
 import io.millrace.metadata.ClusterView;
@@ -67,8 +66,7 @@ public final class ShareGroupResource {
             String groupId,
             long released,
 
-            @Doc(ScatterGather.UNRESPONSIVE) @LegacyName("unanswered")
-            List<Integer> unresponsiveBrokers) {}
+            @Doc(ScatterGather.UNRESPONSIVE) List<Integer> unresponsiveBrokers) {}
 
     record ReleasedCount(long released) {}
 
@@ -104,7 +102,7 @@ public final class ShareGroupResource {
                         "/admin/groups/{group}/shares",
                         onGroup(DESCRIBE),
                         "Returns a share group's offsets, acquired records, delivery counts and blocking keys per partition")
-                .via(forwarded.toOwner("group-shares", this::coordinator, TIMEOUT_MS, ShareGroupProgress.class))
+                .via(forwarded.toOwner("group-shares", this::coordinator, TIMEOUT_MS))
                 .handle(ShareGroupProgress.class, this::describe);
         routes.post(
                         "/admin/groups/{group}/shares/release",

@@ -1,15 +1,10 @@
-package io.millrace.common;
+package io.millrace.http.alert;
 
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
-/**
- * Maps the earlier names of alerts to their standard names. Brokers exchange and store the earlier names, which every
- * version understands. An alert that is not listed has only one name. Stateless.
- */
-public final class AlertNames {
-    private static final Map<String, String> STANDARD = Map.ofEntries(
+/** Decodes the names under which 1.0.0-rc1 and earlier versions stored mutes and reported alerts. Stateless. */
+final class FormerAlertNames {
+    private static final Map<String, String> CURRENT = Map.ofEntries(
             Map.entry("damaged_records", "corrupt_records"),
             Map.entry("disk_refuses_producers", "disk_rejects_producers"),
             Map.entry("disk_slows_producers", "disk_throttles_producers"),
@@ -28,22 +23,10 @@ public final class AlertNames {
             Map.entry("table_behind", "table_lag"),
             Map.entry("too_few_in_sync", "under_min_isr"));
 
-    private AlertNames() {}
+    private FormerAlertNames() {}
 
-    /** Returns the standard name of an alert, given either of its names. */
-    public static String standardName(String name) {
-        return STANDARD.getOrDefault(name, name);
-    }
-
-    /** Returns the earlier name of an alert, given either of its names. */
-    public static String legacyName(String name) {
-        return renamed().getOrDefault(name, name);
-    }
-
-    /** Returns the earlier name of each alert that has two names, by standard name. */
-    public static SortedMap<String, String> renamed() {
-        SortedMap<String, String> renamed = new TreeMap<>();
-        STANDARD.forEach((earlier, standard) -> renamed.put(standard, earlier));
-        return renamed;
+    /** Returns the name itself, unless it is a former one. */
+    static String current(String name) {
+        return CURRENT.getOrDefault(name, name);
     }
 }
