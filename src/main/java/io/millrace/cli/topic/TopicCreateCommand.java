@@ -61,6 +61,7 @@ final class TopicCreateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, ExecutionException {
+        configs = Quantity.normalize(configs);
         // An unset variable in a script would otherwise yield a topic that accepts records and never delivers them.
         if (configs.containsKey(ScheduleSettings.TARGET_KEY) && !ScheduleSettings.isEnabled(configs)) {
             throw CommandFailure.failed(
@@ -68,7 +69,7 @@ final class TopicCreateCommand implements Callable<Integer> {
         }
         try (Topics topics = Topics.connect(client)) {
             List<NewTopic> wanted = names.stream()
-                    .map(name -> new NewTopic(name, partitions, replicationFactor).configs(Quantity.normalize(configs)))
+                    .map(name -> new NewTopic(name, partitions, replicationFactor).configs(configs))
                     .toList();
             CreateTopicsResult result = topics.admin().createTopics(wanted);
             // Report every topic that was created before the first failure ends the command.

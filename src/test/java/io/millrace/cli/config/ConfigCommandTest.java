@@ -77,4 +77,17 @@ class ConfigCommandTest {
             assertThat(run(1, "get --broker 9" + at).err()).contains("not running");
         }
     }
+
+    @Test
+    void aTopicIsCreatedWithASizeThatHasAUnit(@TempDir Path dir) throws IOException {
+        try (HttpNode node = HttpNode.start(dir)) {
+            String at = " -b " + node.bootstrap();
+            CapturedConsole console = new CapturedConsole("");
+
+            int exitCode = console.runner().run(("topic create t -c retention.bytes=10Gi" + at).split(" "));
+
+            assertThat(exitCode).as(console::err).isZero();
+            assertThat(run(0, "get --topic t retention.bytes" + at).out()).contains("10737418240");
+        }
+    }
 }
