@@ -1,5 +1,6 @@
 package io.millrace.http;
 
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -31,23 +32,29 @@ public final class BaseUri {
         return origin(request) + path.replaceAll("/+$", "");
     }
 
-    /** Returns only the scheme, host and port. */
+    /** Returns only the scheme, host and port. What no proxy reports is taken from the request. */
     public static String origin(ApiRequest request) {
-        String forwarded = request.header("forwarded");
-        Optional<String> host = forwarded.isEmpty()
-                ? Optional.of(request.header("x-forwarded-host")).filter(text -> !text.isEmpty())
-                : found(HOST, forwarded);
-        Optional<String> scheme = forwarded.isEmpty()
-                ? Optional.of(request.header("x-forwarded-proto")).filter(text -> !text.isEmpty())
-                : found(SCHEME, forwarded);
-        if (host.isEmpty() || scheme.isEmpty()) {
-            return request.header("scheme") + "://" + request.header("host");
-        }
-        Integer port = PORTS.get(scheme.get());
+        Optional<String> forwardedHost = forwarded(request, HOST, "x-forwarded-host");
+        Optional<String> forwardedScheme = forwarded(request, SCHEME, "x-forwarded-proto");
+        String host = forwardedHost.orElse(request.header("host"));
+        String scheme = forwardedScheme.orElse(request.header("scheme")).toLowerCase(Locale.ROOT);
+        Integer port = PORTS.get(scheme);
         if (port == null) {
-            throw new RequestRejectedException(ProblemCode.BAD_REQUEST, scheme.get() + " is not a valid schema/proto.");
+            throw new RequestRejectedException(ProblemCode.BAD_REQUEST, scheme + " is not a valid schema/proto.");
         }
-        return scheme.get() + "://" + (WITH_PORT.matcher(host.get()).matches() ? host.get() : host.get() + ":" + port);
+        boolean isProxied = forwardedHost.isPresent() || forwardedScheme.isPresent();
+        return scheme + "://" + (isProxied && !WITH_PORT.matcher(host).matches() ? host + ":" + port : host);
+    }
+
+    /** Returns the first value of a header to which chained proxies append, which is that of the one nearest to the client. */
+    public static String firstValue(String header) {
+        return header.split(",", 2)[0].strip();
+    }
+
+    private static Optional<String> forwarded(ApiRequest request, Pattern parameter, String header) {
+        return found(parameter, request.header("forwarded"))
+                .or(() -> Optional.of(firstValue(request.header(header))))
+                .filter(value -> !value.isEmpty());
     }
 
     private static Optional<String> found(Pattern pattern, String header) {

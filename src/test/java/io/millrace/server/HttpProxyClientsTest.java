@@ -13,6 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A node that clients of the Strimzi Kafka Bridge and of Confluent's REST proxy take for their own. */
 @TestInstance(Lifecycle.PER_CLASS)
@@ -132,6 +134,23 @@ class HttpProxyClientsTest {
         assertThat(created.json().getString("base_uri"))
                 .isEqualTo("https://gateway.example:443/kafka/consumers/behind/instances/b");
         strimzi("DELETE", "/consumers/behind/instances/b", "");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            X-Forwarded-Proto | https                     | ''                           | https://127.0.0.1:
+            Forwarded         | proto=https;for=192.0.2.1 | ''                           | https://127.0.0.1:
+            Forwarded         | for=192.0.2.1;proto=https | shop.example                 | https://shop.example:443/
+            X-Forwarded-Proto | HTTPS, http               | shop.example, inner.example  | https://shop.example:443/
+            X-Forwarded-Proto | ''                        | shop.example:81              | http://shop.example:81/
+            """)
+    void takesTheSchemeAndTheHostFromTheProxyNearestToTheClient(
+            String header, String value, String hosts, String expected) {
+        Answer created = http.send(
+                "POST", "/consumers/chained", V2, "{\"name\":\"c\"}", header, value, "X-Forwarded-Host", hosts);
+        strimzi("DELETE", "/consumers/chained/instances/c", "");
+
+        assertThat(created.json().getString("base_uri")).startsWith(expected);
     }
 
     @Test

@@ -73,7 +73,8 @@ public final class BrokerHttpClient {
     private final OutageWarnings warnings;
 
     /**
-     * Creates a client for an address such as {@code 127.0.0.1:8080} or {@code https://ann@node.example:8080}. For TLS,
+     * Creates a client for an address such as {@code 127.0.0.1:8080} or {@code https://ann@node.example:8080}, which can end
+     * with a proxy's path prefix. For TLS,
      * it trusts the file named by {@code SSL_CERT_FILE}, as curl does, and the truststore in the settings.
      *
      * @param settings Kafka client settings
@@ -157,7 +158,9 @@ public final class BrokerHttpClient {
     private HttpRequest request(String method, String path, String body) {
         URI node = uri();
         String host = node.getRawAuthority().replaceFirst(".*@", "");
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(node.getScheme() + "://" + host + path))
+        String prefix = node.getRawPath().replaceFirst("/+$", "");
+        HttpRequest.Builder request = HttpRequest.newBuilder(
+                        URI.create(node.getScheme() + "://" + host + prefix + path))
                 .timeout(waitPolicy.timeout().or(() -> timeout).orElse(method.equals("GET") ? TIMEOUT : WRITE_TIMEOUT))
                 .method(
                         method,

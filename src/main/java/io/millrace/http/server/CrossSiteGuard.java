@@ -1,5 +1,6 @@
 package io.millrace.http.server;
 
+import io.millrace.http.BaseUri;
 import io.millrace.http.MediaTypes;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
@@ -55,7 +56,8 @@ final class CrossSiteGuard {
                 || (origin != null
                         && !"same-origin".equals(fetchSite)
                         && !isOriginOf(origin, request.getHeader("Host"))
-                        && !isOriginOf(origin, request.getHeader("X-Forwarded-Host"))
+                        && !isOriginOf(
+                                origin, BaseUri.firstValue(Objects.toString(request.getHeader("X-Forwarded-Host"), "")))
                         && !isOriginOf(origin, Objects.toString(request.authority(), null)));
     }
 

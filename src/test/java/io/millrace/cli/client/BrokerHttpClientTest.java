@@ -56,6 +56,17 @@ class BrokerHttpClientTest {
     }
 
     @Test
+    void keepsThePathPrefixOfAProxy() throws Exception {
+        server.createContext("/millrace/subjects", exchange -> respond(exchange, 200, JSON, "[]"));
+        String address = "http://127.0.0.1:" + server.getAddress().getPort() + "/millrace/";
+
+        assertThat(BrokerHttpClient.anonymous(address)
+                        .send("GET", "/subjects", "")
+                        .status())
+                .isEqualTo(200);
+    }
+
+    @Test
     void aTimeoutOutlastsTheRestartOfItsBroker() throws Exception {
         int port = FreePorts.next();
         BrokerHttpClient waiting = new BrokerHttpClient(
