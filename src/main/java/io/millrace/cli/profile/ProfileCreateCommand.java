@@ -12,10 +12,7 @@ import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.PathText;
 import io.millrace.common.text.Redaction;
 import io.millrace.common.text.Whitespace;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -157,12 +154,9 @@ final class ProfileCreateCommand implements Callable<Integer> {
     private String password(String userName) throws IOException {
         Optional<String> password = Console.isTerminal()
                 ? Console.promptPassword("Password for " + userName + ": ")
-                : Optional.ofNullable(
-                        new BufferedReader(new InputStreamReader(console.in(), StandardCharsets.UTF_8)).readLine());
-        return password.map(line -> line.replaceFirst("^\uFEFF", ""))
-                .filter(line -> !line.isEmpty())
-                .orElseThrow(() -> CommandFailure.usage(
-                        "No password was given for " + userName + ". Type it, or pass it on standard input."));
+                : console.readPassword();
+        return password.orElseThrow(() -> CommandFailure.usage(
+                "No password was given for " + userName + ". Type it, or pass it on standard input."));
     }
 
     private static String quoted(String text) {

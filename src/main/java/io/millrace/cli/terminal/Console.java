@@ -1,6 +1,7 @@
 package io.millrace.cli.terminal;
 
 import io.millrace.common.text.OneLine;
+import io.millrace.common.text.TextFile;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
@@ -10,6 +11,7 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,6 +66,15 @@ public final class Console {
     public static boolean isTerminal() {
         System.setProperty("jdk.console", "java.base");
         return System.console() != null;
+    }
+
+    /** Returns the first line of standard input, or empty if that line is. */
+    public Optional<String> readPassword() throws IOException {
+        try {
+            return TextFile.firstLine(in).filter(line -> !line.isEmpty());
+        } catch (CharacterCodingException notUtf8) {
+            throw CommandFailure.usage("The password on standard input is not valid UTF-8. Pass it as UTF-8.", notUtf8);
+        }
     }
 
     /** Prompts for a password without echo. Returns empty without a terminal or if nothing is entered. */

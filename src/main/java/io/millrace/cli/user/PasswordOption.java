@@ -4,10 +4,7 @@ import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.JsonOption;
 import io.millrace.security.login.PasswordGenerator;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -31,12 +28,8 @@ final class PasswordOption {
         if (!given) {
             return PasswordGenerator.generate().reveal();
         }
-        BufferedReader input = new BufferedReader(new InputStreamReader(console.in(), StandardCharsets.UTF_8));
-        String line = input.readLine();
-        if (line == null || line.isEmpty()) {
-            throw CommandFailure.usage("No password was provided on standard input.");
-        }
-        return line;
+        return console.readPassword()
+                .orElseThrow(() -> CommandFailure.usage("No password was provided on standard input."));
     }
 
     /** Prints a generated password on its own line, for scripts. It cannot be retrieved later. */

@@ -2,8 +2,10 @@ package io.millrace.common.text;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
@@ -30,6 +32,16 @@ public final class TextFile {
     /** Like {@link #read}, but replaces invalid UTF-8 with U+FFFD. For formats with comments, which may be in any code page. */
     public static String readLeniently(Path file) throws IOException {
         return new String(utf8(file), UTF_8);
+    }
+
+    /**
+     * Returns the first line of a stream, without waiting for its end. Empty if the stream has no text.
+     *
+     * @throws CharacterCodingException if the stream is in another encoding
+     */
+    public static Optional<String> firstLine(InputStream in) throws IOException {
+        InputStream utf8 = new TranscodingInputStream(in, Utf8Transcoder.ofText(Optional.empty()));
+        return Optional.ofNullable(new BufferedReader(new InputStreamReader(utf8, UTF_8.newDecoder())).readLine());
     }
 
     private static byte[] utf8(Path file) throws IOException {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.millrace.common.Secret;
 import io.millrace.common.file.FileReplacement;
+import io.millrace.common.text.TextFile;
 import io.millrace.security.keys.CertificateAuthority;
 import io.millrace.security.keys.Identity;
 import io.millrace.security.keys.PrivateFiles;
@@ -80,8 +81,7 @@ public record GeneratedSecrets(Path directory) {
     /** Reads the CA that signs the broker's certificate. */
     public CertificateAuthority authority() throws IOException, UnusableKeysException {
         Path file = directory.resolve(CA_FILE);
-        return CertificateAuthority.read(file.toString(), Files.readString(file))
-                .get(0);
+        return CertificateAuthority.read(file.toString(), TextFile.read(file)).get(0);
     }
 
     /** Returns whether every user of the machine can read the key of the CA. */
@@ -157,9 +157,7 @@ public record GeneratedSecrets(Path directory) {
 
     private Optional<Secret> password(String name) throws IOException {
         Path file = directory.resolve(name);
-        return Files.exists(file)
-                ? Optional.of(Secret.of(Files.readString(file, UTF_8).strip()))
-                : Optional.empty();
+        return Files.exists(file) ? Optional.of(Secret.of(TextFile.read(file).strip())) : Optional.empty();
     }
 
     /** Discards the pending password once the user has been stored in the cluster. */
