@@ -64,6 +64,10 @@ class ConfigSourcesTest {
                 new ConfigSources().set("log.format=json"), new ConfigSources().file(write("log.format=json\n")))) {
             assertThatThrownBy(source::load).hasMessageContaining("Unknown config key log.format");
         }
+        assertThat(new ConfigSources()
+                        .environment(Map.of("MILLRACE_LOG_FORMAT", "json"))
+                        .warnings())
+                .anyMatch(warning -> warning.contains("MILLRACE_LOG_FORMAT; did you mean logging.format?"));
     }
 
     @Test

@@ -174,6 +174,9 @@ public record UnusedConfigs(Map<String, Assignment> assignments, Predicate<Strin
 
     /** Returns the key of which this name is a misspelling, without the prefix of a listener. */
     public static Optional<String> intendedKey(String name) {
+        if (name.equals("log.format")) { // A removed name, whose variable would otherwise be ignored without a warning.
+            return Optional.of("logging.format");
+        }
         String plain = withoutPort(name);
         if (ConfigTable.BROKER.find(plain).isPresent()
                 || ConfigTable.KAFKA.find(plain).isPresent()) {
