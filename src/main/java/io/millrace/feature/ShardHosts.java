@@ -2,8 +2,8 @@ package io.millrace.feature;
 
 import io.millrace.coordinator.runtime.CoordinatorHosting;
 import io.millrace.coordinator.runtime.CoordinatorKind;
-import io.millrace.coordinator.runtime.LeadershipCheck;
 import io.millrace.partition.HostedPartitions;
+import io.millrace.partition.LeadershipCheck;
 
 /** The shared runtime for the shards of all coordinator types. Immutable. */
 public record ShardHosts(BrokerContext broker, HostedPartitions partitions, LeadershipCheck leadershipCheck) {

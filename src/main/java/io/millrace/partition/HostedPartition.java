@@ -120,17 +120,14 @@ public final class HostedPartition {
                 : owner().ports().staleMetadataError().get();
     }
 
-    /** Returns an error if this leader cannot tell whether records beyond its log end exist. Normally empty. Any thread. */
-    public Optional<OperationError> unknownEndError() {
-        return isolationError().or(this::staleMetadataError);
+    /** Returns whether this broker has no quorum only because the other brokers are stopped. Any thread. */
+    public boolean isMajorityStopped() {
+        return isolationError().isPresent() && staleMetadataError().isEmpty();
     }
 
-    /**
-     * Returns an error if this leader cannot tell where an epoch later than its own ends, because it is isolated from
-     * the quorum and may have been replaced. Normally empty. Any thread.
-     */
-    public Optional<OperationError> unknownEpochError(int leaderEpoch) {
-        return leaderEpoch > snapshot.leaderEpoch() ? unknownEndError() : Optional.empty();
+    /** Returns the metadata that the owner has applied. Any thread. */
+    PartitionLeadership leadership() {
+        return state.leadership();
     }
 
     /** Returns the {@link #isolationError} if the owner is stalled, and so cannot reject an append itself. Any thread. */
@@ -165,6 +162,13 @@ public final class HostedPartition {
         return state.role() instanceof ReplicaRole.Leader leader
                 ? leader.state().followerEnd(followerId)
                 : 0;
+    }
+
+    /** Returns whether this broker is the leader and knows that a follower can no longer serve an offset. Any thread. */
+    public boolean hasFollowerDeleted(int followerId, long offset) {
+        return remoteRange.isEmpty()
+                && state.role() instanceof ReplicaRole.Leader leader
+                && leader.state().hasFollowerDeleted(followerId, offset);
     }
 
     /** Returns whether this broker is the leader and knows another broker as a follower. Any thread. */
@@ -336,14 +340,6 @@ public final class HostedPartition {
     /** Returns the state of one producer. Completes on {@code caller}. */
     public Future<Outcome<Optional<ActiveProducer>>> findProducer(Context caller, long producerId) {
         return call(caller, writer -> writer.findProducer(producerId));
-    }
-
-    /**
-     * Returns the followers that could become the next leader, or empty if this broker does not lead in that epoch.
-     * Completes on {@code caller}.
-     */
-    public Future<Optional<List<Integer>>> possibleSuccessors(Context caller, int leaderEpoch) {
-        return call(caller, writer -> writer.possibleSuccessors(leaderEpoch));
     }
 
     /** Requests an immediate flush, because a consumer has read everything that is already flushed. */

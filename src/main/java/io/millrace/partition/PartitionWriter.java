@@ -136,12 +136,6 @@ final class PartitionWriter implements FlushMember {
         }
     }
 
-    Optional<List<Integer>> possibleSuccessors(int leaderEpoch) {
-        return state.isServing() && state.leaderEpoch() == leaderEpoch
-                ? Optional.of(state.leader().electableFollowers())
-                : Optional.empty();
-    }
-
     boolean deleteRecords(long beforeOffset, int timeoutMs, Promise<Outcome<Long>> result) {
         Optional<OperationError> readOnly = state.leadership().readOnlyError();
         if (readOnly.isPresent()) {

@@ -2,6 +2,7 @@ package io.millrace.server;
 
 import io.millrace.cluster.health.DiskProbe;
 import io.millrace.cluster.health.FsyncTimer;
+import io.millrace.cluster.metadata.QuorumReads;
 import io.millrace.cluster.rpc.EventBusPeerCalls;
 import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.common.OperationError;
@@ -10,7 +11,10 @@ import io.millrace.common.file.FileWrites;
 import io.millrace.feature.BrokerContext;
 import io.millrace.feature.BrokerResources.ClusterResources;
 import io.millrace.kafka.net.SocketWorkers;
+import io.millrace.metadata.store.ClusterStore;
 import io.millrace.partition.HostedPartition;
+import io.millrace.partition.LeaderEpochConfirmation;
+import io.millrace.partition.LeadershipCheck;
 import io.millrace.server.bootstrap.StrayLogs;
 import io.millrace.server.member.BrokerLifecycle;
 import io.millrace.server.member.DemotionListener;
@@ -34,6 +38,8 @@ import java.util.function.Supplier;
  * majority, and activation and controlled shutdown. Confined to the threads that start and stop the broker.
  */
 final class ClusterWiring {
+    private static final long QUORUM_READ_TIMEOUT_MS = 3_000;
+
     private final BrokerContext broker;
     private final MetadataWiring metadata;
     private final ClusterResources clusterResources;
@@ -104,6 +110,22 @@ final class ClusterWiring {
     void addMetricsTo(MetricsWiring metrics) {
         metrics.add(replication.metrics());
         metrics.setFollowerFetches(replication.followerFetches());
+    }
+
+    /** Starts answering the quorum reads of other brokers, and returns the check that uses this broker's own. */
+    LeadershipCheck startLeadershipCheck(PeerCalls peers) {
+        ClusterStore store = broker.resources().store();
+        QuorumReads reads = new QuorumReads(
+                broker.vertx(),
+                broker.nodeId(),
+                store::logEndVersion,
+                metadata.controller(),
+                metadata.controller(),
+                peers,
+                QUORUM_READ_TIMEOUT_MS);
+        store.onChange(committed -> reads.onCommit());
+        TimedWait.await("quorum reads to start", reads.serve());
+        return new LeaderEpochConfirmation(reads::currentImage);
     }
 
     /** Starts fetching from leaders and serving followers. */

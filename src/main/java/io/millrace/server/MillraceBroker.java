@@ -14,7 +14,6 @@ import io.millrace.common.logging.LogFormat;
 import io.millrace.common.logging.LogSettings;
 import io.millrace.common.memory.HeapBudget;
 import io.millrace.common.metrics.MetricsSource;
-import io.millrace.coordinator.epoch.LeaderEpochConfirmation;
 import io.millrace.feature.BrokerContext;
 import io.millrace.feature.BrokerFeature;
 import io.millrace.feature.BrokerResources;
@@ -35,6 +34,7 @@ import io.millrace.metadata.store.CommitUnknownException;
 import io.millrace.monitoring.BrokerDiagnostics;
 import io.millrace.monitoring.audit.ProtectionAudit;
 import io.millrace.monitoring.prometheus.Telemetry;
+import io.millrace.partition.LeadershipCheck;
 import io.millrace.partition.housekeeping.Housekeeping;
 import io.millrace.partition.retention.PartitionHold;
 import io.millrace.partition.waiting.BackgroundScheduler;
@@ -252,15 +252,15 @@ public final class MillraceBroker implements RunningNode {
         member.ifPresent(wiring -> wiring.addMetricsTo(metrics));
         EventBusPeerCalls peers = Peers.of(resources, broker.nodeId());
         ControllerVerticle controller = metadata.controller();
-        LeaderEpochConfirmation epochs =
-                new LeaderEpochConfirmation(clock, controller, controller, open.directory(), peers);
+        LeadershipCheck leadership =
+                member.map(wiring -> wiring.startLeadershipCheck(peers)).orElse(LeadershipCheck.STANDALONE);
         FeatureContext context = new FeatureContext(
                 broker,
                 controller,
                 metadata::config,
                 open.directory(),
                 open.coldReads(),
-                new ShardHosts(broker, open.directory(), epochs),
+                new ShardHosts(broker, open.directory(), leadership),
                 Features.extensions());
         List<BrokerFeature> features =
                 Features.all().stream().map(feature -> feature.create(context)).toList();
@@ -268,7 +268,6 @@ public final class MillraceBroker implements RunningNode {
 
         partitions.start();
         member.ifPresent(ClusterWiring::startReplication);
-        TimedWait.await("leader epoch checks to start", epochs.serve());
         coordinators.start();
 
         metadata.controller().observeCommits(new ProtectionAudit(config, auditLog)::onCommit);

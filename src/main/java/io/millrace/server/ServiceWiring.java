@@ -37,6 +37,7 @@ import io.millrace.metadata.service.TopicService;
 import io.millrace.metadata.service.ViewValidator;
 import io.millrace.monitoring.clients.ClientMetricsStore;
 import io.millrace.partition.HostedPartitions;
+import io.millrace.partition.LeadershipCheck;
 import io.millrace.partition.disk.DeletedTopicPurger;
 import io.millrace.partition.disk.DiskSpaceMonitor;
 import io.millrace.partition.disk.DiskSpaceReclaimer;
@@ -82,6 +83,7 @@ final class ServiceWiring {
     private final ControllerVerticle cluster;
     private final PartitionWiring partitions;
     private final HostedPartitions hosted;
+    private final LeadershipCheck leadership;
     private final BlockingPool coldReads;
     private final CoordinatorWiring coordinators;
     private final AuditLog auditLog;
@@ -101,6 +103,7 @@ final class ServiceWiring {
         this.partitions = partitions;
         this.hosted = partitions.openPartitions().directory();
         this.coldReads = partitions.openPartitions().coldReads();
+        this.leadership = context.shardHosts().leadershipCheck();
         this.coordinators = coordinators;
     }
 
@@ -132,7 +135,7 @@ final class ServiceWiring {
         RoutedAppends internalAppends = internalAppends(peers);
         new AuditLogWiring(broker, auditLog).start(internalAppends, internalTopics);
         GroupService groups = coordinators.groups().service(cluster);
-        LogViews logViews = new LogViews(broker.nodeId(), hosted, cluster, coldReads, peers, viewReader);
+        LogViews logViews = new LogViews(broker.nodeId(), hosted, cluster, leadership, coldReads, peers, viewReader);
         RaisedAlerts groupAlerts = new RaisedAlerts(broker.vertx(), broker.clock());
         ShareProgress shares = extensions.find(ShareProgress.class).orElse(ShareProgress.UNAVAILABLE);
         GroupMonitor groupMonitor =
@@ -235,6 +238,7 @@ final class ServiceWiring {
                 broker.clock(),
                 hosted,
                 cluster,
+                leadership,
                 new ReplicaSelector(cluster, config.fetchFromFollower()),
                 coldReads,
                 extensions.find(ReadSource.class));
@@ -259,6 +263,7 @@ final class ServiceWiring {
                         vertx,
                         hosted,
                         cluster,
+                        leadership,
                         coldReads,
                         extensions.find(ReadSource.class),
                         new RemoteRangeDeletions(cluster, broker.nodeId())),

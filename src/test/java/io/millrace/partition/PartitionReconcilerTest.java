@@ -92,7 +92,9 @@ class PartitionReconcilerTest {
             stall.release();
         }
 
-        assertThat(await(changed.possibleSuccessors(control, 0))).contains(List.of(2));
+        PartitionRegistration applied =
+                await(changed.call(control, writer -> changed.leadership().registration()));
+        assertThat(applied.isr()).containsExactly(1, 2);
     }
 
     @Test

@@ -18,6 +18,7 @@ import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.imported.ImportedKafkaMetadata;
 import io.millrace.partition.HostedPartitions;
+import io.millrace.partition.LeadershipCheck;
 import io.millrace.partition.PartitionReconciler;
 import io.millrace.partition.PartitionVerticles;
 import io.millrace.partition.disk.LowDiskSpaceState;
@@ -119,6 +120,7 @@ public final class HostedNode implements AutoCloseable {
                 SystemClock.INSTANCE,
                 directory,
                 () -> image,
+                LeadershipCheck.STANDALONE,
                 new ReplicaSelector(() -> image, false),
                 coldReads,
                 Optional.empty());
@@ -126,6 +128,7 @@ public final class HostedNode implements AutoCloseable {
                 vertx,
                 directory,
                 () -> image,
+                LeadershipCheck.STANDALONE,
                 coldReads,
                 Optional.empty(),
                 (hosted, offset) -> Future.succeededFuture(Outcome.done(true)));

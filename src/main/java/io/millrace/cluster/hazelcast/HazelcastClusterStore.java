@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -46,6 +47,7 @@ public final class HazelcastClusterStore implements ClusterStore {
 
     private final Vertx vertx;
     private final HazelcastNode node;
+    private final FileMetadataLog metadataLog;
     private final Clock clock;
     private final List<Consumer<ClusterState>> listeners = new CopyOnWriteArrayList<>();
     private final CountDownLatch ready = new CountDownLatch(1);
@@ -64,6 +66,7 @@ public final class HazelcastClusterStore implements ClusterStore {
             RandomGenerator random) {
         this.vertx = vertx;
         this.node = node;
+        this.metadataLog = metadataLog;
         this.clock = clock;
         this.quorum = new QuorumVerticle(nodeId, node, metadataLog, clock, random, this::onCommitted, ready::countDown);
     }
@@ -190,6 +193,14 @@ public final class HazelcastClusterStore implements ClusterStore {
     @Override
     public boolean hasQuorum() {
         return quorum.waitReason().isEmpty();
+    }
+
+    @Override
+    public OptionalLong logEndVersion() {
+        MetadataLogState tail = metadataLog.tail();
+        return tail.isEmpty()
+                ? OptionalLong.empty()
+                : OptionalLong.of(tail.last().version());
     }
 
     @Override

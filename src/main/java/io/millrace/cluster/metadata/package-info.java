@@ -1,4 +1,4 @@
-/** Metadata commands that complete only once the other brokers have applied their result. */
+/** Metadata commands that complete only once the other brokers have applied their result, and reads that a majority has confirmed. */
 @NullMarked
 package io.millrace.cluster.metadata;
 

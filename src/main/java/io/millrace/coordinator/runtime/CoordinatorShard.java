@@ -9,6 +9,7 @@ import io.millrace.coordinator.Command;
 import io.millrace.coordinator.Coordinator;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
+import io.millrace.partition.LeadershipCheck;
 import io.millrace.partition.waiting.ExpiryTimer;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -225,8 +226,8 @@ public final class CoordinatorShard<E> {
                     }
 
                     @Override
-                    public Future<Optional<OperationError>> verifyLeadership(long deadlineNanos) {
-                        return leadershipCheck.verify(context, partition, term.leaderEpoch(), deadlineNanos);
+                    public Future<Optional<OperationError>> verifyLeadership() {
+                        return leadershipCheck.verify(partition, term.leaderEpoch());
                     }
 
                     @Override

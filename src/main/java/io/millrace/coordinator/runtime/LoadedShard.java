@@ -11,6 +11,7 @@ import io.millrace.coordinator.Decision;
 import io.millrace.coordinator.TimerKey;
 import io.millrace.log.AppendOutcome;
 import io.millrace.partition.HostedPartition;
+import io.millrace.partition.LeadershipCheck;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -79,7 +80,7 @@ final class LoadedShard<E> implements ServingShard {
         void onFailure(OperationError operationError);
 
         /** Confirms that this broker is still the leader, or yields the reason why it cannot. See {@link LeadershipCheck}. */
-        Future<Optional<OperationError>> verifyLeadership(long deadlineNanos);
+        Future<Optional<OperationError>> verifyLeadership();
 
         /** Submits the result of an effect. */
         <R> Future<Outcome<R>> submit(Command<R> command);
@@ -235,7 +236,7 @@ final class LoadedShard<E> implements ServingShard {
     }
 
     private Future<Optional<OperationError>> checkLeadership() {
-        return events.verifyLeadership(deadlineNanos());
+        return events.verifyLeadership();
     }
 
     private <R> void releaseOrReject(CommandResponse<R> commandResponse, Optional<OperationError> unconfirmed) {

@@ -52,7 +52,9 @@ public final class FileMetadataLog implements MetadataLog, AutoCloseable {
     private final int preallocateBytes;
     private final RetainedEntries retained = new RetainedEntries();
     private FileChannel channel;
-    private MetadataLogState tail;
+    /** Volatile because any thread may read where the log ends. */
+    private volatile MetadataLogState tail;
+
     private long votedTerm;
     private String clusterIdOfLogs = "";
     private long snapshotEnd;

@@ -4,6 +4,7 @@ import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
 import java.io.IOException;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /**
@@ -40,6 +41,14 @@ public interface ClusterStore extends AutoCloseable {
     /** Returns false if a commit would probably have to wait for a quorum. Callable from any thread. */
     default boolean hasQuorum() {
         return true;
+    }
+
+    /**
+     * Returns the version of the last entry in this broker's copy of the log, which may not be committed yet. It includes
+     * every entry that the broker has acknowledged. Empty if that is unknown, as after the loss of a disk. Callable from any thread.
+     */
+    default OptionalLong logEndVersion() {
+        return OptionalLong.empty();
     }
 
     /** From now on, a commit fails instead of waiting for a quorum that is unavailable. Callable from any thread. */

@@ -24,7 +24,7 @@ final class FollowerProgress {
      * The follower's durable log start offset, which it would have as leader even after a crash; {@link #NOT_REPORTED} if
      * its version does not report one.
      */
-    private long logStart;
+    private volatile long logStart;
 
     /** The last time the follower was fully caught up with the leader. */
     private long lastCaughtUpMs = NEVER_MS;
@@ -102,6 +102,11 @@ final class FollowerProgress {
         if (fetchBrokerEpoch == brokerEpoch) {
             logStart = offset;
         }
+    }
+
+    /** Any thread. */
+    long logStart() {
+        return logStart;
     }
 
     /** Returns whether the follower has, as far as is known, deleted everything before {@code offset}. */

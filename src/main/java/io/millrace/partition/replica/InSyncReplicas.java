@@ -122,6 +122,11 @@ final class InSyncReplicas {
         return 0;
     }
 
+    /** Any thread. */
+    boolean hasDeleted(int nodeId, long offset) {
+        return followers.stream().anyMatch(follower -> follower.nodeId() == nodeId && follower.logStart() > offset);
+    }
+
     void onLeaderAppend(long leaderEndBefore, long nowMs) {
         for (int i = 0; i < followers.size(); i++) {
             followers.get(i).onLeaderAppend(leaderEndBefore, nowMs);

@@ -92,6 +92,11 @@ public final class LeaderState {
         return isr.acknowledgedEndOf(followerId);
     }
 
+    /** Returns whether a follower has reported that its log starts after an offset. Any thread. */
+    public boolean hasFollowerDeleted(int followerId, long offset) {
+        return isr.hasDeleted(followerId, offset);
+    }
+
     /** Returns whether a broker is among the followers, in sync or not. Any thread. */
     public boolean hasFollower(int brokerId) {
         return isr.isFollower(brokerId);

@@ -12,6 +12,7 @@ import io.millrace.log.record.EmptyBatches;
 import io.millrace.log.record.RecordSlice;
 import io.millrace.metadata.RemoteLogRange;
 import io.millrace.partition.HostedPartition;
+import io.millrace.partition.role.FollowerPosition;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
 import io.millrace.partition.waiting.PartitionSnapshot;
 import java.io.IOException;
@@ -51,6 +52,7 @@ final class FetchPass {
     private final @Nullable HostedPartition[] partitions;
     private final @Nullable PartitionSnapshot[] seen;
     private final List<Outcome<FetchedPartition>> outcomes;
+    private List<Integer> rejectedPositions = List.of();
     private long bytes;
     private boolean mustRespondNow;
     private boolean needsErrorBackoff;
@@ -98,6 +100,11 @@ final class FetchPass {
 
     List<Outcome<FetchedPartition>> outcomes() {
         return outcomes;
+    }
+
+    /** Returns the indexes of the reads whose offset is out of range or whose epoch diverges. None of them has records. */
+    List<Integer> rejectedPositions() {
+        return rejectedPositions;
     }
 
     /** Returns the partition of a read, or empty if it is not hosted on this broker. */
@@ -209,13 +216,12 @@ final class FetchPass {
         }
         long firstOffset = hosted.firstOffset();
         if (read.offset() < firstOffset || read.offset() > snapshot.logEnd().offset()) {
-            addError(outOfRange(hosted, snapshot, read));
+            rejectPosition(hosted, snapshot, outOfRange(hosted, snapshot, read));
             return;
         }
         OptionalInt instead = asFollower ? OptionalInt.empty() : preferredReadReplica(hosted, snapshot, read);
-        if (instead.isPresent()) {
-            mustRespondNow = true;
-            addResult(snapshot, RecordSlice.EMPTY, List.of(), Optional.empty(), instead);
+        if (instead.isPresent() && !hosted.hasFollowerDeleted(instead.getAsInt(), read.offset())) {
+            redirect(snapshot, instead.getAsInt());
             return;
         }
         long offset = read.offset();
@@ -232,11 +238,11 @@ final class FetchPass {
         boolean first = bytes == 0;
         if (offset >= bound.offset()) {
             hosted.requestFlush(); // This reader is waiting for data that is appended but not yet flushed.
-            addResult(snapshot, RecordSlice.EMPTY, List.of(), Optional.empty());
+            addResult(snapshot, RecordSlice.EMPTY, List.of());
             return DONE;
         }
         if (maxBytes == 0 && !first) {
-            addResult(snapshot, RecordSlice.EMPTY, List.of(), Optional.empty());
+            addResult(snapshot, RecordSlice.EMPTY, List.of());
             return DONE;
         }
         if (offset < snapshot.logStartOffset()) {
@@ -248,7 +254,11 @@ final class FetchPass {
                 // The file was removed after the snapshot was taken.
                 return readRemote(hosted, snapshot, offset, maxBytes, first);
             }
-            // Retention may have moved the log start since the snapshot.
+            if (refused.error().reason() == OperationError.Reason.OFFSET_OUT_OF_RANGE) {
+                // Retention has moved the log start since the snapshot.
+                rejectPosition(hosted, snapshot, refused.propagate());
+                return DONE;
+            }
             boolean damaged = refused.error().reason() == OperationError.Reason.CORRUPT_MESSAGE;
             addError(damaged ? lookup.corruptionError(hosted, refused.error()) : refused.error());
             return DONE;
@@ -256,7 +266,7 @@ final class FetchPass {
         RecordSlice records = slice.orElseThrow();
         long next = skipEmptyBatches(hosted, snapshot, records, offset);
         if (next == DONE) {
-            addResult(snapshot, records, aborted(hosted, records, offset, bound), Optional.empty());
+            addResult(snapshot, records, aborted(hosted, records, offset, bound));
         }
         return next;
     }
@@ -328,12 +338,12 @@ final class FetchPass {
             }
             mustRespondNow |= records.slice().sizeBytes() > 0;
             boolean committed = command.isolation() == FetchIsolation.LAST_STABLE_OFFSET;
-            addResult(snapshot, records.slice(), committed ? records.aborted() : List.of(), Optional.empty());
+            addResult(snapshot, records.slice(), committed ? records.aborted() : List.of());
         } else if (answer instanceof ReadSource.Unreadable unreadable) {
             needsErrorBackoff = true;
             outcomes.add(Outcome.refused(OperationError.Reason.RECORDS_UNREADABLE, unreadable.message()));
         } else {
-            addResult(snapshot, RecordSlice.EMPTY, List.of(), Optional.empty());
+            addResult(snapshot, RecordSlice.EMPTY, List.of());
         }
         return DONE;
     }
@@ -386,41 +396,64 @@ final class FetchPass {
     private boolean diverges(HostedPartition hosted, PartitionSnapshot snapshot, PartitionRead read) {
         Optional<EpochEnd> end = hosted.log().endOffsetForEpoch(read.lastFetchedEpoch());
         if (end.isEmpty()) {
-            addError(outOfRange(hosted, snapshot, read));
+            rejectPosition(hosted, snapshot, outOfRange(hosted, snapshot, read));
             return true;
         }
         if (end.get().leaderEpoch() >= read.lastFetchedEpoch() && end.get().endOffsetExclusive() >= read.offset()) {
             return false;
         }
-        mustRespondNow = true;
-        addResult(snapshot, RecordSlice.EMPTY, List.of(), end);
+        rejectPosition(
+                hosted,
+                snapshot,
+                Outcome.done(result(snapshot, RecordSlice.EMPTY, List.of(), end, OptionalInt.empty())));
         return true;
     }
 
-    private void addResult(
-            PartitionSnapshot snapshot,
-            RecordSlice records,
-            List<AbortedTransaction> aborted,
-            Optional<EpochEnd> diverging) {
-        addResult(snapshot, records, aborted, diverging, OptionalInt.empty());
+    /** Adds an outcome that makes a consumer reset or rewind. A follower may lag or diverge itself, and leaves that to its leader. */
+    private void rejectPosition(HostedPartition hosted, PartitionSnapshot snapshot, Outcome<FetchedPartition> outcome) {
+        if (snapshot.clientError().isEmpty()) {
+            if (rejectedPositions.isEmpty()) {
+                rejectedPositions = new ArrayList<>();
+            }
+            rejectedPositions.add(outcomes.size());
+            mustRespondNow = true;
+            outcomes.add(outcome);
+            return;
+        }
+        FollowerPosition follower = hosted.followerPosition();
+        if (follower.following()) {
+            redirect(snapshot, follower.leader());
+        } else {
+            addError(snapshot.clientError().get());
+        }
     }
 
-    private void addResult(
+    private void redirect(PartitionSnapshot snapshot, int nodeId) {
+        mustRespondNow = true;
+        outcomes.add(
+                Outcome.done(result(snapshot, RecordSlice.EMPTY, List.of(), Optional.empty(), OptionalInt.of(nodeId))));
+    }
+
+    private void addResult(PartitionSnapshot snapshot, RecordSlice records, List<AbortedTransaction> aborted) {
+        bytes += records.sizeBytes();
+        outcomes.add(Outcome.done(result(snapshot, records, aborted, Optional.empty(), OptionalInt.empty())));
+    }
+
+    private FetchedPartition result(
             PartitionSnapshot snapshot,
             RecordSlice records,
             List<AbortedTransaction> aborted,
             Optional<EpochEnd> diverging,
             OptionalInt preferredReadReplica) {
-        bytes += records.sizeBytes();
         HostedPartition hosted = partitions[outcomes.size()];
-        outcomes.add(Outcome.done(new FetchedPartition(
+        return new FetchedPartition(
                 snapshot.highWatermark().offset(),
                 snapshot.lastStable().offset(),
                 hosted == null ? snapshot.logStartOffset() : hosted.firstOffset(),
                 aborted,
                 records,
                 diverging,
-                preferredReadReplica)));
+                preferredReadReplica);
     }
 
     private void addError(OperationError operationError) {
@@ -428,19 +461,11 @@ final class FetchPass {
         outcomes.add(new Outcome.Refused<>(operationError));
     }
 
-    /**
-     * An out-of-range error makes a consumer reset its offset. If the offset is past the end of a log whose leader may
-     * have changed, the consumer only needs to find the new leader.
-     */
-    private static OperationError outOfRange(HostedPartition hosted, PartitionSnapshot snapshot, PartitionRead read) {
-        Optional<OperationError> separated =
-                read.offset() > snapshot.logEnd().offset() ? hosted.unknownEndError() : Optional.empty();
-        return separated.isPresent()
-                ? separated.get()
-                : new OperationError(
-                        OperationError.Reason.OFFSET_OUT_OF_RANGE,
-                        "Offset " + read.offset() + " is out of range for " + hosted.topicPartition()
-                                + ", which has offsets " + hosted.firstOffset() + " to "
-                                + snapshot.logEnd().offset());
+    private static Outcome<FetchedPartition> outOfRange(
+            HostedPartition hosted, PartitionSnapshot snapshot, PartitionRead read) {
+        return Outcome.refused(
+                OperationError.Reason.OFFSET_OUT_OF_RANGE,
+                "Offset " + read.offset() + " is out of range for " + hosted.topicPartition() + ", which has offsets "
+                        + hosted.firstOffset() + " to " + snapshot.logEnd().offset());
     }
 }

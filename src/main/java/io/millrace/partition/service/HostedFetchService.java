@@ -4,6 +4,7 @@ import io.millrace.common.Clock;
 import io.millrace.common.Outcome;
 import io.millrace.metadata.ClusterView;
 import io.millrace.partition.HostedPartitions;
+import io.millrace.partition.LeadershipCheck;
 import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -19,6 +20,7 @@ public final class HostedFetchService implements FetchService {
     private final Vertx vertx;
     private final Clock clock;
     private final PartitionLookup lookup;
+    private final LeadershipCheck leadership;
     private final ReplicaSelector replicaSelector;
     private final BlockingPool coldReads;
     private final Optional<ReadSource> readSource;
@@ -35,12 +37,14 @@ public final class HostedFetchService implements FetchService {
             Clock clock,
             HostedPartitions directory,
             ClusterView cluster,
+            LeadershipCheck leadership,
             ReplicaSelector replicaSelector,
             BlockingPool coldReads,
             Optional<ReadSource> readSource) {
         this.vertx = vertx;
         this.clock = clock;
         this.lookup = new PartitionLookup(directory, cluster);
+        this.leadership = leadership;
         this.replicaSelector = replicaSelector;
         this.coldReads = coldReads;
         this.readSource = readSource;
@@ -49,8 +53,8 @@ public final class HostedFetchService implements FetchService {
     @Override
     public Future<List<Outcome<FetchedPartition>>> fetch(FetchCommand command) {
         Context caller = vertx.getOrCreateContext();
-        WaitingFetch fetch =
-                new WaitingFetch(command, lookup, replicaSelector, readSource, vertx, caller, coldReads, clock);
+        WaitingFetch fetch = new WaitingFetch(
+                command, lookup, leadership, replicaSelector, readSource, vertx, caller, coldReads, clock);
         if (Vertx.currentContext() == null) {
             caller.runOnContext(ignored -> fetch.read(false));
         } else {

@@ -10,6 +10,7 @@ import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.RemoteLogRange;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
+import io.millrace.partition.LeadershipCheck;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.partition.waiting.PartitionSnapshot;
 import io.vertx.core.Context;
@@ -20,10 +21,11 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /**
- * Looks up offsets in the published snapshots, or in the logs' time indexes on the cold read pool. Stateless and
- * thread-safe.
+ * Looks up offsets in the published snapshots, or in the logs' time indexes on the cold read pool. Each lookup first
+ * waits for the {@link LeadershipCheck}. Stateless and thread-safe.
  */
 public final class HostedOffsetService implements OffsetService {
     private static final TimestampOffset NONE = new TimestampOffset(-1, -1, -1);
@@ -32,13 +34,9 @@ public final class HostedOffsetService implements OffsetService {
     /** Matches Kafka's remote.list.offsets.request.timeout.ms. */
     private static final long REMOTE_TIMEOUT_SECONDS = 30;
 
-    /** A broker that was paused or isolated usually catches up within this many retries, and the client then sees no error. */
-    private static final int CATCH_UP_RETRIES = 20;
-
-    private static final long CATCH_UP_RETRY_MS = 100;
-
     private final Vertx vertx;
     private final PartitionLookup lookup;
+    private final LeadershipCheck leadership;
     private final BlockingPool coldReads;
     private final Optional<ReadSource> readSource;
     private final RemoteDeletions deletions;
@@ -58,6 +56,7 @@ public final class HostedOffsetService implements OffsetService {
             Vertx vertx,
             HostedPartitions directory,
             ClusterView cluster,
+            LeadershipCheck leadership,
             BlockingPool coldReads,
             Optional<ReadSource> readSource,
             RemoteDeletions deletions) {
@@ -65,29 +64,34 @@ public final class HostedOffsetService implements OffsetService {
         this.deletions = deletions;
         this.vertx = vertx;
         this.lookup = new PartitionLookup(directory, cluster);
+        this.leadership = leadership;
         this.coldReads = coldReads;
     }
 
     @Override
     public Future<Outcome<TimestampOffset>> find(PartitionRef partition, OffsetQuery query) {
-        return find(partition, query, CATCH_UP_RETRIES);
+        return whenConfirmed(partition, dependsOnEnd(query), hosted -> find(hosted, query));
     }
 
-    private Future<Outcome<TimestampOffset>> find(PartitionRef partition, OffsetQuery query, int retriesLeft) {
+    /** The last running broker cannot be confirmed. It still returns its start offsets, so that its records can be read. */
+    private <T> Future<Outcome<T>> whenConfirmed(
+            PartitionRef partition, boolean dependsOnEnd, Function<HostedPartition, Future<Outcome<T>>> answer) {
         Outcome<HostedPartition> served = lookup.resolveOffsets(partition);
         if (!(served instanceof Outcome.Done<HostedPartition> done)) {
-            return Future.succeededFuture(served.map(hosted -> NONE));
+            return Future.succeededFuture(served.propagate());
         }
-        Optional<OperationError> stale = dependsOnEnd(query) ? done.value().staleMetadataError() : Optional.empty();
-        if (stale.isEmpty()) {
-            return find(done.value(), query);
-        }
-        return retriesLeft == 0
-                ? Future.succeededFuture(new Outcome.Refused<>(stale.get()))
-                : vertx.timer(CATCH_UP_RETRY_MS).compose(later -> find(partition, query, retriesLeft - 1));
+        HostedPartition hosted = done.value();
+        return leadership
+                .verify(hosted, hosted.snapshot().leaderEpoch())
+                .map(unconfirmed -> unconfirmed
+                        .filter(error -> dependsOnEnd || !hosted.isMajorityStopped())
+                        .or(() ->
+                                PartitionLookup.leaderError(hosted, hosted.snapshot(), partition.currentLeaderEpoch())))
+                .compose(error -> error.isPresent()
+                        ? Future.succeededFuture(new Outcome.Refused<>(error.get()))
+                        : answer.apply(hosted));
     }
 
-    /** A stale start offset does no harm, so consumers can still begin to fetch from an isolated broker. */
     private static boolean dependsOnEnd(OffsetQuery query) {
         return query instanceof OffsetQuery.Latest
                 || query instanceof OffsetQuery.MaxTimestamp
@@ -228,17 +232,13 @@ public final class HostedOffsetService implements OffsetService {
 
     @Override
     public Future<Outcome<EpochEnd>> endOffsetForEpoch(PartitionRef partition, int leaderEpoch) {
-        Outcome<HostedPartition> served = lookup.resolveOffsets(partition);
-        if (served instanceof Outcome.Done<HostedPartition> done) {
-            // Without an end offset, the client assumes that the records it has read were lost.
-            Optional<OperationError> epochError = done.value().unknownEpochError(leaderEpoch);
-            if (epochError.isPresent()) {
-                return Future.succeededFuture(new Outcome.Refused<>(epochError.get()));
-            }
-        }
-        return Future.succeededFuture(served.map(hosted -> leaderEpoch < 0
-                ? NO_EPOCH
-                : hosted.log().endOffsetForEpoch(leaderEpoch).orElse(NO_EPOCH)));
+        return whenConfirmed(
+                partition,
+                true,
+                hosted -> Future.succeededFuture(Outcome.done(
+                        leaderEpoch < 0
+                                ? NO_EPOCH
+                                : hosted.log().endOffsetForEpoch(leaderEpoch).orElse(NO_EPOCH))));
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.millrace.partition.service;
 
 import io.millrace.common.Clock;
 import io.millrace.common.Outcome;
+import io.millrace.partition.LeadershipCheck;
 import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -23,6 +24,7 @@ final class WaitingFetch {
 
     private final FetchCommand command;
     private final PartitionLookup lookup;
+    private final LeadershipCheck leadership;
     private final ReplicaSelector replicaSelector;
     private final Optional<ReadSource> readSource;
     private final Vertx vertx;
@@ -35,6 +37,7 @@ final class WaitingFetch {
     WaitingFetch(
             FetchCommand command,
             PartitionLookup lookup,
+            LeadershipCheck leadership,
             ReplicaSelector replicaSelector,
             Optional<ReadSource> readSource,
             Vertx vertx,
@@ -43,6 +46,7 @@ final class WaitingFetch {
             Clock clock) {
         this.command = command;
         this.lookup = lookup;
+        this.leadership = leadership;
         this.replicaSelector = replicaSelector;
         this.readSource = readSource;
         this.vertx = vertx;
@@ -84,8 +88,7 @@ final class WaitingFetch {
                 || pass.mustRespondNow()
                 || pass.bytes() >= command.minBytes()
                 || pass.count() == 0) {
-            pass.countTraffic();
-            promise.complete(pass.outcomes());
+            respond(pass);
             return;
         }
         long longestNanos = pass.needsErrorBackoff() ? Math.min(waitNanos, ERROR_BACKOFF_NANOS) : waitNanos;
@@ -93,5 +96,28 @@ final class WaitingFetch {
         pass.release();
         new ParkedFetch(pass, command.isolation(), missingBytes, vertx, context, this::read)
                 .begin(longestNanos / 1_000_000 + 1);
+    }
+
+    /** A replaced leader lacks the records of its successor, so only a confirmed one may reject a reader's position. */
+    private void respond(FetchPass pass) {
+        pass.countTraffic();
+        if (pass.rejectedPositions().isEmpty()) {
+            promise.complete(pass.outcomes());
+            return;
+        }
+        Future.all(pass.rejectedPositions().stream()
+                        .map(index -> confirm(pass, index))
+                        .toList())
+                .map(confirmed -> pass.outcomes())
+                .onComplete(promise);
+    }
+
+    private Future<?> confirm(FetchPass pass, int index) {
+        return leadership
+                .verify(
+                        pass.partition(index).orElseThrow(),
+                        pass.seen(index).orElseThrow().leaderEpoch())
+                .andThen(verified ->
+                        verified.result().ifPresent(error -> pass.outcomes().set(index, new Outcome.Refused<>(error))));
     }
 }

@@ -36,6 +36,7 @@ import io.millrace.testkit.HostedNode;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -77,8 +78,8 @@ class CoordinatorShardTest {
         announced.add(announcement);
     }
 
-    private Future<Optional<OperationError>> checkTerm(
-            Context caller, HostedPartition partition, int epoch, long deadline) {
+    private Future<Optional<OperationError>> checkTerm(HostedPartition partition, int epoch) {
+        Context caller = Vertx.currentContext();
         Promise<Optional<OperationError>> doubt = Promise.promise();
         termChecks.add(found -> caller.runOnContext(ignored -> doubt.complete(found)));
         return doubt.future();

@@ -10,7 +10,6 @@ import io.millrace.common.Outcome;
 import io.millrace.common.TopicPartition;
 import io.millrace.log.file.CheckpointFile;
 import io.millrace.log.record.RecordBatchBuilder;
-import io.millrace.partition.HostedPartition;
 import io.millrace.partition.service.AppendReply;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.ReplicatedNodes;
@@ -166,21 +165,6 @@ class ReplicationTest {
             assertThat(outcome.error().reason()).isEqualTo(OperationError.Reason.NOT_LEADER);
         }
         value(await(nodes.append(1, 0, 10, 1, TIMEOUT_MS)));
-    }
-
-    /** Its clients have read from the next leader perhaps, and would take that for lost. */
-    @Test
-    void aSeparatedLeaderDoesNotTellWhereLaterEpochsEnd() throws IOException {
-        ReplicatedNodes nodes = start(3, 1, Map.of(), Map.of());
-        HostedPartition partition = nodes.node(1).partition(nodes.topicId, 0);
-        int epoch = partition.snapshot().leaderEpoch();
-        OperationError separated = new OperationError(OperationError.Reason.SEPARATED, "cut off");
-        assertThat(partition.unknownEpochError(epoch + 1)).isEmpty();
-
-        nodes.node(1).separated(Optional.of(separated));
-
-        assertThat(partition.unknownEpochError(epoch)).isEmpty();
-        assertThat(partition.unknownEpochError(epoch + 1)).contains(separated);
     }
 
     private static ByteBuffer numbered() {

@@ -19,6 +19,7 @@ import io.millrace.metadata.runtime.CommittedIsrWithdrawals;
 import io.millrace.metadata.runtime.ControllerBackgroundTasks;
 import io.millrace.metadata.runtime.ControllerVerticle;
 import io.millrace.partition.HostedPartitions;
+import io.millrace.partition.LeadershipCheck;
 import io.millrace.partition.PartitionReconciler;
 import io.millrace.partition.PartitionVerticles;
 import io.millrace.partition.ReplicaPorts;
@@ -180,7 +181,14 @@ public final class SimulatedBroker {
                 new LowDiskSpaceState(),
                 Optional::empty);
         fetch = new HostedFetchService(
-                vertx, clock, partitions, metadata, new ReplicaSelector(metadata, false), coldReads, Optional.empty());
+                vertx,
+                clock,
+                partitions,
+                metadata,
+                LeadershipCheck.STANDALONE,
+                new ReplicaSelector(metadata, false),
+                coldReads,
+                Optional.empty());
 
         if (!standalone) {
             metadata.subscribe(StrayLogs.inFirstImage(vertx, id, logs));

@@ -13,6 +13,7 @@ import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
+import io.millrace.partition.LeadershipCheck;
 import io.millrace.partition.service.ViewReader;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.partition.waiting.PartitionSnapshot;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +41,7 @@ public final class LogViews {
     private final int nodeId;
     private final HostedPartitions directory;
     private final ClusterView cluster;
+    private final LeadershipCheck leadership;
     private final BlockingPool coldReads;
     private final PeerCalls peers;
     private final Optional<ViewReader> viewReader;
@@ -47,6 +50,7 @@ public final class LogViews {
             int nodeId,
             HostedPartitions directory,
             ClusterView cluster,
+            LeadershipCheck leadership,
             BlockingPool coldReads,
             PeerCalls peers,
             Optional<ViewReader> viewReader) {
@@ -54,6 +58,7 @@ public final class LogViews {
         this.nodeId = nodeId;
         this.directory = directory;
         this.cluster = cluster;
+        this.leadership = leadership;
         this.coldReads = coldReads;
         this.peers = peers;
     }
@@ -135,21 +140,41 @@ public final class LogViews {
                 : peers.call(leader, LogViewMessages.KIND, offsets, PEER_TIMEOUT_MS);
     }
 
-    /** Returns results in request order; empty for partitions that this broker does not lead. */
+    /** Returns results in request order; empty for partitions that this broker is not confirmed to lead. */
     private Future<List<Optional<LogView>>> inspectLocal(List<LogViewMessages.PartitionOffset> places) {
-        return coldReads.run(() -> places.stream().map(this::inspect).toList());
+        ClusterImage image = cluster.image();
+        List<Future<Optional<HostedPartition>>> led = places.stream()
+                .map(place -> confirmedLeader(image, place.partition()))
+                .toList();
+        return Future.all(led)
+                .compose(confirmed -> coldReads.run(() -> IntStream.range(0, places.size())
+                        .mapToObj(index ->
+                                led.get(index).result().flatMap(hosted -> inspect(image, hosted, places.get(index))))
+                        .toList()));
     }
 
-    private Optional<LogView> inspect(LogViewMessages.PartitionOffset toPartitionOffset) {
-        ClusterImage image = cluster.image();
-        int partition = toPartitionOffset.partition().partition();
-        return image.topic(toPartitionOffset.partition().topic())
-                .flatMap(topic -> directory
-                        .find(image.logIdOf(topic), partition)
-                        .filter(hosted -> hosted.staleMetadataError().isEmpty()
-                                && hosted.snapshot().clientError().isEmpty())
-                        .flatMap(hosted -> inspect(hosted, nextToRead(topic, partition, toPartitionOffset.offset())))
-                        .map(found -> withDeletedGap(found, topic, partition, toPartitionOffset.offset())));
+    private Future<Optional<HostedPartition>> confirmedLeader(ClusterImage image, TopicPartition partition) {
+        Optional<HostedPartition> led = image.topic(partition.topic())
+                .flatMap(topic -> directory.find(image.logIdOf(topic), partition.partition()))
+                .filter(LogViews::isServing);
+        return led.isEmpty()
+                ? Future.succeededFuture(led)
+                : leadership
+                        .verify(led.get(), led.get().snapshot().leaderEpoch())
+                        .map(unconfirmed -> led.filter(hosted -> unconfirmed.isEmpty()));
+    }
+
+    private static boolean isServing(HostedPartition hosted) {
+        return hosted.snapshot().clientError().isEmpty();
+    }
+
+    private Optional<LogView> inspect(
+            ClusterImage image, HostedPartition hosted, LogViewMessages.PartitionOffset place) {
+        int partition = place.partition().partition();
+        return image.topic(place.partition().topic())
+                .filter(topic -> isServing(hosted))
+                .flatMap(topic -> inspect(hosted, nextToRead(topic, partition, place.offset()))
+                        .map(found -> withDeletedGap(found, topic, partition, place.offset())));
     }
 
     /** If a view left out all the deleted records, the group has lost none, and the view still starts at its offset. */

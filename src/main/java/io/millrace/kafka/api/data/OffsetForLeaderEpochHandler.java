@@ -55,8 +55,11 @@ final class OffsetForLeaderEpochHandler
                 }
                 PartitionRef ref = new PartitionRef(
                         TopicId.ZERO, topic.topic(), partition.partition(), partition.currentLeaderEpoch());
-                pending.add(offsets.endOffsetForEpoch(ref, partition.leaderEpoch())
-                        .onSuccess(outcome -> fill(slot, outcome)));
+                pending.add(
+                        offsets.endOffsetForEpoch(ref, partition.leaderEpoch()).onSuccess(outcome -> {
+                            fill(slot, outcome);
+                            IsolatedBroker.redirectIfRejected(context, List.of(outcome));
+                        }));
             }
         }
         return Future.all(pending).map(ignored -> response);

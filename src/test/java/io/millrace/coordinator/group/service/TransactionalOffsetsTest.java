@@ -30,6 +30,7 @@ import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.MetadataDelta;
 import io.millrace.partition.HostedPartition;
+import io.millrace.partition.LeadershipCheck;
 import io.millrace.partition.transaction.TransactionMarker;
 import io.millrace.partition.transaction.TransactionMarkers;
 import io.millrace.testkit.Await;
@@ -85,12 +86,7 @@ class TransactionalOffsetsTest {
                 10_000,
                 4_096);
         hosting = new CoordinatorHosting<>(
-                node.vertx,
-                SystemClock.INSTANCE,
-                1,
-                node.directory,
-                (caller, partition, epoch, deadline) -> Future.succeededFuture(Optional.empty()),
-                kind);
+                node.vertx, SystemClock.INSTANCE, 1, node.directory, LeadershipCheck.STANDALONE, kind);
         await(hosting.start(1));
         await(hosting.onImage(MetadataDelta.between(EMPTY, node.publishedImage())));
         markers = new GroupTransactionMarkers(node.markers(), hosting.directory());

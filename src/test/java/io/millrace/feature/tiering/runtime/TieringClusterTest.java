@@ -17,6 +17,7 @@ import io.millrace.log.record.RecordSlice;
 import io.millrace.log.remote.ChunkFiles;
 import io.millrace.metadata.RemoteLogRange;
 import io.millrace.partition.HostedPartition;
+import io.millrace.partition.LeadershipCheck;
 import io.millrace.partition.service.AppendReply;
 import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
@@ -225,6 +226,7 @@ class TieringClusterTest {
                 SteadyClock.INSTANCE,
                 node.directory(),
                 node.cluster(),
+                LeadershipCheck.STANDALONE,
                 new ReplicaSelector(node.cluster(), false),
                 coldReads,
                 Optional.of(Objects.requireNonNull(tierings.get(id)).reads()));

@@ -16,6 +16,7 @@ import io.millrace.log.record.RecordSlice;
 import io.millrace.log.remote.ChunkFiles;
 import io.millrace.metadata.RemoteLogRange;
 import io.millrace.partition.HostedPartition;
+import io.millrace.partition.LeadershipCheck;
 import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
 import io.millrace.partition.service.FetchIsolation;
@@ -109,6 +110,7 @@ class UnreadableRecordsExceptionTest {
                 SteadyClock.INSTANCE,
                 node.directory(),
                 node.cluster(),
+                LeadershipCheck.STANDALONE,
                 new ReplicaSelector(node.cluster(), false),
                 coldReads,
                 Optional.of(tiering.reads()));
