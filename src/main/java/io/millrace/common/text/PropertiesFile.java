@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Properties;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -45,10 +44,7 @@ public final class PropertiesFile {
     }
 
     private static Map<String, String> parse(byte[] bytes, UnaryOperator<String> prepared) throws IOException {
-        Utf8Transcoder stream = Utf8Transcoder.ofText(Optional.empty());
-        byte[] begun = stream.next(bytes);
-        byte[] rest = stream.end();
-        byte[] utf8 = begun.length == 0 ? rest : begun;
+        byte[] utf8 = TextFile.toUtf8(bytes);
         Properties properties = new Properties();
         try {
             properties.load(new StringReader(prepared.apply(text(utf8))));

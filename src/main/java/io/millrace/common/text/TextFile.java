@@ -11,6 +11,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Reads a small text file in UTF-8 or UTF-16, with or without a byte order mark. Stateless. */
 public final class TextFile {
@@ -22,16 +23,26 @@ public final class TextFile {
      * @throws UnreadableTextException if the file is in another encoding; the message does not quote the text
      */
     public static String read(Path file) throws IOException {
+        return decode(Files.readAllBytes(file), file.toString());
+    }
+
+    /** Like {@link #read}, for the content of the file that an error calls {@code name}. Code pages cannot be told apart, so guessing one would silently change characters. */
+    public static String decode(byte[] content, String name) throws UnreadableTextException {
+        ByteBuffer utf8 = ByteBuffer.wrap(toUtf8(content));
         try {
-            return UTF_8.newDecoder().decode(ByteBuffer.wrap(utf8(file))).toString();
+            return UTF_8.newDecoder().decode(utf8).toString();
         } catch (CharacterCodingException notUtf8) {
-            throw new UnreadableTextException("it is not valid UTF-8 or UTF-16. Save " + file + " as UTF-8");
+            long line = 1
+                    + IntStream.range(0, utf8.position())
+                            .filter(at -> utf8.get(at) == '\n')
+                            .count();
+            throw new UnreadableTextException("line " + line + " is not valid UTF-8. Save " + name + " as UTF-8");
         }
     }
 
-    /** Like {@link #read}, but replaces invalid UTF-8 with U+FFFD. For formats with comments, which may be in any code page. */
-    public static String readLeniently(Path file) throws IOException {
-        return new String(utf8(file), UTF_8);
+    /** Like {@link #decode}, but replaces invalid UTF-8 with U+FFFD. For formats with comments, which may be in any code page. */
+    public static String decodeLeniently(byte[] content) throws UnreadableTextException {
+        return new String(toUtf8(content), UTF_8);
     }
 
     /**
@@ -44,9 +55,7 @@ public final class TextFile {
         return Optional.ofNullable(new BufferedReader(new InputStreamReader(utf8, UTF_8.newDecoder())).readLine());
     }
 
-    private static byte[] utf8(Path file) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
-            return new TranscodingInputStream(in, Utf8Transcoder.ofText(Optional.empty())).readAllBytes();
-        }
+    static byte[] toUtf8(byte[] content) throws UnreadableTextException {
+        return Utf8Transcoder.ofText(Optional.empty()).all(content);
     }
 }

@@ -69,6 +69,11 @@ public final class Utf8Transcoder {
         return transcode(withPending(piece), false);
     }
 
+    /** Transcodes input that has only one chunk. */
+    public byte[] all(byte[] input) throws UnreadableTextException {
+        return transcode(input, true);
+    }
+
     /** Returns the remaining output at the end of the input. */
     public byte[] end() throws UnreadableTextException {
         return transcode(withPending(EMPTY), true);

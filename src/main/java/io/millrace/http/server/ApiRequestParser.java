@@ -79,8 +79,7 @@ final class ApiRequestParser {
             return body;
         }
         try {
-            Utf8Transcoder text = Utf8Transcoder.ofText(declared);
-            return Buffer.buffer(text.next(body.getBytes())).appendBytes(text.end());
+            return Buffer.buffer(Utf8Transcoder.ofText(declared).all(body.getBytes()));
         } catch (UnreadableTextException unreadable) {
             throw new RequestRejectedException(
                     ProblemCode.BAD_REQUEST, "Failed to read the request body: " + unreadable.getMessage() + ".");

@@ -1,9 +1,9 @@
 package io.millrace.security.keys;
 
 import io.millrace.common.Secret;
+import io.millrace.common.text.TextFile;
+import io.millrace.common.text.UnreadableTextException;
 import java.io.ByteArrayInputStream;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.security.PrivateKey;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
@@ -59,14 +59,13 @@ public final class PemText {
         return new PemText(origin, blocks);
     }
 
-    /** Parses a file's bytes as UTF-8, or as UTF-16 if there is a byte-order mark. */
+    /** Parses a file's bytes. The text around the blocks may be in any code page. */
     static PemText of(String origin, byte[] bytes) throws UnusableKeysException {
-        return of(origin, new String(bytes, charset(bytes)));
-    }
-
-    private static Charset charset(byte[] bytes) {
-        boolean marked = bytes.length > 1 && (bytes[0] & 0xff) + (bytes[1] & 0xff) == 0xfe + 0xff;
-        return marked ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
+        try {
+            return of(origin, TextFile.decodeLeniently(bytes));
+        } catch (UnreadableTextException unreadable) {
+            throw new UnusableKeysException(origin + " cannot be read: " + unreadable.getMessage() + ".", unreadable);
+        }
     }
 
     private static PemBlock block(String origin, String label, String body) throws UnusableKeysException {

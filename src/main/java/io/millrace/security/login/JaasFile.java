@@ -4,6 +4,7 @@ import io.millrace.common.Secret;
 import io.millrace.common.text.FileErrorMessages;
 import io.millrace.common.text.TextFile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -49,7 +50,8 @@ public record JaasFile(String location, Map<String, List<JaasModule>> sections) 
             return NONE;
         }
         try {
-            Map<String, List<JaasModule>> sections = JaasParser.sections(TextFile.readLeniently(Path.of(location)));
+            Map<String, List<JaasModule>> sections =
+                    JaasParser.sections(TextFile.decodeLeniently(Files.readAllBytes(Path.of(location))));
             sections.values().forEach(modules -> modules.replaceAll(module -> expanded(module, system)));
             return new JaasFile(location, sections);
         } catch (IOException unreadable) {

@@ -2,16 +2,14 @@ package io.millrace.security.outbound;
 
 import io.millrace.common.Secret;
 import io.millrace.common.text.FileErrorMessages;
-import io.millrace.common.text.Utf8Transcoder;
+import io.millrace.common.text.TextFile;
 import io.millrace.common.text.Whitespace;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -47,9 +45,7 @@ public final class TokenFileReader {
             if (bytes.length > MAX_BYTES) {
                 throw new OutboundException("the token file " + file + " exceeds " + MAX_BYTES + " bytes");
             }
-            Utf8Transcoder transcoder = Utf8Transcoder.ofText(Optional.empty());
-            text = Whitespace.strip(new String(transcoder.next(bytes), StandardCharsets.UTF_8)
-                    + new String(transcoder.end(), StandardCharsets.UTF_8));
+            text = Whitespace.strip(TextFile.decode(bytes, "the file"));
         } catch (IOException unreadable) {
             throw new OutboundException(
                     "the token file " + file + " cannot be read (" + FileErrorMessages.describe(unreadable) + ")");

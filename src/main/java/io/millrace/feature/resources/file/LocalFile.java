@@ -3,20 +3,16 @@ package io.millrace.feature.resources.file;
 import io.millrace.common.Secret;
 import io.millrace.common.text.EmbeddedMessage;
 import io.millrace.common.text.FileErrorMessages;
-import io.millrace.common.text.TranscodingInputStream;
-import io.millrace.common.text.Utf8Transcoder;
+import io.millrace.common.text.TextFile;
+import io.millrace.common.text.UnreadableTextException;
 import io.millrace.feature.resources.yaml.InvalidFileException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 
 /** Reads a resource file and what it refers to on this machine. Confined to one call of {@link #read}. */
 public final class LocalFile implements Inputs {
@@ -113,23 +109,15 @@ public final class LocalFile implements Inputs {
         return EmbeddedMessage.asSentence(FileErrorMessages.describe(failure));
     }
 
-    /** Legacy code pages cannot be told apart, so decoding them leniently would silently change names. */
     private static String decode(InputStream in) throws IOException {
-        byte[] bytes =
-                new TranscodingInputStream(in, Utf8Transcoder.ofText(Optional.empty())).readNBytes(MAX_BYTES + 1);
+        byte[] bytes = in.readNBytes(MAX_BYTES + 1);
         if (bytes.length > MAX_BYTES) {
             throw new InvalidFileException(0, "The file is larger than " + (MAX_BYTES >> 20) + " MB. Split it.");
         }
-        CharBuffer text = CharBuffer.allocate(bytes.length);
-        boolean malformed = StandardCharsets.UTF_8
-                .newDecoder()
-                .decode(ByteBuffer.wrap(bytes), text, true)
-                .isError();
-        String decoded = text.flip().toString();
-        if (malformed) {
-            int line = (int) decoded.chars().filter(each -> each == '\n').count() + 1;
-            throw new InvalidFileException(line, "The line is not valid UTF-8. Save the file as UTF-8.");
+        try {
+            return TextFile.decode(bytes, "the file");
+        } catch (UnreadableTextException unreadable) {
+            throw new InvalidFileException(0, reason(unreadable));
         }
-        return decoded;
     }
 }

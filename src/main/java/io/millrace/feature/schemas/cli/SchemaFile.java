@@ -3,17 +3,12 @@ package io.millrace.feature.schemas.cli;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.common.text.EmbeddedMessage;
+import io.millrace.common.text.TextFile;
 import io.millrace.common.text.UnreadableTextException;
-import io.millrace.common.text.Utf8Transcoder;
 import io.millrace.feature.schemas.http.SchemaJson.SchemaSubmission;
 import io.millrace.feature.schemas.type.SchemaReference;
 import java.io.BufferedInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
@@ -83,44 +78,24 @@ final class SchemaFile {
         return new SchemaReference(parts.group(1), parts.group(2), Integer.parseInt(parts.group(3)));
     }
 
-    /** Editors save text in various encodings. */
     private String text(Console console) throws IOException {
-        byte[] bytes;
+        boolean isInput = file.equals("-");
         try {
-            bytes = file.equals("-")
-                    ? new BufferedInputStream(console.in()).readAllBytes()
-                    : Files.readAllBytes(Path.of(file));
-        } catch (NoSuchFileException missing) {
-            throw CommandFailure.usage("File " + file + " does not exist.", missing);
-        }
-        try {
-            Utf8Transcoder stream = Utf8Transcoder.ofText(Optional.empty());
-            ByteArrayOutputStream utf8 = new ByteArrayOutputStream();
-            utf8.write(stream.next(bytes));
-            utf8.write(stream.end());
-            String text = decoded(ByteBuffer.wrap(utf8.toByteArray()));
+            String text = isInput
+                    ? TextFile.decode(new BufferedInputStream(console.in()).readAllBytes(), "the file")
+                    : TextFile.read(Path.of(file));
             if (text.isBlank()) {
                 throw CommandFailure.usage(
-                        file.equals("-") ? "Standard input is empty. Expected a schema." : file + " is empty.");
+                        isInput ? "Standard input is empty. Expected a schema." : file + " is empty.");
             }
             return text;
+        } catch (NoSuchFileException missing) {
+            throw CommandFailure.usage("File " + file + " does not exist.", missing);
         } catch (UnreadableTextException unreadable) {
             throw CommandFailure.usage(
-                    "Cannot read " + file + ": " + EmbeddedMessage.asSentence(unreadable.getMessage()), unreadable);
+                    "Cannot read " + (isInput ? "standard input" : file) + ": "
+                            + EmbeddedMessage.asSentence(unreadable.getMessage()),
+                    unreadable);
         }
-    }
-
-    /** Legacy code pages cannot be told apart, so decoding them leniently would silently corrupt characters. */
-    private String decoded(ByteBuffer utf8) {
-        CharBuffer text = CharBuffer.allocate(utf8.remaining());
-        if (StandardCharsets.UTF_8.newDecoder().decode(utf8, text, true).isError()) {
-            long line = 1;
-            for (int index = 0; index < utf8.position(); index++) {
-                line += utf8.get(index) == '\n' ? 1 : 0;
-            }
-            throw CommandFailure.usage("Cannot read " + (file.equals("-") ? "standard input" : file) + ": line " + line
-                    + " is not valid UTF-8. Save the file as UTF-8.");
-        }
-        return text.flip().toString();
     }
 }

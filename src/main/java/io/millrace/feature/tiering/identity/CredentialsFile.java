@@ -3,6 +3,7 @@ package io.millrace.feature.tiering.identity;
 import io.millrace.common.text.TextFile;
 import io.millrace.common.text.Whitespace;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Locale;
@@ -27,7 +28,7 @@ final class CredentialsFile {
      * @throws IOException with a user-facing message fragment
      */
     static Map<String, String> read(Path file, Optional<String> wanted) throws IOException {
-        Map<String, Map<String, String>> profiles = profiles(TextFile.readLeniently(file));
+        Map<String, Map<String, String>> profiles = profiles(TextFile.decodeLeniently(Files.readAllBytes(file)));
         String name = wanted.orElse(
                 profiles.size() == 1 ? profiles.keySet().iterator().next() : DEFAULT);
         Map<String, String> fields = profiles.getOrDefault(name, Map.of());

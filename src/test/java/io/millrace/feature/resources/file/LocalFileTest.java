@@ -1,5 +1,6 @@
 package io.millrace.feature.resources.file;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -112,6 +113,14 @@ class LocalFileTest {
         Declaration file = read("\uFEFFusers:  \r\n- name: ann\r\n  password: {file: secret}\r\n".getBytes(UTF_16LE));
 
         assertThat(file.users().orElseThrow().get(0).password()).contains(Secret.of("pass word"));
+    }
+
+    @Test
+    void rejectsACodePageWithItsLine() {
+        byte[] file = "users:\n- name: j\u00f6rg\n".getBytes(ISO_8859_1);
+
+        assertThat(catchThrowableOfType(InvalidFileException.class, () -> read(file)))
+                .hasMessageContaining("2 is not valid UTF-8");
     }
 
     @Test
