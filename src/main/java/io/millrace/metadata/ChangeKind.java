@@ -5,14 +5,14 @@ import java.util.Optional;
 
 /**
  * The kinds of {@link MetadataChange}, ordered by feature level. Levels only grow, and a version that supports one
- * level supports all lower ones. A cluster accepts a change only once all brokers support its kind; see {@link
- * ClusterState#featureLevel}. Levels above {@link #LAST_AUTOMATIC} also wait until an operator finalizes the upgrade.
+ * level supports all lower ones. A broker raises the level to {@link #LAST_AUTOMATIC} when it starts, so no code
+ * checks for a kind up to that one. Higher kinds wait until an operator finalizes the upgrade; see {@link ClusterView#supports}.
  *
  * <p>To add a kind, add a constant here, return it from the change's {@link MetadataChange#kind}, and
  * extend the metadata log codec, {@code ClusterStateBuilder.apply} and {@link ClusterState#toChanges}. {@code MetadataChangeCoverageTest} fails if one of them is forgotten.
  */
 public enum ChangeKind {
-    /** The baseline: the highest level supported by every version for which upgrades are guaranteed. */
+    /** The changes that {@code MetadataChangeCodec} numbers itself. */
     FIRST(19, "Topics and configs"),
     KAFKA_IMPORT(20, "Metadata imported from Kafka"),
     USER(21, "Users"),

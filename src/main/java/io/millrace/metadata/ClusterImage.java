@@ -49,8 +49,7 @@ public record ClusterImage(
     public static final int CLUSTER_DEFAULT = -1;
 
     /**
-     * The broker ID under whose configs the metadata log stores revoked sessions. Older versions retain and ignore them,
-     * so logging out works before all brokers are upgraded. It is never a key in {@link DynamicConfigs#brokers}.
+     * The broker ID under whose configs the metadata log stores revoked sessions. It is never a key in {@link DynamicConfigs#brokers}.
      */
     public static final int REVOKED_SESSIONS = -2;
 
@@ -97,11 +96,6 @@ public record ClusterImage(
             Map<TopicId, TopicRegistration> topicsById,
             DynamicConfigs dynamicConfigs) {
         this(clusterId, version, controllerId, brokers, topicsByName, topicsById, dynamicConfigs, SecurityImage.NONE);
-    }
-
-    /** Returns whether partitions record their ELR and their unclean elections. */
-    public boolean recordsElectionState() {
-        return featureLevel >= ChangeKind.REPLICA_SAFETY.number();
     }
 
     /** Returns the broker to which admin clients send changes. Any broker accepts them, but clients must know it. */

@@ -17,7 +17,6 @@ import io.millrace.metadata.MetadataChange.MirrorLinked;
 import io.millrace.metadata.MetadataChange.MirrorTopicChanged;
 import io.millrace.metadata.MetadataChange.MoveChanged;
 import io.millrace.metadata.MetadataChange.ProducerIdsAllocated;
-import io.millrace.metadata.MetadataChange.QuorumElectionsEnabled;
 import io.millrace.metadata.MetadataChange.QuotaChanged;
 import io.millrace.metadata.MetadataChange.RoleChanged;
 import io.millrace.metadata.MetadataChange.SchemaIdsAssigned;
@@ -57,7 +56,6 @@ import java.util.Set;
  * @param imported metadata imported from Kafka
  * @param featureLevel the feature level: the number of the highest {@link ChangeKind} that all brokers are known to support; 0
  *     until determined
- * @param quorumElections whether the metadata quorum elects a leader to order commits
  * @param highestSchemaIds the highest schema ID that was ever used, by context of the schema registry
  */
 public record ClusterState(
@@ -66,7 +64,6 @@ public record ClusterState(
         long nextProducerId,
         ImportedKafkaMetadata imported,
         int featureLevel,
-        boolean quorumElections,
         Map<String, Integer> highestSchemaIds) {
     public ClusterState {
         highestSchemaIds = PersistentMap.copyOf(highestSchemaIds);
@@ -78,9 +75,8 @@ public record ClusterState(
             int controllerEpoch,
             long nextProducerId,
             ImportedKafkaMetadata imported,
-            int featureLevel,
-            boolean quorumElections) {
-        this(image, controllerEpoch, nextProducerId, imported, featureLevel, quorumElections, Map.of());
+            int featureLevel) {
+        this(image, controllerEpoch, nextProducerId, imported, featureLevel, Map.of());
     }
 
     /** See {@link DeletionImage#holders}. */
@@ -107,8 +103,7 @@ public record ClusterState(
                 0,
                 0,
                 ImportedKafkaMetadata.NONE,
-                0,
-                false);
+                0);
     }
 
     /** Returns the state after one commit: applies all changes in order and increments the version. */
@@ -126,14 +121,9 @@ public record ClusterState(
                 + now.stream().filter(node -> !before.contains(node)).count();
     }
 
-    /**
-     * Returns whether all brokers support this kind of change. They do if the feature level has reached it, or if the
-     * state already contains such metadata, since a broker that did not support it could not be a member.
-     */
+    /** See {@link ClusterView#supports}. */
     public boolean isSupported(ChangeKind kind) {
-        return kind.number() <= Math.max(featureLevel, ChangeKind.FIRST.number())
-                || (!kind.requiresFinalization()
-                        && toChanges().stream().anyMatch(change -> change.kind().number() >= kind.number()));
+        return !kind.requiresFinalization() || featureLevel >= kind.number();
     }
 
     /**
@@ -210,9 +200,6 @@ public record ClusterState(
         if (featureLevel > 0) {
             changes.add(new FeatureLevelRaised(featureLevel));
         }
-        if (quorumElections) {
-            changes.add(new QuorumElectionsEnabled());
-        }
         return changes;
     }
 
@@ -246,10 +233,7 @@ public record ClusterState(
         return changes;
     }
 
-    /**
-     * Returns the changes to ACLs relative to those imported from Kafka. If there are none, older versions can still
-     * read the snapshot.
-     */
+    /** Returns the changes to ACLs relative to those imported from Kafka. */
     private List<MetadataChange> aclsSince(Map<ResourcePattern, List<AclEntry>> before) {
         Map<ResourcePattern, List<AclEntry>> now = image.security().acls().byPattern();
         List<MetadataChange> changes = new ArrayList<>();

@@ -77,7 +77,6 @@ final class ClusterStateBuilder {
     private long nextProducerId;
     private ImportedKafkaMetadata imported;
     private int featureLevel;
-    private boolean quorumElections;
 
     private PersistentMap<String, Integer> highestSchemaIds;
 
@@ -105,7 +104,6 @@ final class ClusterStateBuilder {
         nextProducerId = state.nextProducerId();
         imported = state.imported();
         featureLevel = state.featureLevel();
-        quorumElections = state.quorumElections();
 
         highestSchemaIds = PersistentMap.copyOf(state.highestSchemaIds());
     }
@@ -196,9 +194,7 @@ final class ClusterStateBuilder {
             moves = moves.with(changed.move());
         } else if (change instanceof ViewChanged changed) {
             changed.view().ifPresentOrElse(this::put, () -> views = views.without(changed.viewId()));
-        } else if (change instanceof QuorumElectionsEnabled) {
-            quorumElections = true;
-        } else {
+        } else if (!(change instanceof QuorumElectionsEnabled)) {
             throw new IllegalArgumentException(
                     "no rule to apply " + change.getClass().getSimpleName());
         }
@@ -276,7 +272,6 @@ final class ClusterStateBuilder {
                 views,
                 deletions,
                 featureLevel);
-        return new ClusterState(
-                image, controllerEpoch, nextProducerId, imported, featureLevel, quorumElections, highestSchemaIds);
+        return new ClusterState(image, controllerEpoch, nextProducerId, imported, featureLevel, highestSchemaIds);
     }
 }

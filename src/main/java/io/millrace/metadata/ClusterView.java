@@ -33,9 +33,9 @@ public interface ClusterView {
         return 0;
     }
 
-    /** Returns whether all brokers are known to support a kind of change. A standalone broker waits only for finalization. */
+    /** Returns whether this kind may be written: the previous release supports it, or the upgrade has been finalized. */
     default boolean supports(ChangeKind kind) {
-        return featureLevel() >= kind.number() || (controllerEpoch() == 0 && !kind.requiresFinalization());
+        return !kind.requiresFinalization() || featureLevel() >= kind.number();
     }
 
     /** Returns the highest ID that a context of the schema registry is known to have used; 0 if there is none. */

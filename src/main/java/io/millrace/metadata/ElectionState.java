@@ -5,8 +5,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * What elections know about a partition besides its ISR. It is {@link #NONE} until the cluster reaches {@link
- * ChangeKind#REPLICA_SAFETY}. Immutable.
+ * What elections know about a partition besides its ISR. Immutable.
  *
  * @param elr the eligible leader replicas (KIP-966), which are not in the ISR but have every committed record. The high
  *     watermark must not advance while there are any.

@@ -12,10 +12,7 @@ public interface Membership {
     /** Returns the incarnations of the live brokers by node ID, oldest member first, including this broker. */
     Map<Integer, UUID> members();
 
-    /**
-     * Returns the number of the highest {@link ChangeKind} that each member supports; {@link ChangeKind#FIRST} if a
-     * member does not advertise one.
-     */
+    /** Returns the number of the highest {@link ChangeKind} that each member supports. */
     Map<Integer, Integer> supportedLevels();
 
     /**

@@ -321,7 +321,7 @@ public sealed interface MetadataChange {
         }
     }
 
-    /** Switches the metadata quorum to leader election for ordering commits. */
+    /** Has no effect. Versions up to 1.0.0-rc1 write it, so it is in stored logs. */
     record QuorumElectionsEnabled() implements MetadataChange {
         @Override
         public ChangeKind kind() {

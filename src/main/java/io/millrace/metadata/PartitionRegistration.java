@@ -72,7 +72,7 @@ public record PartitionRegistration(
         return election.elr();
     }
 
-    /** See {@link ElectionState#uncleanEpoch} and {@link ClusterImage#recordsElectionState}. */
+    /** See {@link ElectionState#uncleanEpoch}. */
     public int uncleanEpoch() {
         return election.uncleanEpoch();
     }
@@ -141,12 +141,9 @@ public record PartitionRegistration(
         return replicas.stream().filter(node -> !adding.contains(node)).toList();
     }
 
-    /** Records that the current leader epoch may lack committed records, if the cluster's feature level allows it. */
-    public PartitionRegistration withLossAccepted(ClusterImage image) {
-        ElectionState accepted = image.recordsElectionState()
-                ? new ElectionState(List.of(), leaderEpoch, List.of(), List.of())
-                : election;
-        return withElection(accepted);
+    /** Records that the current leader epoch may lack committed records. */
+    public PartitionRegistration withLossAccepted() {
+        return withElection(new ElectionState(List.of(), leaderEpoch, List.of(), List.of()));
     }
 
     /** Returns a copy with the same epochs and the given election state. */

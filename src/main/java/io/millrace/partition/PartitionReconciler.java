@@ -154,8 +154,7 @@ public final class PartitionReconciler implements ImageListener {
                     .forEach(changes.abandoned()::add);
             changes.abandoned().forEach(opening -> failed.remove(opening.topicPartition()));
         }
-        if (delta.brokerConfigsChanged()
-                || image.recordsElectionState() != delta.previous().recordsElectionState()) {
+        if (delta.brokerConfigsChanged()) {
             image.topicsById().values().forEach(topic -> reconcile(image, topic, topic.partitions(), true, changes));
         } else {
             for (TopicDelta topic : delta.changedTopics()) {
@@ -197,7 +196,6 @@ public final class PartitionReconciler implements ImageListener {
                     nodeId,
                     registration,
                     readOnlyError,
-                    image.recordsElectionState(),
                     image.deletions().epochBeforeRestore(topic.id(), registration.partition()),
                     image.deletions().isRenamed(topic),
                     image.deletions().transactionsResolved(topic.id(), registration.partition()));

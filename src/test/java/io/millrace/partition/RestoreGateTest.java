@@ -91,7 +91,7 @@ class RestoreGateTest {
     private void lead(int epoch, int epochBeforeRestore) {
         PartitionRegistration sole = new PartitionRegistration(0, 1, epoch, epoch, List.of(1), List.of(1));
         stepped.run(() -> replica.command(writer -> writer.roles()
-                .apply(new PartitionLeadership(1, sole, Optional.empty(), true, epochBeforeRestore, false, false))));
+                .apply(new PartitionLeadership(1, sole, Optional.empty(), epochBeforeRestore, false, false))));
     }
 
     private String produce() {

@@ -297,7 +297,7 @@ class RestoredProducerTest {
     private void lead(int epoch, int deletedEpoch, boolean renamed) {
         PartitionRegistration sole = new PartitionRegistration(0, 1, epoch, epoch, List.of(1), List.of(1));
         stepped.run(() -> replica.command(writer -> writer.roles()
-                .apply(new PartitionLeadership(1, sole, Optional.empty(), true, deletedEpoch, renamed, false))));
+                .apply(new PartitionLeadership(1, sole, Optional.empty(), deletedEpoch, renamed, false))));
     }
 
     private List<String> send(int... sequences) {

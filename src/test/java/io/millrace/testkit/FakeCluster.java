@@ -26,7 +26,6 @@ public final class FakeCluster implements Membership {
     private final ReentrantLock commitLock = new ReentrantLock();
     private volatile ClusterState state = ClusterState.empty(-1);
     private final Map<Integer, UUID> members = new ConcurrentHashMap<>();
-    private final Map<Integer, Integer> supportedLevels = new ConcurrentHashMap<>();
     private final Set<Integer> stopped = ConcurrentHashMap.newKeySet();
     private final List<Store> stores = new CopyOnWriteArrayList<>();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
@@ -79,17 +78,9 @@ public final class FakeCluster implements Membership {
         return Map.copyOf(members);
     }
 
-    /** Has a node tell that it follows metadata changes up to this kind. */
-    public void follow(int nodeId, int level) {
-        supportedLevels.put(nodeId, level);
-        listeners.forEach(Runnable::run);
-    }
-
     @Override
     public Map<Integer, Integer> supportedLevels() {
-        return members.keySet().stream()
-                .collect(
-                        Collectors.toMap(node -> node, node -> supportedLevels.getOrDefault(node, ChangeKind.HIGHEST)));
+        return members.keySet().stream().collect(Collectors.toMap(node -> node, node -> ChangeKind.HIGHEST));
     }
 
     @Override

@@ -173,7 +173,7 @@ public final class HostedNode implements AutoCloseable {
     public void deleteTopic(String name) {
         ClusterImage previous = image;
         TopicId id = topics.remove(name).id();
-        image = new ClusterState(previous, 0, 0, ImportedKafkaMetadata.NONE, 0, false)
+        image = new ClusterState(previous, 0, 0, ImportedKafkaMetadata.NONE, 0)
                 .apply(List.of(new MetadataChange.TopicDeleted(id, List.of(NODE_ID))))
                 .image();
         await(hosting.onImage(MetadataDelta.between(previous, image)));

@@ -304,7 +304,7 @@ public final class ReplicatedNodes implements AutoCloseable {
                                 Outcome.refused(OperationError.Reason.STORAGE_ERROR, "there is no majority"));
                     }
                     ClusterState state =
-                            new ClusterState(image(), 0, 0, ImportedKafkaMetadata.NONE, ChangeKind.HIGHEST, true);
+                            new ClusterState(image(), 0, 0, ImportedKafkaMetadata.NONE, ChangeKind.HIGHEST);
                     Decision<R> decision = command.decide(state);
                     tiers = state.apply(decision.changes()).image().tiers();
                     return Future.join(tell()).map(told -> Outcome.done(decision.reply()));

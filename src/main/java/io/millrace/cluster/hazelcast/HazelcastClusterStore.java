@@ -113,12 +113,11 @@ public final class HazelcastClusterStore implements ClusterStore {
                             "no metadata quorum has formed in " + TimedWait.LONG_TIMEOUT.toMinutes() + " minutes");
                 }
                 Optional<InetSocketAddress> outside = node.seedInOtherCluster();
-                // A restart does not help while the other broker runs an incompatible version.
-                apart = outside.isPresent() && node.otherVersions().describe().isEmpty() ? apart + 1 : 0;
+                apart = outside.isPresent() ? apart + 1 : 0;
                 if (apart >= SPLIT_CLUSTER_CHECKS) {
                     node.requestRestart("the broker at " + outside.get()
                             + " is reachable but has not admitted this broker; if this persists, check that both have the"
-                            + " same cluster.name, and that neither runs version 0.1");
+                            + " same cluster.name, and that you stopped all brokers for an upgrade from before 1.0");
                 }
             }
             if (quorum.newerVersionError().isPresent()) {

@@ -5,7 +5,6 @@ import com.hazelcast.cluster.Member;
 import com.hazelcast.cluster.MembershipEvent;
 import com.hazelcast.cluster.MembershipListener;
 import io.millrace.cluster.hazelcast.failure.HeartbeatMonitor;
-import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.Membership;
 import java.net.InetSocketAddress;
 import java.util.HashSet;
@@ -82,7 +81,7 @@ final class HazelcastMembership implements Membership, MembershipListener {
     private static int supportedLevelOf(Member member) {
         return Optional.ofNullable(member.getAttribute(HazelcastSettings.SUPPORTED_LEVEL))
                 .map(Integer::valueOf)
-                .orElse(ChangeKind.FIRST.number());
+                .orElse(0);
     }
 
     @Override

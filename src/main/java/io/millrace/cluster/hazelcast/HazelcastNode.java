@@ -53,7 +53,6 @@ public final class HazelcastNode implements AutoCloseable {
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final HazelcastInstance instance;
-    private final OtherVersionDetector otherVersions;
     private final HazelcastMembership membership;
     private final HeartbeatMonitor heartbeats;
     private final NodeAddressCache clusterManager;
@@ -71,11 +70,9 @@ public final class HazelcastNode implements AutoCloseable {
     private final SeedListVoters initialVoters;
     private final Optional<MemberTls> tls;
 
-    private HazelcastNode(
-            HazelcastInstance instance, OtherVersionDetector otherVersions, ClusterSettings settings, Clock clock) {
+    private HazelcastNode(HazelcastInstance instance, ClusterSettings settings, Clock clock) {
         this.instance = instance;
         this.shutdown = new MemberShutdown(instance);
-        this.otherVersions = otherVersions;
         this.clock = clock;
 
         this.initialVoters = new SeedListVoters(
@@ -106,8 +103,7 @@ public final class HazelcastNode implements AutoCloseable {
         if (settings.tls().isEmpty()) {
             failIfPeersRequireTls(settings);
         }
-        OtherVersionDetector otherVersions = new OtherVersionDetector(clock);
-        HazelcastNode node = new HazelcastNode(instance(settings, otherVersions), otherVersions, settings, clock);
+        HazelcastNode node = new HazelcastNode(instance(settings), settings, clock);
         try {
             node.failIfDuplicateId(settings);
         } catch (IOException refused) {
@@ -118,10 +114,9 @@ public final class HazelcastNode implements AutoCloseable {
         return node;
     }
 
-    private static HazelcastInstance instance(ClusterSettings settings, OtherVersionDetector otherVersions)
-            throws IOException {
+    private static HazelcastInstance instance(ClusterSettings settings) throws IOException {
         try {
-            Config config = HazelcastSettings.of(settings).setManagedContext(otherVersions);
+            Config config = HazelcastSettings.of(settings);
             return HazelcastInstanceFactory.newHazelcastInstance(
                     config, config.getInstanceName(), new MemberContext(settings));
         } catch (InvalidConfigurationException wrong) {
@@ -309,21 +304,14 @@ public final class HazelcastNode implements AutoCloseable {
         return heartbeats;
     }
 
-    OtherVersionDetector otherVersions() {
-        return otherVersions;
-    }
-
     /** Returns a broker from the seed list that is running but belongs to a separate cluster. Probes sockets. */
     Optional<InetSocketAddress> seedInOtherCluster() {
         return initialVoters.seedInOtherCluster(address -> MemberProbe.of(address, tls) == MemberProbe.ANSWERED);
     }
 
-    /** Returns the policy for which brokers may bootstrap a cluster. None may while versions are mixed. */
+    /** Returns the policy for which brokers may bootstrap a cluster. */
     InitialVoters initialVoters() {
-        return nodes -> {
-            String mixed = otherVersions.describe();
-            return mixed.isEmpty() ? initialVoters.describeMissing(nodes) : mixed;
-        };
+        return initialVoters;
     }
 
     HazelcastInstance instance() {

@@ -34,10 +34,7 @@ final class HazelcastSettings {
      */
     private static final int CONNECT_SECONDS = 3;
 
-    /**
-     * Makes brokers of version 0.1 treat this one as part of another cluster. Under the same name they would try to
-     * join it, and Hazelcast shuts down a joining member whose release differs.
-     */
+    /** Keeps apart brokers with different releases of Hazelcast, which would shut down the one that joins. */
     private static final String NAME_SUFFIX = "-v2";
 
     private HazelcastSettings() {}

@@ -3,7 +3,6 @@ package io.millrace.cluster.hazelcast;
 import io.millrace.common.BusAddress;
 import io.millrace.common.Clock;
 import io.millrace.common.text.FileErrorMessages;
-import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.log.FileMetadataLog;
 import io.millrace.metadata.log.NewerVersionException;
@@ -244,9 +243,7 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Environmen
 
     /** Reports changes in this broker's quorum status. */
     private void reportStatus() {
-        String here = hazelcast
-                .otherVersions()
-                .waitReason(foreignMemberFilter.waitReason(node.waitReason(), members.values()));
+        String here = foreignMemberFilter.waitReason(node.waitReason(), members.values());
         if (!here.equals(waitReason)) {
             waitReason = here;
             LOG.info("Metadata quorum status: {}", here.isEmpty() ? "healthy at commit " + node.committed() : here);
@@ -328,11 +325,6 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Environmen
         } catch (IOException unencodable) {
             throw new IllegalStateException("unexpected I/O error while encoding a message in memory", unencodable);
         }
-    }
-
-    @Override
-    public boolean supportsCatchUp(int member) {
-        return membership.supportedLevels().getOrDefault(member, 0) >= ChangeKind.QUORUM_CATCH_UP.number();
     }
 
     @Override

@@ -8,7 +8,6 @@ import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.text.Amounts;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.BrokerRegistration.State;
-import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.Demotion;
@@ -119,13 +118,11 @@ public final class BrokerDecisions {
 
     /**
      * Returns the state in which a broker registers. A new broker is an observer until it proposes {@link #markReady},
-     * which commits only if its metadata log is up to date. Older versions count every registered broker as a voter, so
-     * there are no observers until all brokers are upgraded. The brokers that bootstrap a cluster vote at once.
+     * which commits only if its metadata log is up to date. The brokers that bootstrap a cluster vote at once.
      */
     public static State initialState(ClusterState state, int nodeId) {
-        boolean observes = state.controllerEpoch() > 0
-                && state.featureLevel() >= ChangeKind.QUORUM_OBSERVER.number()
-                && !state.image().voters().contains(nodeId);
+        boolean observes =
+                state.controllerEpoch() > 0 && !state.image().voters().contains(nodeId);
         return observes ? State.JOINING : State.STARTING;
     }
 
@@ -242,16 +239,14 @@ public final class BrokerDecisions {
     }
 
     /**
-     * Returns the partitions whose last eligible log is missing, and for which that prevents the startup. A single replica
-     * does if all directories are new, which suggests a wrong {@code log.dirs}. A replicated partition does while the
-     * feature level allows no empty ISR, because the empty log would lead and the other replicas would truncate theirs.
+     * Returns the partitions whose only replica is missing, if all directories are new. That suggests a wrong {@code log.dirs}, and
+     * prevents the startup.
      */
     public static List<String> partitionsLostBy(ClusterState state, RegisterBroker start, ReplicaLoss.Lookup losses) {
         return state.image().topicsByName().values().stream()
                 .flatMap(topic -> topic.partitions().stream()
-                        .filter(partition -> partition.replicas().size() == 1
-                                ? start.previousShutdown() == PreviousShutdown.NONE
-                                : !state.image().recordsElectionState())
+                        .filter(partition ->
+                                partition.replicas().size() == 1 && start.previousShutdown() == PreviousShutdown.NONE)
                         .filter(partition -> ReplicaRestart.isLastEligible(partition, start.nodeId()))
                         .filter(partition -> losses.of(topic, partition.partition()) == ReplicaLoss.MISSING)
                         .map(partition -> topic.name() + "-" + partition.partition()))

@@ -70,8 +70,7 @@ public final class Elections {
     /** Returns the partition as the broker states require it; empty if no change is needed. */
     Optional<PartitionRegistration> reconcile(PartitionRegistration partition, ReplicaPolicy policy) {
         if (!partition.hasLeader() && activeOf(partition.eligibleReplicas()).isEmpty()) {
-            boolean automatic =
-                    policy.recordsElectionState() && (policy.uncleanElections() || allLogsAreBack(partition));
+            boolean automatic = policy.uncleanElections() || allLogsAreBack(partition);
             return automatic ? electUnclean(partition, policy) : Optional.empty();
         }
         return electAmong(partition, partition.replicas(), new PartitionChangeBuilder(partition, policy))
@@ -143,7 +142,7 @@ public final class Elections {
 
     /** Elects the active replica with the best log, which may lose records. Empty if there is none, or a report is awaited. */
     Optional<PartitionRegistration> electUnclean(PartitionRegistration partition, ReplicaPolicy policy) {
-        if (!awaitedReports(partition, policy).isEmpty()) {
+        if (!awaitedReports(partition).isEmpty()) {
             return Optional.empty();
         }
         List<Integer> live = activeOf(preferenceOrder(partition).distinct().toList());
@@ -156,9 +155,9 @@ public final class Elections {
     }
 
     /** Returns the active replicas whose log ends an unclean election still needs. A single candidate needs no comparison. */
-    List<Integer> awaitedReports(PartitionRegistration partition, ReplicaPolicy policy) {
+    List<Integer> awaitedReports(PartitionRegistration partition) {
         List<Integer> live = activeOf(partition.replicas());
-        return policy.recordsElectionState() && live.size() > 1 ? LogComparison.unreported(partition, live) : List.of();
+        return live.size() > 1 ? LogComparison.unreported(partition, live) : List.of();
     }
 
     public List<Integer> activeOf(List<Integer> nodes) {

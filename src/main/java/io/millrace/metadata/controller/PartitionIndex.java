@@ -35,7 +35,7 @@ final class PartitionIndex {
     private long partitionsRead;
     private ClusterImage image = ClusterState.empty(-1).image();
     private Elections elections = new Elections(Map.of());
-    private ReplicaPolicy defaults = new ReplicaPolicy(1, false, false);
+    private ReplicaPolicy defaults = new ReplicaPolicy(1, false);
 
     private static final class BrokerCounts {
         private int replicas;

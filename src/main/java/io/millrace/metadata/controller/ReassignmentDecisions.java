@@ -99,7 +99,7 @@ final class ReassignmentDecisions {
                     Reason.ELECTION_NOT_NEEDED,
                     "The partition already has a leader, broker " + partition.leader() + ".");
         }
-        List<Integer> awaited = elections.awaitedReports(partition, policy);
+        List<Integer> awaited = elections.awaitedReports(partition);
         return elections
                 .reconcile(partition, policy)
                 .or(() -> elections.electUnclean(partition, policy))
@@ -144,8 +144,8 @@ final class ReassignmentDecisions {
         for (Integer abandoned : without(partition.adding(), target)) {
             if (partition.hasLeader() && !partition.isEligible(abandoned)) {
                 removing.remove(abandoned);
-            } else if (policy.recordsElectionState()) {
-                adding.add(abandoned); // An older controller would wait for it forever.
+            } else {
+                adding.add(abandoned);
             }
         }
         List<Integer> all = Stream.concat(target.stream(), removing.stream()).toList();

@@ -33,8 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Serializes the changes that not every version supports, each after the number of its {@link ChangeKind}. A state that
- * does not use them is written without them, so older versions can read it. Stateless.
+ * Serializes the changes that have a {@link ChangeKind} of their own, each after its number. Stateless.
  */
 final class FeatureChangeCodec {
     private FeatureChangeCodec() {}

@@ -36,8 +36,6 @@ public final class QuorumCodec {
     private static final byte BOOTSTRAP_RESPONSE = 27;
     private static final byte PROPOSE = 28;
     private static final byte RESIGNED = 29;
-
-    // Sent only to brokers that support ChangeKind.QUORUM_CATCH_UP.
     private static final byte FETCH_ENTRIES = 30;
     private static final byte ENTRIES = 31;
     private static final byte FETCH_SNAPSHOT_CHUNK = 32;

@@ -1,7 +1,5 @@
 package io.millrace.metadata.quorum;
 
-import io.millrace.metadata.MetadataChange;
-import io.millrace.metadata.MetadataChange.QuorumElectionsEnabled;
 import io.millrace.metadata.quorum.Message.Entries;
 import io.millrace.metadata.quorum.Message.PreVoteRequest;
 import io.millrace.metadata.quorum.Message.PreVoteResponse;
@@ -223,10 +221,7 @@ final class CandidateRole {
             return;
         }
         EntryId entryId = new EntryId(voteTally.term(), base.last().version() + 1, nodeId, sequence++);
-        // Also marks a log from before quorum elections, so that a version without them refuses to open it.
-        List<MetadataChange> changes =
-                base.state().quorumElections() ? List.of() : List.of(new QuorumElectionsEnabled());
-        Entry start = new Entry(entryId, base.last(), won.voters(), changes);
+        Entry start = new Entry(entryId, base.last(), won.voters(), List.of());
         writer.write(start);
         leaderRole.start(start);
     }

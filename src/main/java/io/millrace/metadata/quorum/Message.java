@@ -12,9 +12,6 @@ public sealed interface Message {
     /** A message with which a node obtains the part of the log that it lacks. */
     sealed interface CatchUp extends Message {}
 
-    /** A message that older versions cannot read. A broker restarts if it receives an unknown message. */
-    sealed interface IncrementalCatchUp extends CatchUp {}
-
     /** Append request. */
     record AppendRequest(Entry entry) implements Message {}
 
@@ -44,25 +41,24 @@ public sealed interface Message {
      * Asks for everything after the last entry of the sender's log. The response is {@link Entries} if the receiver has
      * retained them, and otherwise a snapshot.
      */
-    record FetchEntries(EntryId after) implements IncrementalCatchUp {}
+    record FetchEntries(EntryId after) implements CatchUp {}
 
     /**
      * Consecutive entries, up to the end of the sender's log.
      *
      * @param committed the sender's commit position
      */
-    record Entries(List<Entry> entries, EntryId committed) implements IncrementalCatchUp {
+    record Entries(List<Entry> entries, EntryId committed) implements CatchUp {
         public Entries {
             entries = List.copyOf(entries);
         }
     }
 
     /** Asks for the chunk of a snapshot that starts with the record at this offset. */
-    record FetchSnapshotChunk(long transferId, int offset) implements IncrementalCatchUp {}
+    record FetchSnapshotChunk(long transferId, int offset) implements CatchUp {}
 
     /** Part of a {@link Snapshot} or a {@link BootstrapResponse}. The first chunk is sent in place of that message. */
-    record SnapshotChunk(SnapshotHeader header, int offset, List<MetadataChange> records)
-            implements IncrementalCatchUp {
+    record SnapshotChunk(SnapshotHeader header, int offset, List<MetadataChange> records) implements CatchUp {
         public SnapshotChunk {
             records = List.copyOf(records);
         }

@@ -3,7 +3,6 @@ package io.millrace.metadata.quorum;
 import io.millrace.metadata.quorum.Message.CommitNotice;
 import io.millrace.metadata.quorum.Message.FetchEntries;
 import io.millrace.metadata.quorum.Message.FetchSnapshot;
-import io.millrace.metadata.quorum.Message.IncrementalCatchUp;
 import io.millrace.metadata.quorum.QuorumNode.Environment;
 import java.util.List;
 import java.util.Optional;
@@ -78,11 +77,8 @@ public final class Peers {
         return alive;
     }
 
-    /** Drops a message that the node cannot read, because it has restarted with an older version during an exchange. */
     public void send(int member, Message message) {
-        if (!(message instanceof IncrementalCatchUp) || supportsCatchUp(member)) {
-            environment.send(List.of(member), message);
-        }
+        environment.send(List.of(member), message);
     }
 
     public void send(IntPredicate which, Message message) {
@@ -105,16 +101,9 @@ public final class Peers {
         }
     }
 
-    /** Returns whether the node knows the messages for fetching entries and snapshot chunks. */
-    boolean supportsCatchUp(int member) {
-        return environment.supportsCatchUp(member);
-    }
-
     /** Asks a node for what a log that ends at this position lacks. An empty log always starts with a snapshot. */
     void fetch(int member, EntryId after) {
-        send(
-                member,
-                !after.equals(EntryId.NONE) && supportsCatchUp(member) ? new FetchEntries(after) : new FetchSnapshot());
+        send(member, after.equals(EntryId.NONE) ? new FetchSnapshot() : new FetchEntries(after));
     }
 
     Optional<Integer> randomPeer() {

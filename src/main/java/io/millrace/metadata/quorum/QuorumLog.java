@@ -3,7 +3,6 @@ package io.millrace.metadata.quorum;
 import io.millrace.common.Invariants;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
-import io.millrace.metadata.MetadataChange.QuorumElectionsEnabled;
 import io.millrace.metadata.quorum.Message.AppendRequest;
 import io.millrace.metadata.quorum.Message.AppendResponse;
 import io.millrace.metadata.quorum.Message.Entries;
@@ -83,10 +82,7 @@ final class QuorumLog {
 
     VoteResponse voteResponse(long term) {
         ClusterState state = tail().state();
-        ClusterState blank = MetadataLogState.EMPTY.state();
-        ClusterState bootstrapped = blank.apply(List.of(new QuorumElectionsEnabled()));
-        boolean changed =
-                !state.withVersion(0).equals(blank) && !state.withVersion(0).equals(bootstrapped.withVersion(0));
+        boolean changed = !state.withVersion(0).equals(MetadataLogState.EMPTY.state());
         String clusterId =
                 tail().isEmpty() ? metadataLog.clusterIdOfLogs() : state.image().clusterId();
         return new VoteResponse(term, tail().last(), tail().voters(), clusterId, changed);

@@ -61,9 +61,6 @@ public final class QuorumNode {
         /** Returns the time on the monotonic clock of the ticks. */
         long nowMs();
 
-        /** Returns whether the node runs a version that can fetch entries and snapshot chunks. */
-        boolean supportsCatchUp(int nodeId);
-
         /** Called when the committed state advances. */
         void onCommit(ClusterState state);
     }

@@ -5,7 +5,6 @@ import io.millrace.metadata.MetadataChange.PartitionsAdded;
 import io.millrace.metadata.MetadataChange.TopicCreated;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.metadata.quorum.Message.BootstrapResponse;
 import io.millrace.metadata.quorum.Message.FetchSnapshotChunk;
 import io.millrace.metadata.quorum.Message.Snapshot;
 import io.millrace.metadata.quorum.Message.SnapshotChunk;
@@ -61,16 +60,11 @@ final class SnapshotSender {
     }
 
     /**
-     * Sends the first chunk of a snapshot, or all of it to a node of an older version.
+     * Sends the first chunk of a snapshot.
      *
      * @param nonce present if the snapshot is the response to a bootstrap request
      */
     void send(int to, OptionalLong nonce) {
-        if (!peers.supportsCatchUp(to)) {
-            Snapshot whole = quorumLog.snapshot();
-            peers.send(to, nonce.isPresent() ? new BootstrapResponse(nonce.getAsLong(), whole) : whole);
-            return;
-        }
         Transfer running = transfers.get(to);
         if (running != null && !running.lastChunkSent && running.header.nonce().equals(nonce)) {
             // A node repeats its request until a chunk arrives. A new transfer would invalidate the one it has begun.

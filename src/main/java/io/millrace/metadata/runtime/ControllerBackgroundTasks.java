@@ -1,7 +1,6 @@
 package io.millrace.metadata.runtime;
 
 import io.millrace.common.Clock;
-import io.millrace.common.Outcome;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.EffectiveConfigs;
@@ -9,7 +8,6 @@ import io.millrace.metadata.Membership;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.controller.ControllerElection;
 import io.millrace.metadata.controller.ControllerTasks;
-import io.millrace.metadata.controller.FeatureLevelDecisions;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -58,19 +56,10 @@ public final class ControllerBackgroundTasks {
         if (isOutage(state, members)) {
             lastOutageNanos = clock.nowNanos();
         }
-        List<MetadataChange> raised = FeatureLevelDecisions.raise(state, membership.supportedLevels());
-        if (!raised.isEmpty()) {
-            return raised;
-        }
         List<MetadataChange> changes = tasks.decide(state, members);
         return changes.isEmpty() && rebalanceIsDue(state)
                 ? tasks.rebalance(state.image(), startup.leaderImbalancePerBrokerPercentage())
                 : changes;
-    }
-
-    /** Admits the changes only if all brokers support them. */
-    Outcome<List<MetadataChange>> admit(ClusterState state, List<MetadataChange> changes) {
-        return FeatureLevelDecisions.admit(state, changes, membership.supportedLevels());
     }
 
     private static boolean isOutage(ClusterState state, Map<Integer, UUID> members) {

@@ -371,7 +371,7 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
                 continue;
             }
             try {
-                Outcome<List<MetadataChange>> admitted = admit(current, command.decide(current));
+                Outcome<List<MetadataChange>> admitted = FeatureLevelDecisions.admit(current, command.decide(current));
                 if (admitted instanceof Outcome.Refused<?> refused) {
                     command.reject(refused.error());
                     continue;
@@ -400,12 +400,6 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
             }
         }
         return changes;
-    }
-
-    private Outcome<List<MetadataChange>> admit(ClusterState state, List<MetadataChange> changes) {
-        return backgroundTasks
-                .map(tasks -> tasks.admit(state, changes))
-                .orElseGet(() -> FeatureLevelDecisions.admitStandalone(state, changes));
     }
 
     private void finish(List<PendingCommand<?>> batch) {

@@ -118,7 +118,7 @@ public final class ConfigService {
 
     /** Returns the effective topic configs that an uncommitted change would result in. */
     public Function<TopicRegistration, TopicConfig> effectiveAfter(MetadataChange change) {
-        ClusterImage then = new ClusterState(cluster.image(), 0, 0, ImportedKafkaMetadata.NONE, 0, false)
+        ClusterImage then = new ClusterState(cluster.image(), 0, 0, ImportedKafkaMetadata.NONE, 0)
                 .apply(List.of(change))
                 .image();
         BrokerConfig broker = EffectiveConfigs.ofBroker(startup, then);

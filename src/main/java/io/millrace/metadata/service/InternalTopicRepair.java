@@ -19,8 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Corrects the stored configs of internal topics that an older version, an import or a restore left wrong, and reports it. This
- * broker's own logs do not wait for it, because their effective configs always include the required ones, but older brokers
- * follow the stored configs. Every broker runs it, so that the first one to be upgraded protects the cluster. Thread-safe.
+ * broker's own logs do not wait for it, because their effective configs always include the required ones. Thread-safe.
  */
 public final class InternalTopicRepair {
     private static final Logger log = LoggerFactory.getLogger(InternalTopicRepair.class);

@@ -4,7 +4,6 @@ import io.millrace.common.Clock;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.config.DelegationTokenConfig;
-import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.controller.security.TokenDecisions;
 import io.millrace.metadata.runtime.MetadataCommands;
@@ -84,7 +83,7 @@ public final class TokenService {
         long nowMs = clock.nowMs();
         long maxMs = nowMs + atMost(config.maxLifetimeMs(), lifetimeMs);
         long expiryMs = Math.min(maxMs, nowMs + config.expiryTimeMs());
-        boolean recordsGroups = owner.equals(requester.principal()) && cluster.supports(ChangeKind.TOKEN_GROUPS);
+        boolean recordsGroups = owner.equals(requester.principal());
         Optional<Set<String>> groups = recordsGroups ? Optional.of(requester.groups()) : Optional.empty();
         DelegationToken token =
                 new DelegationToken(newId(), owner, requester.principal(), renewers, nowMs, maxMs, expiryMs, groups);

@@ -10,7 +10,6 @@ import java.util.Optional;
  * A partition's leadership metadata, from this broker's point of view. Immutable.
  *
  * @param readOnlyError the error for client writes if the records come from an {@link AppendSource}, or empty if producers write to the partition; changes only with the leader epoch
- * @param recordsUncleanElections false while a rolling upgrade keeps the metadata from recording them
  * @param epochBeforeRestore the leader epoch in which the partition was deleted if it has been restored, or -1
  * @param renamed whether that restore changed the topic's name
  * @param transactionsResolved whether an earlier leader has decided about all transactions from before that restore
@@ -19,13 +18,12 @@ public record PartitionLeadership(
         int nodeId,
         PartitionRegistration registration,
         Optional<OperationError> readOnlyError,
-        boolean recordsUncleanElections,
         int epochBeforeRestore,
         boolean renamed,
         boolean transactionsResolved) {
     /** Creates the metadata of a partition that producers write to. */
     public PartitionLeadership(int nodeId, PartitionRegistration registration) {
-        this(nodeId, registration, Optional.empty(), true, -1, false, false);
+        this(nodeId, registration, Optional.empty(), -1, false, false);
     }
 
     public int leader() {
@@ -56,8 +54,7 @@ public record PartitionLeadership(
 
     /** Returns whether a leader may lack committed records of that epoch: after an unclean election, or because they were mirrored. */
     boolean mayLoseRecordsOf(int recordEpoch) {
-        return !recordsUncleanElections
-                || registration.uncleanEpoch() > recordEpoch
+        return registration.uncleanEpoch() > recordEpoch
                 || readOnlyError.isPresent()
                 || MirrorTopic.lastMirroredEpoch(leaderEpoch()) >= recordEpoch;
     }

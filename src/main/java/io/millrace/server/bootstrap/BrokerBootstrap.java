@@ -20,6 +20,7 @@ import io.millrace.metadata.InternalTopicDefinition;
 import io.millrace.metadata.RegisteredDirectories;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.Decision;
+import io.millrace.metadata.controller.FeatureLevelDecisions;
 import io.millrace.metadata.controller.rollback.RollbackGaps;
 import io.millrace.metadata.log.StandaloneClusterStore;
 import io.millrace.metadata.store.ClusterStore;
@@ -87,6 +88,9 @@ public final class BrokerBootstrap {
      */
     public BrokerResources clustered(ClusterLink link, ClusterAddress own) throws IOException {
         DirectoryPlan plan = DirectoryPlan.prepare(config);
+        require(new StartupCommits(link.store(), config.nodeId())
+                .commit(state -> FeatureLevelDecisions.atClusterStart(
+                        state, link.membership().supportedLevels())));
         RestoredMetadata.skipLostIds(config, plan.own(), link.store(), link.membership()::members, random);
         ClusterRegistration registration = new ClusterRegistration(
                 config, random, link.incarnation(), own.name(), link.membership()::supportedLevels);

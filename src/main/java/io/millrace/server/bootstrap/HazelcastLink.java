@@ -13,6 +13,8 @@ import io.millrace.common.config.BrokerConfig;
 import io.millrace.feature.StartupSteps;
 import io.millrace.kafka.net.http.GuardedTransport;
 import io.millrace.kafka.net.memory.ConnectionCapacity;
+import io.millrace.metadata.Membership;
+import io.millrace.metadata.controller.FeatureLevelDecisions;
 import io.millrace.metadata.log.FileMetadataLog;
 import io.millrace.metadata.store.ClusterStore;
 import io.millrace.monitoring.prometheus.Telemetry;
@@ -92,6 +94,11 @@ public final class HazelcastLink {
                         config.cluster().failureDetection()),
                 clock);
         steps.done("cluster membership", node::close);
+        Membership membership = node.membership();
+        // Fail before this broker takes part in a quorum whose brokers are too old.
+        BrokerBootstrap.require(
+                FeatureLevelDecisions.atClusterStart(metadataLog.tail().state(), membership.supportedLevels())
+                        .reply());
         node.restartRequested().onSuccess(onLost::accept);
         VertxOptions options = EventLoops.options(config);
         EventBusOptions eventBus = options.getEventBusOptions()
@@ -127,7 +134,7 @@ public final class HazelcastLink {
         return new ClusterLink(
                 vertx,
                 store,
-                node.membership(),
+                membership,
                 node.sharedMap(),
                 incarnation,
                 sockets,

@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,18 +107,11 @@ public final class LogEndReporter implements ImageListener {
 
     /** Returns the reports that a delta makes due. */
     public static List<LogEndReport> reportsFor(MetadataDelta delta, int nodeId, LogManager logs) {
-        if (!delta.current().recordsElectionState()) {
-            return List.of();
-        }
         List<LogEndReport> reports = new ArrayList<>();
-        BiConsumer<TopicRegistration, List<PartitionRegistration>> collect = (topic, partitions) -> partitions.stream()
-                .filter(partition -> isDue(partition, nodeId))
-                .forEach(partition -> reports.add(report(topic, partition, nodeId, logs)));
-        if (delta.previous().recordsElectionState()) {
-            delta.changedTopics().forEach(topic -> collect.accept(topic.current(), topic.changedPartitions()));
-        } else {
-            delta.current().topicsById().values().forEach(topic -> collect.accept(topic, topic.partitions()));
-        }
+        delta.changedTopics()
+                .forEach(topic -> topic.changedPartitions().stream()
+                        .filter(partition -> isDue(partition, nodeId))
+                        .forEach(partition -> reports.add(report(topic.current(), partition, nodeId, logs))));
         return reports;
     }
 

@@ -162,7 +162,6 @@ class HazelcastClusterStoreIT {
         start(Set.of(1, 3));
         assertThat(process(1).store().state().nextProducerId()).isEqualTo(claimed);
         commitOn(3);
-        assertThat(process(3).store().state().quorumElections()).isTrue();
         start(Set.of(2), five(), ClusterProcess::start);
 
         commitOn(2);

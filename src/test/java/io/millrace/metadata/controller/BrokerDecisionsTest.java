@@ -3,11 +3,9 @@ package io.millrace.metadata.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.metadata.BrokerRegistration;
-import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.BrokerUnregistered;
-import io.millrace.metadata.MetadataChange.FeatureLevelRaised;
 import io.millrace.metadata.controller.RegisterBroker.PreviousShutdown;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +18,6 @@ class BrokerDecisionsTest {
 
     @Test
     void aNewBrokerVotesOnceItIsReadyAndKeepsItsVoteWhenItRestarts() {
-        cluster.commit(List.of(new FeatureLevelRaised(ChangeKind.HIGHEST)));
         start(4);
         start(4);
         assertThat(cluster.state.image().voters()).doesNotContain(4);
@@ -32,14 +29,9 @@ class BrokerDecisionsTest {
     }
 
     @Test
-    void aNewBrokerVotesAtOnceWhileOlderVersionsMayRun() {
-        start(4);
-
-        assertThat(cluster.state.image().voters()).contains(4);
-    }
-
-    @Test
     void removesAStartingBrokerOnlyIfItIsDeadAndAMajorityRemains() {
+        start(4);
+        cluster.ready(4);
         start(4);
 
         assertThat(BrokerDecisions.unregister(cluster.state, 4, Set.of(1, 2, 3, 4))

@@ -40,7 +40,7 @@ class ClusterDecisionsTest {
         cluster.ready(4);
         cluster.settle();
 
-        assertThat(before).isEqualTo(State.STARTING);
+        assertThat(before).isEqualTo(State.JOINING);
         assertThat(broker(4).state()).isEqualTo(State.ACTIVE);
     }
 
@@ -258,9 +258,9 @@ class ClusterDecisionsTest {
         cluster.kill(1);
         cluster.settle();
 
-        Outcome<?> outcome = cluster.start(1, PreviousShutdown.NONE, Optional.empty());
+        cluster.start(1, PreviousShutdown.NONE, Optional.empty());
 
-        assertThat(reason(outcome)).isEqualTo(Reason.INVALID_REQUEST);
+        assertThat(cluster.partition("t").eligibleReplicas()).doesNotContain(1);
     }
 
     @Test

@@ -7,7 +7,6 @@ import io.millrace.common.TopicId;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterState;
-import io.millrace.metadata.ElectionState;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.BrokerConfigChanged;
 import io.millrace.metadata.MetadataChange.TopicCreated;
@@ -190,10 +189,6 @@ final class ClusterModel {
             for (PartitionRegistration partition : topic.partitions()) {
                 String what = topic.name() + " " + partition + " after " + changes;
                 assertThat(partition.eligibleReplicas()).as(what).doesNotHaveDuplicates();
-                if (!after.image().recordsElectionState()) {
-                    assertThat(partition.isr()).as(what).isNotEmpty();
-                    assertThat(partition.election()).as(what).isEqualTo(ElectionState.NONE);
-                }
                 assertThat(partition.replicas())
                         .as(what)
                         .containsAll(partition.isr())

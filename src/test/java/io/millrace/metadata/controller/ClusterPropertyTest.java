@@ -2,7 +2,6 @@ package io.millrace.metadata.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
@@ -27,10 +26,8 @@ class ClusterPropertyTest {
         Random random = Seeds.random("elections", repetition);
         ClusterModel cluster = ClusterModel.of(3, random);
         if (repetition % 2 == 0) {
-            cluster.commit(List.of(
-                    new MetadataChange.FeatureLevelRaised(ChangeKind.REPLICA_SAFETY.number()),
-                    new MetadataChange.BrokerConfigChanged(
-                            ClusterImage.CLUSTER_DEFAULT, Map.of("min.insync.replicas", "2"))));
+            cluster.commit(List.of(new MetadataChange.BrokerConfigChanged(
+                    ClusterImage.CLUSTER_DEFAULT, Map.of("min.insync.replicas", "2"))));
         }
         int created = 0;
 

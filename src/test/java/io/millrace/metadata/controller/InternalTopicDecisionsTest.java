@@ -142,7 +142,7 @@ class InternalTopicDecisionsTest {
     void neverElectsUncleanlyByDefaultWhereStateWouldBeLost(InternalTopicDefinition definition) {
         create(definition.topic(), 1);
 
-        ReplicaPolicy policy = new ReplicaPolicy(1, true, true).of(topic(definition.topic()));
+        ReplicaPolicy policy = new ReplicaPolicy(1, true).of(topic(definition.topic()));
 
         assertThat(policy.uncleanElections()).isEqualTo(!definition.holdsState());
     }

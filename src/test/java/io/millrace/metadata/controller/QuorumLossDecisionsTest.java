@@ -3,7 +3,6 @@ package io.millrace.metadata.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.Outcome;
-import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.ElectionState;
 import io.millrace.metadata.MetadataChange;
@@ -47,6 +46,10 @@ class QuorumLossDecisionsTest {
         cluster.create("narrow", List.of(1, 2));
         cluster.kill(1);
         cluster.commit(QuorumLossDecisions.removeLostBrokers(cluster.state, Set.of(1)));
+        // The election that follows the comparison of the two logs.
+        cluster.state = cluster.state.apply(List.of(new MetadataChange.PartitionChanged(
+                cluster.state.image().topic("wide").orElseThrow().id(),
+                cluster.partition("wide").withLeader(2, List.of(2, 3)))));
         cluster.settle();
         List<MetadataChange> changes = new ArrayList<>();
 
@@ -84,10 +87,8 @@ class QuorumLossDecisionsTest {
         PartitionRegistration shrunk = cluster.partition("t")
                 .withLeader(2, List.of(2))
                 .withElection(new ElectionState(List.of(1), -1, List.of(), List.of()));
-        ClusterState before = cluster.state.apply(List.of(
-                new MetadataChange.FeatureLevelRaised(ChangeKind.HIGHEST),
-                new MetadataChange.PartitionChanged(
-                        cluster.state.image().topic("t").orElseThrow().id(), shrunk)));
+        ClusterState before = cluster.state.apply(List.of(new MetadataChange.PartitionChanged(
+                cluster.state.image().topic("t").orElseThrow().id(), shrunk)));
 
         PartitionRegistration after = partition(
                 before.apply(

@@ -6,7 +6,6 @@ import io.millrace.common.Outcome;
 import io.millrace.common.PartitionId;
 import io.millrace.common.TopicId;
 import io.millrace.common.config.BrokerConfig;
-import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ElectionState;
 import io.millrace.metadata.MetadataChange;
@@ -40,7 +39,6 @@ class ReplicaSafetyTest {
 
     @BeforeEach
     void createTopic() {
-        cluster.commit(List.of(new MetadataChange.FeatureLevelRaised(ChangeKind.REPLICA_SAFETY.number())));
         setDefault(MIN_ISR, "2");
         cluster.create("t", List.of(1, 2, 3));
     }
@@ -111,20 +109,6 @@ class ReplicaSafetyTest {
         cluster.restart(4, loss);
 
         assertThat(cluster.partition("single").hasLeader()).isEqualTo(loss != ReplicaLoss.MISSING);
-    }
-
-    @Test
-    void belowTheFeatureLevelTheLastIsrMemberDoesNotStartWithoutItsLog() {
-        ClusterModel old = ClusterModel.of(2, new Random(1));
-        old.create("t", List.of(1, 2));
-        old.propose("t", List.of(1));
-
-        assertThat(old.restart(1, ReplicaLoss.MISSING)).isInstanceOf(Outcome.Refused.class);
-        assertThat(FeatureLevelDecisions.admit(
-                        old.state,
-                        List.of(new MetadataChange.BrokerConfigChanged(1, Map.of(UNCLEAN, "true"))),
-                        Map.of()))
-                .isInstanceOf(Outcome.Refused.class);
     }
 
     @Test

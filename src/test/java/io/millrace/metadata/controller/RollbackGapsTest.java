@@ -72,18 +72,6 @@ class RollbackGapsTest {
     }
 
     @Test
-    void writesNothingThatABrokerBelowTheFeatureLevelCannotRead() {
-        ClusterState old = ClusterState.empty(1)
-                .apply(cluster.state.toChanges().stream()
-                        .filter(change -> !(change instanceof FeatureLevelRaised))
-                        .toList());
-
-        List<MetadataChange> changes = RollbackGaps.skip(old, random);
-
-        assertThat(changes).isNotEmpty().allMatch(change -> old.isSupported(change.kind()));
-    }
-
-    @Test
     void onlyTheFirstBrokerOfACopiedOrRestoredClusterSkips() {
         ClusterState copied = cluster.state;
         ClusterState restored = copied.apply(copied.image().brokers().values().stream()

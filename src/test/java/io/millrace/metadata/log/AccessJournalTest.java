@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
-import io.millrace.metadata.MetadataChange.AclsChanged;
 import io.millrace.metadata.MetadataChange.KafkaImported;
 import io.millrace.metadata.controller.security.AclDecisions;
 import io.millrace.metadata.imported.ImportedKafkaMetadata;
@@ -45,14 +44,6 @@ class AccessJournalTest {
         assertThat(removed.reply()).containsExactly(List.of(BOB), List.of(EVE), List.of());
         assertThat(rules(reopened(state))).containsExactlyInAnyOrder(ANN, BOB, EVE);
         assertThat(rules(reopened(left))).containsExactly(ANN);
-    }
-
-    @Test
-    void journalsWithoutRulesHaveNoKindThatOlderVersionsDoNotKnow() {
-        ClusterState taken = ClusterState.empty(1)
-                .apply(List.of(new KafkaImported(new ImportedKafkaMetadata("source", List.of(record("orders"))))));
-
-        assertThat(taken.toChanges()).noneMatch(AclsChanged.class::isInstance);
     }
 
     @Test

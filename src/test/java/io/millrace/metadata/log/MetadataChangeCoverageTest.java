@@ -170,7 +170,9 @@ class MetadataChangeCoverageTest {
         for (MetadataChange change : HISTORY) {
             ClusterState after = before.apply(List.of(change)).withVersion(0);
 
-            assertThat(after).as("the state after %s", change).isNotEqualTo(before);
+            assertThat(after.equals(before))
+                    .as("the state is unchanged after %s", change)
+                    .isEqualTo(change instanceof MetadataChange.QuorumElectionsEnabled);
             assertThat(empty.apply(after.toChanges()).withVersion(0))
                     .as("the snapshot after %s", change)
                     .isEqualTo(after);

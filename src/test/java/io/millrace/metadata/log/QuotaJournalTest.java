@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.KafkaImported;
-import io.millrace.metadata.MetadataChange.QuotaChanged;
 import io.millrace.metadata.controller.security.QuotaDecisions;
 import io.millrace.metadata.imported.ImportedKafkaMetadata;
 import io.millrace.metadata.imported.KafkaRecord;
@@ -68,11 +67,6 @@ class QuotaJournalTest {
                         new QuotaEntity(Map.of(
                                 QuotaEntityType.USER, Optional.of("ann"), QuotaEntityType.CLIENT_ID, Optional.empty())),
                         Map.of(QuotaKind.PRODUCED_BYTES, 1_000.0)));
-    }
-
-    @Test
-    void journalsWithoutQuotasHaveNoKindThatOlderVersionsDoNotKnow() {
-        assertThat(ClusterState.empty(1).toChanges()).noneMatch(QuotaChanged.class::isInstance);
     }
 
     @Test

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
-import io.millrace.metadata.MetadataChange.RoleChanged;
 import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.controller.security.AclDecisions;
 import io.millrace.metadata.controller.security.RoleDecisions;
@@ -58,16 +57,6 @@ class RoleJournalTest {
         assertThat(read.image().security().acls().roles().members())
                 .isEqualTo(Map.of("analyst", Set.of("User:ann", "Group:ops")));
         assertThat(read.image().security().acls().all()).containsExactly(ANALYSTS_READ);
-    }
-
-    @Test
-    void journalsWithoutRolesHaveNoKindThatOlderVersionsDoNotKnow() {
-        ClusterState state = state(List.of(ANALYSTS_READ, has("analyst", "User:ann")));
-        ClusterState without = state.apply(RoleDecisions.alter(state, "analyst", List.of(), List.of("User:ann"))
-                .changes());
-
-        assertThat(state.toChanges()).anyMatch(RoleChanged.class::isInstance);
-        assertThat(without.toChanges()).noneMatch(RoleChanged.class::isInstance);
     }
 
     @Test

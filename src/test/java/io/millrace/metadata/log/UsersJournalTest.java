@@ -8,8 +8,6 @@ import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.KafkaImported;
 import io.millrace.metadata.MetadataChange.SessionsRevoked;
-import io.millrace.metadata.MetadataChange.SharedSecretSet;
-import io.millrace.metadata.MetadataChange.UserChanged;
 import io.millrace.metadata.controller.DefaultReplication;
 import io.millrace.metadata.controller.security.UserChange;
 import io.millrace.metadata.controller.security.UserDecisions;
@@ -104,12 +102,6 @@ class UsersJournalTest {
 
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");
-    }
-
-    @Test
-    void journalsWithoutUsersHaveNoKindThatOlderVersionsDoNotKnow() {
-        assertThat(ClusterState.empty(1).toChanges())
-                .noneMatch(change -> change instanceof UserChanged || change instanceof SharedSecretSet);
     }
 
     @Test

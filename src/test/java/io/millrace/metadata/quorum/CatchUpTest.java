@@ -12,7 +12,6 @@ import io.millrace.metadata.log.QuorumCodec;
 import io.millrace.metadata.quorum.Message.CommitNotice;
 import io.millrace.metadata.quorum.Message.Entries;
 import io.millrace.metadata.quorum.Message.FetchSnapshot;
-import io.millrace.metadata.quorum.Message.Snapshot;
 import io.millrace.metadata.quorum.Message.SnapshotChunk;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -40,7 +39,6 @@ class CatchUpTest {
     private final Deque<Delivery> inFlight = new ArrayDeque<>();
     private final List<Message> received = new ArrayList<>();
     private final List<Integer> receivedBytes = new ArrayList<>();
-    private boolean supportsCatchUp = true;
 
     private record Delivery(int to, Message message) {}
 
@@ -103,30 +101,6 @@ class CatchUpTest {
 
         assertThat(received).hasSizeGreaterThan(8).hasOnlyElementsOfType(SnapshotChunk.class);
         assertThat(receivedBytes).allMatch(bytes -> bytes < SnapshotSender.MAX_CHUNK_BYTES + 4_096);
-    }
-
-    @Test
-    void aNodeOfAnOlderVersionReceivesASnapshotInOnePiece() throws IOException {
-        supportsCatchUp = false;
-        lagging.append(createTopic(1, 1));
-        createTopic(1, 1);
-
-        catchUp();
-
-        assertThat(received).singleElement().isInstanceOf(Snapshot.class);
-    }
-
-    @Test
-    void aTransferIsNotContinuedWithASenderThatHasRestartedWithAnOlderVersion() throws IOException {
-        lagging.append(createTopic(1, 1));
-        createTopic(1, 20_000);
-        node(SOURCE, source).onMessage(LAGGING, new FetchSnapshot(), 0);
-        Message firstChunk = inFlight.remove().message();
-        supportsCatchUp = false;
-
-        node(LAGGING, lagging).onMessage(SOURCE, firstChunk, 0);
-
-        assertThat(inFlight).isEmpty();
     }
 
     @Test
@@ -197,11 +171,6 @@ class CatchUpTest {
             @Override
             public long nowMs() {
                 return 0;
-            }
-
-            @Override
-            public boolean supportsCatchUp(int nodeId) {
-                return supportsCatchUp;
             }
 
             @Override

@@ -70,11 +70,6 @@ class LeaderStepDownTest {
             }
 
             @Override
-            public boolean supportsCatchUp(int nodeId) {
-                return true;
-            }
-
-            @Override
             public void onCommit(ClusterState state) {}
         };
     }

@@ -13,11 +13,10 @@ import org.junit.jupiter.api.Test;
 /** Many lives of a {@link SimulatedQuorum}; {@code -Dseed=N} runs one, {@code -Dseeds=N} as many, from a random one on. */
 @Tag("slow")
 class QuorumSimulationTest {
-    private static final Faults MILD = new Faults(0.02, 0.02, 0, false, false, false);
-    private static final Faults WILD = new Faults(0.1, 0.1, 0.001, true, false, false);
-    private static final Faults SLOW = new Faults(0.1, 0.4, 0.001, true, false, false);
-    private static final Faults ELASTIC = new Faults(0.1, 0.1, 0.001, true, true, false);
-    private static final Faults UPGRADING = new Faults(0.1, 0.2, 0.001, true, true, true);
+    private static final Faults MILD = new Faults(0.02, 0.02, 0, false, false);
+    private static final Faults WILD = new Faults(0.1, 0.1, 0.001, true, false);
+    private static final Faults SLOW = new Faults(0.1, 0.4, 0.001, true, false);
+    private static final Faults ELASTIC = new Faults(0.1, 0.1, 0.001, true, true);
 
     private final Set<Class<?>> duplicated = new HashSet<>();
 
@@ -63,11 +62,6 @@ class QuorumSimulationTest {
     @Test
     void logsFromBeforeElectionsLoseNoCommitWhileNodesComeAndGo() {
         run(seed -> live(seed, 5, ELASTIC, true));
-    }
-
-    @Test
-    void nodesOfAnOlderVersionCatchUpAndServeOthers() {
-        run(seed -> live(seed, 3, UPGRADING, false));
     }
 
     @Test

@@ -35,8 +35,6 @@ final class SimulatedLife implements QuorumNode.Environment {
 
     final QuorumNode node;
 
-    /** Whether this process runs a version that knows only snapshots in one piece. */
-    private final boolean olderVersion;
     /** Members as it sees them, the oldest one first. */
     List<Integer> members;
 
@@ -59,7 +57,6 @@ final class SimulatedLife implements QuorumNode.Environment {
         this.world = world;
         this.id = id;
 
-        this.olderVersion = world.faults.olderVersions() && world.time.random.nextBoolean();
         this.members = List.of(id);
         this.speed = 0.7 + 0.7 * world.time.random.nextDouble();
         this.offsetMs = world.time.random.nextInt(1_000_000);
@@ -129,9 +126,8 @@ final class SimulatedLife implements QuorumNode.Environment {
         List<MetadataChange> ready = BrokerDecisions.markReady(state, id, BrokerRegistration.STANDALONE)
                 .changes();
         if (!brokers.contains(id) && !world.isGone(id)) {
-            State initial = world.faults.olderVersions() ? State.STARTING : State.JOINING;
-            changes.add(
-                    new BrokerRegistered(new BrokerRegistration(id, List.of(), Optional.empty()).withState(initial)));
+            changes.add(new BrokerRegistered(
+                    new BrokerRegistration(id, List.of(), Optional.empty()).withState(State.JOINING)));
         } else if (!ready.isEmpty() && !world.neverReady.contains(id)) {
             changes.addAll(ready);
         } else if (brokers.size() > 3) {
@@ -157,16 +153,7 @@ final class SimulatedLife implements QuorumNode.Environment {
         nodeIds.forEach(to -> world.send(this, to, message));
     }
 
-    @Override
-    public boolean supportsCatchUp(int nodeId) {
-        SimulatedLife other = world.lives.get(nodeId);
-        return !olderVersion && other != null && !other.olderVersion;
-    }
-
     void receive(int from, Message message) {
-        if (olderVersion && CATCH_UP_MESSAGES.contains(message.getClass())) {
-            throw new AssertionError("node %s cannot read %s".formatted(id, message));
-        }
         long receivedAtMs = nowMs();
         act(() -> node.onMessage(from, message, receivedAtMs));
     }

@@ -56,7 +56,7 @@ final class SimulatedQuorum {
     record Link(int from, int to) {}
 
     /** How much goes wrong. Immutable. */
-    record Faults(double lost, double late, double breakOff, boolean wipes, boolean grows, boolean olderVersions) {}
+    record Faults(double lost, double late, double breakOff, boolean wipes, boolean grows) {}
 
     SimulatedQuorum(long seed, int nodes, Faults faults, boolean predatesElections) {
         this.time = new SimulatedTime(seed);

@@ -150,11 +150,6 @@ final class TimedNode implements QuorumNode.Environment {
     }
 
     @Override
-    public boolean supportsCatchUp(int nodeId) {
-        return true;
-    }
-
-    @Override
     public void onCommit(ClusterState state) {
         history.effective(id, node.committed(), state);
     }

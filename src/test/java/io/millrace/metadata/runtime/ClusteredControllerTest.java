@@ -7,7 +7,6 @@ import io.millrace.cluster.rpc.EventBusPeerCalls;
 import io.millrace.common.Outcome;
 import io.millrace.common.SystemClock;
 import io.millrace.common.config.BrokerConfig;
-import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.MetadataDelta;
 import io.millrace.metadata.PartitionRegistration;
@@ -102,14 +101,6 @@ class ClusteredControllerTest {
             until(
                     "node " + nodeId + " sees both",
                     () -> image(seenBy).topicsByName().size() == 2);
-        }
-    }
-
-    @Test
-    void theControllerNotesByItselfHowFarAllNodesFollow() {
-        for (int nodeId = 1; nodeId <= 3; nodeId++) {
-            ControllerVerticle metadata = node(nodeId).metadata();
-            until("node " + nodeId + " knows the level", () -> metadata.featureLevel() == ChangeKind.LAST_AUTOMATIC);
         }
     }
 

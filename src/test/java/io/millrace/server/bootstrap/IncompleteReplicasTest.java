@@ -17,7 +17,6 @@ import io.millrace.log.directory.DirectoryHistory;
 import io.millrace.log.directory.LogManager;
 import io.millrace.log.file.CheckpointFile;
 import io.millrace.log.producer.AppendOrigin;
-import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.ElectionState.LogEnd;
@@ -80,7 +79,6 @@ class IncompleteReplicasTest {
     @BeforeEach
     void writeLogs() throws IOException {
         run(logs -> {
-            commit(new MetadataChange.FeatureLevelRaised(ChangeKind.REPLICA_SAFETY.number()));
             commit(new MetadataChange.TopicCreated(
                     new TopicRegistration(ID, "t", Map.of(), List.of(partition(0), partition(1)))));
             for (int partition = 0; partition < 2; partition++) {

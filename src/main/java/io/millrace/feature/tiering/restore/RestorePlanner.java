@@ -115,7 +115,7 @@ final class RestorePlanner {
                         Math.max(partition.leaderEpoch(), ObjectNames.leaderEpochOf(manifest)),
                         backup.map(Backup::leaderEpoch).orElse(-1));
                 changes.add(new PartitionChanged(
-                        topic.id(), withFullIsr(partition, lastEpoch).withLossAccepted(found.image())));
+                        topic.id(), withFullIsr(partition, lastEpoch).withLossAccepted()));
                 ReplicaPlan replica = replica(name, topic.id(), mark, backup);
                 long end = mark.map(RemoteLogRange::endOffset)
                         .or(() -> backup.map(Backup::endOffset))

@@ -75,7 +75,7 @@ public record TopicRestorePlan(
             PartitionRegistration restored =
                     leader.isPresent() ? continued(image, name, before, leader.get(), complete) : place.apply(before);
             if (deleted.logsKept() && complete.isEmpty()) {
-                restored = restored.withIsr(List.of(restored.leader())).withLossAccepted(image);
+                restored = restored.withIsr(List.of(restored.leader())).withLossAccepted();
                 missing.add(name + "-" + before.partition() + ": " + describeLoss(before, reports.keySet(), leader));
             }
             partitions.add(restored);

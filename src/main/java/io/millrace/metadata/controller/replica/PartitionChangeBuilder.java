@@ -129,11 +129,6 @@ public final class PartitionChangeBuilder {
         int leaderEpoch = before.leaderEpoch() + (newEpoch ? 1 : 0);
         PartitionRegistration next = new PartitionRegistration(
                 before.partition(), leader, leaderEpoch, partitionEpoch, replicas, isr, adding, removing);
-        // Standalone brokers of 0.4 have no feature level, but record the state of partitions that have lost their log.
-        if (!policy.recordsElectionState() && before.election().equals(ElectionState.NONE)) {
-            Invariants.check(!isr.isEmpty(), "the ISR of partition %d would be empty", before.partition());
-            return next;
-        }
         int uncleanEpoch = unclean ? leaderEpoch : before.uncleanEpoch();
         boolean canCommit = hasLeader && isr.size() >= next.effectiveMinIsr(policy.minInsyncReplicas());
         return next.withElection(

@@ -11,8 +11,7 @@ public final class ReplicaPolicies {
     private final BrokerConfig startup;
     private volatile @Nullable Resolved last;
 
-    private record Resolved(
-            Map<Integer, Map<String, String>> brokerConfigs, int featureLevel, ReplicaPolicy defaults) {}
+    private record Resolved(Map<Integer, Map<String, String>> brokerConfigs, ReplicaPolicy defaults) {}
 
     public ReplicaPolicies(BrokerConfig startup) {
         this.startup = startup;
@@ -22,10 +21,8 @@ public final class ReplicaPolicies {
     public ReplicaPolicy defaults(ClusterImage image) {
         Resolved resolved = last;
         Map<Integer, Map<String, String>> configs = image.dynamicConfigs().brokers();
-        if (resolved == null
-                || resolved.featureLevel() != image.featureLevel()
-                || !resolved.brokerConfigs().equals(configs)) {
-            resolved = new Resolved(configs, image.featureLevel(), ReplicaPolicy.defaults(startup, image));
+        if (resolved == null || !resolved.brokerConfigs().equals(configs)) {
+            resolved = new Resolved(configs, ReplicaPolicy.defaults(startup, image));
             last = resolved;
         }
         return resolved.defaults();

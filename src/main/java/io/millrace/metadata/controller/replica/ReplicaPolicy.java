@@ -9,19 +9,14 @@ import io.millrace.metadata.MinInsyncReplicas;
 import io.millrace.metadata.TopicRegistration;
 import java.util.Map;
 
-/**
- * The settings that govern the elections of one topic. Immutable.
- *
- * @param recordsElectionState see {@link ClusterImage#recordsElectionState}
- */
-public record ReplicaPolicy(int minInsyncReplicas, boolean uncleanElections, boolean recordsElectionState) {
+/** The settings that govern the elections of one topic. Immutable. */
+public record ReplicaPolicy(int minInsyncReplicas, boolean uncleanElections) {
     private static final String UNCLEAN_KEY = "unclean.leader.election.enable";
 
     /** Resolves the policy of topics without overrides. This is costly, so call it once per decision. */
     public static ReplicaPolicy defaults(BrokerConfig startup, ClusterImage image) {
         TopicConfig config = TopicConfig.of(EffectiveConfigs.ofBroker(startup, image), Map.of());
-        return new ReplicaPolicy(
-                config.minInsyncReplicas(), config.uncleanLeaderElectionEnable(), image.recordsElectionState());
+        return new ReplicaPolicy(config.minInsyncReplicas(), config.uncleanLeaderElectionEnable());
     }
 
     /** Applies a topic's overrides to these defaults. No config lets an election discard coordinator state. */
@@ -30,18 +25,14 @@ public record ReplicaPolicy(int minInsyncReplicas, boolean uncleanElections, boo
         if (overrides.isEmpty() && !uncleanElections) {
             return this;
         }
-        boolean unclean = overrides.containsKey(UNCLEAN_KEY) ? enablesUncleanElections(overrides) : uncleanElections;
+        boolean unclean = overrides.containsKey(UNCLEAN_KEY)
+                ? Boolean.parseBoolean(overrides.get(UNCLEAN_KEY).trim())
+                : uncleanElections;
         return new ReplicaPolicy(
                 MinInsyncReplicas.of(topic, minInsyncReplicas),
                 unclean
                         && InternalTopicDefinition.of(topic.name())
                                 .filter(InternalTopicDefinition::holdsState)
-                                .isEmpty(),
-                recordsElectionState);
-    }
-
-    /** Returns whether these topic or broker configs enable automatic unclean elections. */
-    public static boolean enablesUncleanElections(Map<String, String> overrides) {
-        return Boolean.parseBoolean(overrides.getOrDefault(UNCLEAN_KEY, "").trim());
+                                .isEmpty());
     }
 }

@@ -25,7 +25,7 @@ public final class ReplicaRestart {
         }
         // A missing log may be on a disk that is not mounted. Otherwise a single replica has nothing to wait for.
         boolean onlyCopy = partition.replicas().size() == 1 && loss != ReplicaLoss.MISSING;
-        if (isLastEligible(partition, nodeId) && (lossAccepted || onlyCopy || !policy.recordsElectionState())) {
+        if (isLastEligible(partition, nodeId) && (lossAccepted || onlyCopy)) {
             return change.isr(List.of(nodeId)).acceptLoss().buildIfChanged();
         }
         return change.disqualify(nodeId)

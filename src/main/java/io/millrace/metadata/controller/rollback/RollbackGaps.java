@@ -1,7 +1,6 @@
 package io.millrace.metadata.controller.rollback;
 
 import io.millrace.metadata.BrokerRegistration;
-import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.ElectionState;
@@ -24,7 +23,7 @@ import java.util.random.RandomGenerator;
 /**
  * Skips the IDs and epochs that a lost part of the metadata history may have issued. Clients and brokers that are down can
  * still hold them, so the local logs do not show how far to skip. Each gap has a random part, because the same backup can
- * be restored twice. Uses only changes that every supported version can read. Stateless.
+ * be restored twice. Stateless.
  */
 public final class RollbackGaps {
     /** The pseudo-context whose highest schema ID applies to all contexts, including those that the metadata has forgotten. */
@@ -87,14 +86,11 @@ public final class RollbackGaps {
             TopicRegistration topic = deleted.topic().withReplaced(skip(deleted.topic(), leaderGap));
             changes.add(new TopicSoftDeleted(id, Optional.of(deleted.withTopic(topic))));
         });
-        boolean standalone = state.controllerEpoch() == 0;
-        if (!standalone) {
+        if (state.controllerEpoch() > 0) {
             int multiple = state.controllerEpoch() / CONTROLLER_EPOCHS + 2 + random.nextInt(RANDOM_MULTIPLES);
             changes.add(new ControllerElected(image.controllerId(), multiple * CONTROLLER_EPOCHS));
         }
-        if (standalone || state.isSupported(ChangeKind.SCHEMA_IDS)) {
-            changes.add(new SchemaIdsAssigned(ALL_SCHEMA_CONTEXTS, schemaIdFloor(state, random)));
-        }
+        changes.add(new SchemaIdsAssigned(ALL_SCHEMA_CONTEXTS, schemaIdFloor(state, random)));
         return changes;
     }
 

@@ -1,7 +1,6 @@
 package io.millrace.metadata.controller.startup;
 
 import io.millrace.common.TopicId;
-import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.DeletionImage;
@@ -93,7 +92,7 @@ public final class LogAdoption {
             if (!(change instanceof DeletedTopicForgotten)) {
                 changes.add(change);
             }
-            if (change instanceof TopicCreated created && state.isSupported(ChangeKind.KEPT_LOGS)) {
+            if (change instanceof TopicCreated created) {
                 changes.addAll(DeletionImage.restoreOf(predecessorOf(created.topic())));
             }
         }

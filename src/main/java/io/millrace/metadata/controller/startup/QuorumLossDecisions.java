@@ -77,19 +77,18 @@ public final class QuorumLossDecisions {
                     gone.add(name);
                     List<Integer> heir = List.of(left.get(partition.partition() % left.size()));
                     // The heir has no log yet. It is elected once it reports an empty one.
-                    List<Integer> isr = state.image().recordsElectionState() ? List.of() : heir;
-                    recovered =
-                            partition.withReplicas(heir, isr, PartitionRegistration.NO_LEADER, List.of(), List.of());
+                    recovered = partition.withReplicas(
+                            heir, List.of(), PartitionRegistration.NO_LEADER, List.of(), List.of());
                 } else {
                     if (inSync.isEmpty()) {
                         behind.add(name);
                     }
                     // The survivor's metadata may be stale, so the logs are better evidence than its ISR.
-                    boolean compareLogs = copies.size() > 1 && state.image().recordsElectionState();
+                    boolean compareLogs = copies.size() > 1;
                     List<Integer> isr = inSync.isEmpty() ? List.of(copies.get(0)) : inSync;
                     recovered = partition.withLeader(PartitionRegistration.NO_LEADER, compareLogs ? List.of() : isr);
                 }
-                changes.add(new PartitionChanged(topic.id(), recovered.withLossAccepted(state.image())));
+                changes.add(new PartitionChanged(topic.id(), recovered.withLossAccepted()));
             }
         }
         return new Decision<>(changes, new Losses(behind, gone));

@@ -26,7 +26,7 @@ import java.util.random.RandomGenerator;
 
 /** Computes the metadata changes for the startup of a standalone broker. Pure; runs once per start. */
 public final class StandaloneStartup {
-    private static final ReplicaPolicy SINGLE_REPLICA = new ReplicaPolicy(1, false, true);
+    private static final ReplicaPolicy SINGLE_REPLICA = new ReplicaPolicy(1, false);
 
     private StandaloneStartup() {}
 

@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ReplicaRestartTest {
-    private static final ReplicaPolicy POLICY = new ReplicaPolicy(2, false, true);
+    private static final ReplicaPolicy POLICY = new ReplicaPolicy(2, false);
 
     @Test
     void anIntactLeaderDoesNotResumeItsEpoch() {
