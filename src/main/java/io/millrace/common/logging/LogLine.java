@@ -17,7 +17,7 @@ import java.util.Locale;
  * LogManager: message}. Messages are escaped, so none can start a new line or send terminal control codes. Immutable.
  *
  * <p>A stack trace follows if the event has an exception. Unless the level is debug, it is omitted for errors that are
- * routine in a cluster: lost connections reported by Vert.x or Netty, and exceptions in Hazelcast's own threads.
+ * routine in a cluster: lost connections reported by Vert.x or Netty, and Hazelcast's known failures during a change of members.
  */
 final class LogLine extends LayoutBase<ILoggingEvent> {
     private static final DateTimeFormatter TIME =

@@ -49,10 +49,12 @@ class TransientErrorFilterTest {
                         new HazelcastInstanceNotActiveException(),
                         new OperationTimeoutException("no heartbeat"),
                         new TargetDisconnectedException("closed"),
+                        new ResponseAlreadySentException("already received"),
                         new RejectedExecutionException()))
                 .allSatisfy(thrown -> assertThat(levelsOfError(CLUSTER_MANAGER, Level.ERROR, thrown))
                         .containsExactly(Level.WARN));
-        assertThat(TransientErrorFilter.isTransient(MIGRATIONS, "The partition table is outdated", null))
+        assertThat(TransientErrorFilter.isTransient(
+                        MIGRATIONS, "Received partition table from an unknown member!", null))
                 .isTrue();
         assertThat(TransientErrorFilter.isTransient(
                         HAZELCAST, "[127.0.0.1]:5701 [dev] [5.7.0] Could not join cluster. Shutting down now!", null))
@@ -60,10 +62,14 @@ class TransientErrorFilterTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {HAZELCAST, CLUSTER_MANAGER, MIGRATIONS})
+    @ValueSource(strings = {HAZELCAST, CLUSTER_MANAGER, MIGRATIONS, OPERATION})
     void keepsHazelcastsOtherErrors(String logger) {
         assertThat(List.of(
                         inHazelcast(new OutOfMemoryError()),
+                        inHazelcast(new NullPointerException()),
+                        inHazelcast(new ConcurrentModificationException()),
+                        inHazelcast(new IllegalStateException("Partition updates are diverged!")),
+                        inHazelcast(new IllegalArgumentException("Invalid null cluster state")),
                         inHazelcast(new HazelcastException(inHazelcast(new OutOfMemoryError()))),
                         thrownIn(new NullPointerException(), "io.millrace.cluster.Listener", OPERATION),
                         thrownIn(new IllegalArgumentException(), OPERATION, "io.millrace.cluster.Caller"),
@@ -71,21 +77,43 @@ class TransientErrorFilterTest {
                         inHazelcast(new HazelcastSerializationException("unknown class"))))
                 .allSatisfy(thrown ->
                         assertThat(levelsOfError(logger, Level.ERROR, thrown)).containsExactly(Level.ERROR));
-        assertThat(TransientErrorFilter.isTransient(HAZELCAST, "Terminating socket acceptor thread...", null))
+        assertThat(TransientErrorFilter.isTransient(logger, "Terminating socket acceptor thread...", null))
                 .isFalse();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {HAZELCAST, CLUSTER_MANAGER, MIGRATIONS, OPERATION})
-    void logsFailuresOnHazelcastsOwnStateAsWarnings(String logger) {
-        assertThat(List.of(
-                        new IllegalStateException("Caller is not master node!"),
-                        new IllegalArgumentException("claims mastership but it is not a member!"),
-                        new ResponseAlreadySentException("already received"),
-                        new NullPointerException("a service that has not started"),
-                        new ConcurrentModificationException()))
-                .allSatisfy(thrown -> assertThat(levelsOfError(logger, Level.ERROR, inHazelcast(thrown)))
-                        .containsExactly(Level.WARN));
+    @ValueSource(
+            strings = {
+                "Caller is not master node!",
+                "[127.0.0.1]:5701 requested our partition table but it's not the master known by migration system.",
+                "This member is migration commit destination but most probably it's restarted and not the expected target.",
+                "Migration operation is received before startup is completed."
+            })
+    void logsTheRejectedMigrationOfADepartedMemberAsAWarning(String message) {
+        assertThat(levelsOfError(MIGRATIONS, Level.ERROR, new CompletionException(new IllegalStateException(message))))
+                .containsExactly(Level.WARN);
+        assertThat(levelsOfError(CLUSTER_MANAGER, Level.ERROR, new IllegalStateException(message)))
+                .containsExactly(Level.ERROR);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "[127.0.0.1]:5701 claims mastership but it is not a member!",
+                "Cannot accept mastership claim of [127.0.0.1]:5701. [127.0.0.1]:5711 is already master.",
+                "Not applying member update because member list doesn't contain us!"
+            })
+    void logsTheRejectedClaimOfARemovedMemberAsAWarning(String message) {
+        assertThat(levelsOfError(OPERATION, Level.ERROR, new IllegalArgumentException(message)))
+                .containsExactly(Level.WARN);
+    }
+
+    @Test
+    void logsAScanOfQueryCachesThatDoNotExistYetAsAWarning() {
+        Throwable early = thrownIn(
+                new NullPointerException(), "com.hazelcast.map.impl.querycache.accumulator.AccumulatorScannerTask");
+
+        assertThat(levelsOfError(HAZELCAST, Level.ERROR, early)).containsExactly(Level.WARN);
     }
 
     private static Throwable inHazelcast(Throwable thrown) {
