@@ -120,7 +120,7 @@ public final class HostedPartition {
                 : owner().ports().staleMetadataError().get();
     }
 
-    /** Returns whether this broker has no quorum only because the other brokers are stopped. Any thread. */
+    /** Returns whether this broker has no quorum, and the missing brokers appear to be stopped. A firewall can look the same. Any thread. */
     public boolean isMajorityStopped() {
         return isolationError().isPresent() && staleMetadataError().isEmpty();
     }

@@ -5,6 +5,7 @@ import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.metadata.ClusterImage;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -18,10 +19,12 @@ import java.util.function.Supplier;
 public final class LeaderEpochConfirmation implements LeadershipCheck {
     private static final Future<Optional<OperationError>> CONFIRMED = Future.succeededFuture(Optional.empty());
 
+    private final Vertx vertx;
     private final Supplier<Future<Outcome<ClusterImage>>> currentImage;
 
     /** @param currentImage supplies an image with every commit from before the call, on the caller's context; never fails */
-    public LeaderEpochConfirmation(Supplier<Future<Outcome<ClusterImage>>> currentImage) {
+    public LeaderEpochConfirmation(Vertx vertx, Supplier<Future<Outcome<ClusterImage>>> currentImage) {
+        this.vertx = vertx;
         this.currentImage = currentImage;
     }
 
@@ -32,14 +35,23 @@ public final class LeaderEpochConfirmation implements LeadershipCheck {
         }
         return currentImage
                 .get()
-                .map(current -> current.fold(
-                        image -> endedError(image, partition, leaderEpoch),
-                        noQuorum -> isLastEligibleReplica(partition) ? Optional.empty() : Optional.of(noQuorum)));
+                .compose(current -> current.fold(
+                        image -> Future.succeededFuture(endedError(image, partition, leaderEpoch)),
+                        noQuorum -> isLastEligibleReplica(partition, leaderEpoch)
+                                .map(isLast -> isLast ? Optional.empty() : Optional.of(noQuorum))));
     }
 
-    /** Such a leader still accepts acks=all writes: no other replica can be elected cleanly, and no majority is running to force an election. */
-    private static boolean isLastEligibleReplica(HostedPartition partition) {
-        return !partition.leadership().othersEligible() && partition.isMajorityStopped();
+    /**
+     * Such a leader still accepts acks=all writes without a quorum. Only it can make another replica eligible, so only an operator
+     * can replace it, by accepting the loss of records. Its owner is asked, because an ISR change may be in flight.
+     */
+    private Future<Boolean> isLastEligibleReplica(HostedPartition partition, int leaderEpoch) {
+        if (!partition.isMajorityStopped() || partition.log().config().uncleanLeaderElectionEnable()) {
+            return Future.succeededFuture(false);
+        }
+        return partition
+                .call(vertx.getOrCreateContext(), writer -> writer.isLastEligibleReplica(leaderEpoch))
+                .otherwise(false);
     }
 
     private static Optional<OperationError> endedError(ClusterImage image, HostedPartition partition, int leaderEpoch) {

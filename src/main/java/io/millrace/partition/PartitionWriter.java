@@ -136,6 +136,14 @@ final class PartitionWriter implements FlushMember {
         }
     }
 
+    /** Returns whether this broker leads in the epoch, and no other replica can be in the ISR or the ELR. */
+    boolean isLastEligibleReplica(int leaderEpoch) {
+        return state.isServing()
+                && state.leaderEpoch() == leaderEpoch
+                && state.leader().electableFollowers().isEmpty()
+                && state.leader().registration().elr().isEmpty();
+    }
+
     boolean deleteRecords(long beforeOffset, int timeoutMs, Promise<Outcome<Long>> result) {
         Optional<OperationError> readOnly = state.leadership().readOnlyError();
         if (readOnly.isPresent()) {

@@ -125,7 +125,7 @@ final class ClusterWiring {
                 QUORUM_READ_TIMEOUT_MS);
         store.onChange(committed -> reads.onCommit());
         TimedWait.await("quorum reads to start", reads.serve());
-        return new LeaderEpochConfirmation(reads::currentImage);
+        return new LeaderEpochConfirmation(broker.vertx(), reads::currentImage);
     }
 
     /** Starts fetching from leaders and serving followers. */

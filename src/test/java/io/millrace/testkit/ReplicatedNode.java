@@ -63,6 +63,7 @@ public final class ReplicatedNode {
     private final BlockingPool coldReads;
     private volatile ClusterImage image;
     private volatile Optional<OperationError> separation = Optional.empty();
+    private volatile boolean majorityStopped;
 
     ReplicatedNode(
             int id,
@@ -109,7 +110,14 @@ public final class ReplicatedNode {
                 config,
                 SteadyClock.INSTANCE,
                 directory,
-                new ReplicaPorts(isrChanges, fetching, isrWithdrawals, () -> separation),
+                new ReplicaPorts(
+                        isrChanges,
+                        fetching,
+                        isrWithdrawals,
+                        () -> separation,
+                        () -> majorityStopped ? Optional.empty() : separation,
+                        nodeId -> false,
+                        () -> false),
                 workers::contextOn);
         HostedNode.await(verticles.start());
         coldReads = new BlockingPool(vertx, "test-cold-reads-" + id, COLD_READ_THREADS);
@@ -166,6 +174,12 @@ public final class ReplicatedNode {
     /** From now on this node knows that it is cut off from the others, or, with an empty value, that it is not. */
     public void separated(Optional<OperationError> why) {
         separation = why;
+    }
+
+    /** Makes this broker find that it has no quorum because the other brokers are stopped. */
+    public void becomeLastRunningBroker() {
+        majorityStopped = true;
+        separated(Optional.of(new OperationError(OperationError.Reason.SEPARATED, "the other brokers are stopped")));
     }
 
     void memberLost(int nodeId) {

@@ -50,10 +50,6 @@ class ReplacedLeaderTest {
     private final AtomicInteger quorumReads = new AtomicInteger();
     private ReplicatedNodes nodes;
     private Supplier<Outcome<ClusterImage>> currentImage = () -> NO_QUORUM;
-    private final LeadershipCheck leadership = new LeaderEpochConfirmation(() -> {
-        quorumReads.incrementAndGet();
-        return Future.succeededFuture(currentImage.get());
-    });
 
     @BeforeEach
     void start(@TempDir Path dir) throws IOException {
@@ -128,6 +124,29 @@ class ReplacedLeaderTest {
     }
 
     @Test
+    void theLastRunningBrokerReturnsOnlyStartOffsetsWhileOtherReplicasAreEligible() {
+        currentImage = () -> NO_QUORUM;
+
+        nodes.node(1).becomeLastRunningBroker();
+
+        assertThat(find(new OffsetQuery.Earliest()).orElseThrow().offset()).isZero();
+        assertThat(find(LATEST).error().reason()).isEqualTo(Reason.SEPARATED);
+    }
+
+    @Test
+    void theLastEligibleReplicaNeedsNoQuorumWhileTheMajorityIsStopped(@TempDir Path dir) throws IOException {
+        nodes.close();
+        start(dir.resolve("one"), 1);
+        nodes.addReplica(0, 2);
+        currentImage = () -> NO_QUORUM;
+        assertThat(find(LATEST).error().reason()).isEqualTo(Reason.SEPARATED);
+
+        nodes.node(1).becomeLastRunningBroker();
+
+        assertThat(find(LATEST).orElseThrow().offset()).isEqualTo(1);
+    }
+
+    @Test
     void aFollowerSendsAConsumerToItsLeaderInsteadOfRejectingItsPosition() {
         List<Outcome<FetchedPartition>> outcomes = List.of(fetch(2, 2, NO_EPOCH), fetch(2, 2, 0));
 
@@ -145,6 +164,13 @@ class ReplacedLeaderTest {
                 .isTrue();
         assertThat(nodes.node(1).partition(nodes.topicId, 0).hasFollowerDeleted(2, 1))
                 .isFalse();
+    }
+
+    private LeadershipCheck leadership() {
+        return new LeaderEpochConfirmation(nodes.vertx, () -> {
+            quorumReads.incrementAndGet();
+            return Future.succeededFuture(currentImage.get());
+        });
     }
 
     private PartitionRef partition() {
@@ -165,7 +191,7 @@ class ReplacedLeaderTest {
                 node.vertx,
                 node.directory(),
                 node.cluster(),
-                leadership,
+                leadership(),
                 coldReads(),
                 Optional.empty(),
                 (hosted, offset) -> Future.succeededFuture(Outcome.done(true)));
@@ -177,7 +203,7 @@ class ReplacedLeaderTest {
                         1,
                         node.directory(),
                         node.cluster(),
-                        leadership,
+                        leadership(),
                         coldReads(),
                         new EventBusPeerCalls(node.vertx, 1),
                         Optional.empty())
@@ -193,7 +219,7 @@ class ReplacedLeaderTest {
                         SystemClock.INSTANCE,
                         node.directory(),
                         node.cluster(),
-                        leadership,
+                        leadership(),
                         new ReplicaSelector(node.cluster(), false),
                         coldReads(),
                         Optional.empty())
