@@ -38,12 +38,14 @@ public final class BaseUri {
         Optional<String> forwardedScheme = forwarded(request, SCHEME, "x-forwarded-proto");
         String host = forwardedHost.orElse(request.header("host"));
         String scheme = forwardedScheme.orElse(request.header("scheme")).toLowerCase(Locale.ROOT);
+        if (forwardedHost.isEmpty() && forwardedScheme.isEmpty()) {
+            return scheme + "://" + host;
+        }
         Integer port = PORTS.get(scheme);
         if (port == null) {
             throw new RequestRejectedException(ProblemCode.BAD_REQUEST, scheme + " is not a valid schema/proto.");
         }
-        boolean isProxied = forwardedHost.isPresent() || forwardedScheme.isPresent();
-        return scheme + "://" + (isProxied && !WITH_PORT.matcher(host).matches() ? host + ":" + port : host);
+        return scheme + "://" + (WITH_PORT.matcher(host).matches() ? host : host + ":" + port);
     }
 
     /** Returns the first value of a header to which chained proxies append, which is that of the one nearest to the client. */
