@@ -9,8 +9,7 @@ import java.util.TreeMap;
 
 /**
  * The log directories of a broker, by the {@code directory.id} in their {@code meta.properties} (KIP-858). They are stored as the
- * configs of {@link ClusterImage#LOG_DIRECTORIES}, which older versions keep and ignore, so they are recorded during a rolling upgrade
- * too. Immutable.
+ * configs of {@link ClusterImage#LOG_DIRECTORIES}. Immutable.
  *
  * @param pathsById where each directory was last seen; empty if the broker has not recorded any
  */

@@ -168,7 +168,7 @@ public final class BrokerHttpClient {
                                 ? HttpRequest.BodyPublishers.noBody()
                                 : HttpRequest.BodyPublishers.ofString(body));
         request.header("User-Agent", ClientSettings.CLIENT_ID + "/" + BuildVersion.text());
-        // In lower case, because an embedded or older broker in a Turkish locale cannot convert a capital I for HTTP/2.
+        // In lower case, because an embedded broker in a Turkish locale cannot convert a capital I for HTTP/2.
         request.header(ClientKey.HTTP_HEADER.toLowerCase(Locale.ROOT), ClientSettings.CLIENT_ID);
         if (!body.isEmpty()) {
             request.header("Content-Type", "application/json");
@@ -196,7 +196,7 @@ public final class BrokerHttpClient {
     }
 
     private HttpClient client() {
-        // Brokers up to 0.4 accept an upgrade to HTTP/2, which sometimes fails if the first response is large.
+        // Brokers ignore the upgrade to HTTP/2.
         HttpClient.Builder client =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT);
         List<KeySource> trusted = trustedCertificates();

@@ -2,12 +2,10 @@ package io.millrace.cli.cluster;
 
 import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.client.NodeOptions;
-import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.JsonOption;
-import io.millrace.http.ProblemCode;
 import io.millrace.http.checklist.Checklist;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -39,10 +37,6 @@ final class ClusterCheckCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         BrokerHttpClient client = node.httpClient();
         BrokerHttpClient.Response response = client.send("GET", "/admin/checklist", "");
-        if (response.errorCode() == ProblemCode.NO_SUCH_ROUTE.code()) {
-            throw CommandFailure.failed(
-                    "The broker does not support this check. Upgrade it, or set --http to a broker that is upgraded.");
-        }
         Checklist checklist = client.read(response, Checklist.class);
         json.print(console, checklist, this::print);
         return checklist.findingCount() == 0 ? ExitCode.OK : ExitCode.FAILED;

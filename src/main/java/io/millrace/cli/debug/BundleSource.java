@@ -11,7 +11,6 @@ import java.util.Set;
 
 /** Fetches the contents of a debug bundle through one broker. Thread-safe because it is immutable. */
 final class BundleSource {
-    private static final int NO_SUCH_ROUTE = 40400;
     private static final int NOT_READY = 50301;
     private static final Set<Integer> DENIED = Set.of(401, 403);
 
@@ -59,11 +58,8 @@ final class BundleSource {
         try {
             Response response =
                     http.send("GET", "/admin/brokers/" + broker + "/diagnostics?timeout_ms=" + timeoutMs, "");
-            if (response.errorCode() == NO_SUCH_ROUTE) {
-                return none(broker, "The contacted broker runs a version without debug bundles. Upgrade it.");
-            }
             if (response.errorCode() == NOT_READY) {
-                return none(broker, "It is still starting, or runs a version without debug bundles.");
+                return none(broker, "It is still starting.");
             }
             denied = DENIED.contains(response.status());
             JsonObject reply = (JsonObject) http.requireSuccess(response);

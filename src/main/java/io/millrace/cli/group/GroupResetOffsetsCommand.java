@@ -227,7 +227,7 @@ final class GroupResetOffsetsCommand implements Callable<Integer> {
         return numbers;
     }
 
-    /** Reads the offsets over the Kafka protocol, so that the command also works with earlier versions and with Kafka. */
+    /** Reads the offsets over the Kafka protocol, so that the command also works with Kafka. */
     private ResetPlan plan(
             Groups groups,
             List<TopicPartition> partitions,

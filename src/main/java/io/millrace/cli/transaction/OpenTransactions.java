@@ -19,7 +19,6 @@ import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.ListTransactionsOptions;
 import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
@@ -86,7 +85,7 @@ final class OpenTransactions {
             } catch (ExecutionException failed) {
                 if (failed.getCause() instanceof TimeoutException) {
                     unavailable.add(partition);
-                } else if (!(failed.getCause() instanceof InvalidTopicException)) { // An older broker rejects a view.
+                } else {
                     throw failed;
                 }
             }

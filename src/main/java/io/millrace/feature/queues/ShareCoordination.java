@@ -27,7 +27,6 @@ import io.millrace.feature.queues.partition.ShareSettings;
 import io.millrace.feature.queues.state.RoutedShareStates;
 import io.millrace.feature.queues.state.ShareStateStore;
 import io.millrace.feature.queues.state.ShareStateTrimmer;
-import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.runtime.ImageListener;
@@ -79,7 +78,7 @@ final class ShareCoordination {
         CoordinatorKind<ShareEvent> kind = new CoordinatorKind<>(
                 InternalTopics.SHARE_GROUP_STATE,
                 () -> new ShareCoordinator(
-                        updates, heap, delayPages, () -> cluster.supports(ChangeKind.PAGED_SHARE_DELAYS)),
+                        updates, heap, delayPages),
                 new ShareEventCodec(),
                 Effects.NONE,
                 config.writeTimeoutMs(),

@@ -57,12 +57,6 @@ public final class AdminTransactionResource {
                     TransactionRow::ageMs, Comparator.nullsLast(Comparator.<Long>reverseOrder()))
             .thenComparing(TransactionRow::transactionalId);
 
-    /**
-     * A broker returns only the rows up to the end of the requested page, and counts the others in a last entry. Brokers of 0.2 need
-     * this query parameter for that.
-     */
-    private static final String PAGED = "paged";
-
     public record TransactionRow(
             String transactionalId,
             String state,
@@ -78,7 +72,7 @@ public final class AdminTransactionResource {
             @Nullable Long ageMs,
             int partitionCount) {}
 
-    /** A broker's row, or its count of omitted rows. */
+    /** A broker returns only the rows up to the end of the requested page, and counts the others in a last entry. */
     private record Entry(
             @JsonUnwrapped @Nullable TransactionRow row,
             @JsonInclude(NON_DEFAULT) long omitted) {}
@@ -163,7 +157,7 @@ public final class AdminTransactionResource {
     private Future<TransactionList> list(ApiRequest request) {
         Page page = Page.of(request);
         states(request);
-        return nodes.queryLeaders(LIST_HERE, request.withQuery(PAGED, "true"), InternalTopics.TRANSACTION_STATE)
+        return nodes.queryLeaders(LIST_HERE, request, InternalTopics.TRANSACTION_STATE)
                 .map(responses -> {
                     List<Entry> entries = responses.as(Entry.class);
                     List<TransactionRow> found = entries.stream()

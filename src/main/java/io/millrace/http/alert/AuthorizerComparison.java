@@ -48,7 +48,7 @@ public final class AuthorizerComparison implements AlertSource {
         this.own = Configs.of(config);
     }
 
-    /** Starts comparing periodically. Brokers that do not respond, such as those of earlier versions, are left out. */
+    /** Starts comparing periodically. Brokers that do not respond are left out. */
     public void start(Vertx vertx, ScatterGather brokers, long intervalMs) {
         brokers.serveSync(REQUEST, none -> List.of(own));
         vertx.setPeriodic(

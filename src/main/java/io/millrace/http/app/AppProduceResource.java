@@ -183,12 +183,11 @@ public final class AppProduceResource {
      */
     private Future<Attempt> identify(
             ApiRequest request, TopicRegistration topic, IdempotencyKey key, List<IncomingRecord> records) {
-        boolean finalized = producerStates.isFinalized();
         String principal = request.permissions().caller().principal();
         RequestIdentity first = RequestIdentity.of(
-                principal, key.stored(finalized), records, topic.partitions().size());
+                principal, key.bare(), records, topic.partitions().size());
         Future<Attempt> attempt = Future.succeededFuture(new Attempt(Optional.of(first), false));
-        for (String spelling : key.spellings(finalized)) {
+        for (String spelling : key.spellings()) {
             RequestIdentity candidate = first.withKey(principal, spelling);
             attempt = attempt.compose(known -> known.isRetry()
                     ? Future.succeededFuture(known)

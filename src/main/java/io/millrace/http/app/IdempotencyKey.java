@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /**
  * The value of an {@code Idempotency-Key} header. The IETF draft quotes it as a structured field string, and most clients do not. Both
- * spellings are the same key, but version 0.4 stores and finds a key only as it was sent. Immutable.
+ * spellings are the same key, which is stored bare. A log of version 0.4 has it as it was sent. Immutable.
  *
  * @param sent the header's value
  * @param bare the same without quotes and escapes
@@ -28,20 +28,8 @@ record IdempotencyKey(String sent, String bare) {
         return new IdempotencyKey(header, bare);
     }
 
-    /**
-     * Returns the spelling under which a first attempt is stored.
-     *
-     * @param finalized whether no broker of version 0.4 can receive the retry
-     */
-    String stored(boolean finalized) {
-        return finalized ? bare : sent;
-    }
-
     /** Returns the spellings under which an earlier attempt may be stored, in order of precedence. */
-    List<String> spellings(boolean finalized) {
-        if (!sent.equals(bare)) {
-            return List.of(sent, bare);
-        }
-        return finalized ? List.of(bare) : List.of(bare, '"' + bare.replaceAll("[\"\\\\]", "\\\\$0") + '"');
+    List<String> spellings() {
+        return sent.equals(bare) ? List.of(bare) : List.of(sent, bare);
     }
 }

@@ -96,9 +96,8 @@ public final class ChecklistResource {
                 .forEach(broker -> upgrade.add(
                         "broker_not_checked",
                         "Broker " + broker
-                                + " did not report its state, so it was not checked. It is unresponsive, still"
-                                + " starting, or runs an earlier version.",
-                        "Run 'millrace cluster status'. Upgrade or start the broker, and check again."));
+                                + " did not report its state, so it was not checked. It is unresponsive or still starting.",
+                        "Run 'millrace cluster status'. Check again when the broker is ready."));
         ReplicaCheck replicas = new ReplicaCheck(image, configs.effective(), request.permissions()::canSeeTopic);
         List<Section> sections = List.of(
                 replicas.run(facts),

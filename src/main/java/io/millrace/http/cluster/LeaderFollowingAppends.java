@@ -4,7 +4,6 @@ import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.PartitionId;
 import io.millrace.log.record.RecordBatch;
-import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.PartitionRegistration;
@@ -61,9 +60,7 @@ public final class LeaderFollowingAppends {
 
     /** Appends each command to its partition. The outcomes are in command order. */
     public Future<List<Outcome<AppendReply>>> append(List<AppendCommand> commands, short acks, int timeoutMs) {
-        // A standalone broker has no other leader. Older versions also return NOT_LEADER for a batch that the new
-        // leader may have.
-        if (cluster.controllerEpoch() == 0 || cluster.featureLevel() < ChangeKind.QUORUM_OBSERVER.number()) {
+        if (cluster.controllerEpoch() == 0) { // A standalone broker has no other leader.
             return sender.append(cluster.image(), commands, acks, timeoutMs);
         }
         Call call = new Call(commands, acks, timeoutMs);

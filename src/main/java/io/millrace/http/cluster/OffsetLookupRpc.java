@@ -7,7 +7,6 @@ import io.millrace.partition.service.PartitionRef;
 
 /** An offset lookup for a partition led by another broker. Immutable. */
 record OffsetLookupRpc(PartitionRef partition, OffsetQuery query) {
-    /** Brokers before 0.4 reject {@code EarliestLocal}. */
     static final PeerRequest<OffsetLookupRpc, TimestampOffset> KIND = new PeerRequest<>(
             "http-offset",
             ReadRpc.ISOLATION

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * Serves a scatter-gather query from the ISR map, as far as the request accepts the age of the reports. It queries
- * only the other brokers, such as those of an earlier version. Without {@link #MAX_AGE}, it queries all of them, so a
+ * only the other brokers. Without {@link #MAX_AGE}, it queries all of them, so a
  * client sees the effect of its own writes. Immutable.
  *
  * @param call the query that each broker answers

@@ -3,7 +3,6 @@ package io.millrace.http.cluster;
 import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
@@ -57,14 +56,8 @@ public final class RoutedProducers {
                         .toList()));
     }
 
-    /** Returns whether the cluster can no longer have brokers of version 0.4. */
-    public boolean isFinalized() {
-        return cluster.supports(ChangeKind.FINALIZED_UPGRADES);
-    }
-
     /** Returns a producer's last batches. Offline partitions are left out, so that they do not block writes to the others. */
     public Future<Outcome<List<LastBatch>>> find(TopicRegistration topic, long producerId) {
-        ApplicationApiLevel.require(cluster, "Idempotency-Key");
         return find(topic, producerId, MAX_RETRIES);
     }
 

@@ -176,7 +176,7 @@ public final class ConsumerResource {
                 .handle(Void.class, request -> OffsetHandlers.seekTo(withOffsets(request), request, false));
     }
 
-    /** A dry run never reaches the deleting handler, because that of an older broker would ignore the parameter. */
+    /** A dry run never reaches the deleting handler. */
     private RouteDeclaration plansWithSubscription(RouteDeclaration route) {
         return route.dryRun()
                 .description("A dry run returns the subscription that would end.")

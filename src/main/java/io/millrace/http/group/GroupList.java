@@ -41,9 +41,6 @@ final class GroupList {
     private static final String LIST_HERE = "groups";
     private static final List<String> SORTED_BY = List.of("name", "members", "lag", "lag_ms");
 
-    /** Brokers of 0.2 return {@link BrokerRows} only if the request has this query parameter. */
-    private static final String AS_ROWS = "as_rows";
-
     private final GroupService groups;
     private final GroupDiagnostics diagnostics;
     private final Supplier<UnavailablePartitions> unavailable;
@@ -79,20 +76,14 @@ final class GroupList {
     private Future<GroupPage> list(ApiRequest request) {
         Page page = Page.of(request);
         Comparator<Row> order = order(request);
-        Predicate<Row> wanted = filter(request);
-        return nodes.queryLeaders(LIST_HERE, request.withQuery(AS_ROWS, "true"), InternalTopics.CONSUMER_OFFSETS)
+        return nodes.queryLeaders(LIST_HERE, request, InternalTopics.CONSUMER_OFFSETS)
                 .map(responses -> {
                     List<Row> rows = new ArrayList<>();
                     int total = 0;
                     for (JsonObject result : responses.results()) {
                         BrokerRows found = ApiJson.convert(result, BrokerRows.class);
-                        // An older broker does not apply every filter, and its total then counts too many groups.
-                        List<Row> matching = found.rows().stream()
-                                .map(Row::fromArray)
-                                .filter(wanted)
-                                .toList();
-                        rows.addAll(matching);
-                        total += matching.size() == found.rows().size() ? found.total() : matching.size();
+                        found.rows().forEach(row -> rows.add(Row.fromArray(row)));
+                        total += found.total();
                     }
                     rows.sort(order);
                     return new GroupPage(

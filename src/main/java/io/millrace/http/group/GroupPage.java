@@ -39,9 +39,6 @@ public record GroupPage(
 
             @JsonUnwrapped GroupHealth verdict) {
 
-        /** The length of an array from a broker that does not report health. */
-        private static final int LEGACY_COLUMNS = 7;
-
         static Row of(
                 ListedGroup group,
                 @Nullable GroupSummary summary,
@@ -74,9 +71,7 @@ public record GroupPage(
 
         /** Reads the compact form that brokers exchange. */
         static Row fromArray(JsonArray row) {
-            GroupHealth verdict = row.size() > LEGACY_COLUMNS
-                    ? new GroupHealth(row.getString(7), row.getLong(8), row.getLong(9))
-                    : GroupHealth.of(Health.UNKNOWN);
+            GroupHealth verdict = new GroupHealth(row.getString(7), row.getLong(8), row.getLong(9));
             return new Row(
                     row.getString(0),
                     InternalGroups.contains(row.getString(0)),

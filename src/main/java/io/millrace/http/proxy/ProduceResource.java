@@ -28,7 +28,6 @@ import io.millrace.http.records.RecordProducer.RecordLocation;
 import io.millrace.http.records.RecordShapes;
 import io.millrace.http.records.ScheduleFields;
 import io.millrace.http.spec.Param;
-import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.ScheduleTopics;
@@ -157,7 +156,6 @@ public final class ProduceResource {
     private List<IncomingRecord> addressedTo(
             TopicRegistration topic, ApiRequest request, List<IncomingRecord> records) {
         return topic.name().equals(request.pathParameter("topic"))
-                        || !cluster.supports(ChangeKind.SCHEDULE_PARTITIONING)
                 ? records
                 : records.stream()
                         .map(record -> ScheduleFields.viaScheduleTopic(

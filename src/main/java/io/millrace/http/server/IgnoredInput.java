@@ -81,7 +81,7 @@ final class IgnoredInput {
         } else if (spec.requests().isEmpty()) {
             checkUnusedBody(route, request);
         } else if (spec.destructive()) {
-            // The handler may read the body itself, or run on an older broker.
+            // The handler may read the body itself.
             Class<?> type = spec.requests().get(0).shape().type();
             JsonObject body = RequestBodies.parse(request.body());
             Set<String> unknown = RequestValidator.unknownFields(body, type);

@@ -87,7 +87,6 @@ public final class AppStreamResource {
                     context, topic, format, new StreamStart(query, topic, connections.offsets(), format), last);
             return;
         }
-        offsets.requireSupport();
         boolean fromLatest = TopicStreamResource.resetPolicy(query).equals(Optional.of("latest"));
         connections.open(
                 context,

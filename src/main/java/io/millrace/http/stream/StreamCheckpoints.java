@@ -17,7 +17,6 @@ import io.millrace.http.records.FetchedRecordExtractor;
 import io.millrace.http.records.OutgoingRecord;
 import io.millrace.http.stream.EventPositions.Checkpoint;
 import io.millrace.log.record.RecordBatchBuilder;
-import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.TopicRegistration;
@@ -82,7 +81,7 @@ public final class StreamCheckpoints implements CheckpointStore {
 
     @Override
     public boolean isWritable() {
-        return clock.monotonicMs() >= suspendedUntilMs && cluster.supports(ChangeKind.STREAM_CHECKPOINTS);
+        return clock.monotonicMs() >= suspendedUntilMs;
     }
 
     @Override

@@ -10,7 +10,6 @@ import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RequiredPermissions;
 import io.millrace.http.RouteTable;
-import io.millrace.http.cluster.ApplicationApiLevel;
 import io.millrace.http.cluster.BrokerCall;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.json.Doc;
@@ -89,13 +88,7 @@ public final class StreamOffsets {
                 .handle(CommitEvent.class, GroupOffsets.class, this::commit);
     }
 
-    /** Rejects the request if a coordinator may be too old to serve it. */
-    void requireSupport() {
-        ApplicationApiLevel.require(consume.cluster(), "Streams with a group");
-    }
-
     private Future<Integer> coordinator(String groupId) {
-        requireSupport();
         return coordinators
                 .ofGroup(groupId)
                 .map(outcome -> Problems.valueOf(outcome).nodeId());

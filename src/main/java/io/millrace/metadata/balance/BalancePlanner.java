@@ -83,7 +83,7 @@ public final class BalancePlanner {
                 if (broker.registration.active() && !broker.fresh) {
                     BrokerReport report = input.reports().get(broker.id);
                     String problem = report == null
-                            ? "has not reported its load. It may be starting, or run an older version."
+                            ? "has not reported its load. It may be starting."
                             : "last reported its load " + Amounts.duration(report.ageMs()) + " ago.";
                     draft.waitFor(
                             Cause.STALE_REPORT,

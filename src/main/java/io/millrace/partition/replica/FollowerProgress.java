@@ -9,9 +9,6 @@ import io.millrace.metadata.controller.proposal.IsrMember;
  * never decreases. A restarted follower may have lost records, so its progress is reset to what it reports next.
  */
 final class FollowerProgress {
-    /** The log start offset of a follower whose version does not report one. */
-    static final long NOT_REPORTED = -1;
-
     private static final long NEVER_MS = Long.MIN_VALUE / 2;
 
     private final int nodeId;
@@ -20,10 +17,7 @@ final class FollowerProgress {
     /** The follower's end offset (exclusive), flushed if the topic requires that; 0 until its first fetch. */
     private volatile long acknowledgedEnd;
 
-    /**
-     * The follower's durable log start offset, which it would have as leader even after a crash; {@link #NOT_REPORTED} if
-     * its version does not report one.
-     */
+    /** The follower's durable log start offset, which it would have as leader even after a crash. */
     private volatile long logStart;
 
     /** The last time the follower was fully caught up with the leader. */
@@ -111,7 +105,7 @@ final class FollowerProgress {
 
     /** Returns whether the follower has, as far as is known, deleted everything before {@code offset}. */
     boolean hasDeletedBefore(long offset) {
-        return logStart == NOT_REPORTED || logStart >= offset;
+        return logStart >= offset;
     }
 
     /** Returns the lower of {@code offset} and the first offset that the follower may have. */

@@ -82,9 +82,7 @@ final class FetchResponseDispatcher {
                 .hosted()
                 .log()
                 .setFullyReplicatedOffset(
-                        response.fullyReplicatedOffset() == PartitionFetchResponse.NOT_REPORTED
-                                ? Long.MAX_VALUE
-                                : response.fullyReplicatedOffset());
+                        response.fullyReplicatedOffset());
         if (!response.completesFetch()) {
             // The owner only has to publish the new high watermark.
             partition.hosted().applyLeaderFetch(context, result);

@@ -89,9 +89,7 @@ final class ParkedReplicaFetch implements FetchWaiter {
     /** Updates the follower's position, and returns whether it is waiting for a response. */
     boolean update(PartitionFetch next) {
         sentHighWatermark = next.highWatermark();
-        if (next.logStart() != PartitionFetch.NOT_REPORTED) {
-            sentLogStart = next.logStart(); // Resent until the follower has persisted it.
-        }
+        sentLogStart = next.logStart(); // Resent until the follower has persisted it.
         if (next.wantsRecords()) {
             fetch = next;
             awaitingResponse = true;

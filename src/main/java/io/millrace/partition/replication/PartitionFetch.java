@@ -10,8 +10,7 @@ import io.millrace.partition.role.FollowerPosition;
  * @param point the fetch position; a leader epoch of {@link #NOT_FOLLOWING} removes the partition from the session
  * @param acknowledgedEnd the end offset that the follower acknowledges
  * @param highWatermark the follower's high watermark
- * @param logStart the log start offset that the follower would have as leader; {@link #NOT_REPORTED} from versions that do
- *     not report it
+ * @param logStart the log start offset that the follower would have as leader
  * @param wantsRecords whether this starts a new fetch; otherwise it is only an acknowledgement, and any parked fetch is
  *     unchanged
  */
@@ -23,7 +22,6 @@ record PartitionFetch(
         long logStart,
         boolean wantsRecords) {
     static final int NOT_FOLLOWING = -1;
-    static final long NOT_REPORTED = -1;
 
     static PartitionFetch at(PartitionId key, FollowerPosition position, boolean wantsRecords) {
         return new PartitionFetch(

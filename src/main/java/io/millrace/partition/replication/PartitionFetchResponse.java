@@ -7,13 +7,10 @@ import java.util.Optional;
 /**
  * The part of a fetch response for one partition. Immutable.
  *
- * @param fullyReplicatedOffset the offset that all replicas have reached, as defined by {@code PartitionLog}; {@link #NOT_REPORTED}
- *     from versions that do not report it
+ * @param fullyReplicatedOffset the offset that all replicas have reached, as defined by {@code PartitionLog}
  * @param result empty if the broker is not the partition's leader in the requested epoch
  */
 record PartitionFetchResponse(PartitionId key, Optional<LeaderFetchResult> result, long fullyReplicatedOffset) {
-    static final long NOT_REPORTED = -1;
-
     /**
      * Returns whether this completes the parked fetch, so that the leader waits for the follower's next position. A
      * high watermark update leaves the fetch parked.

@@ -13,18 +13,17 @@ import java.util.function.ToLongFunction;
 
 /**
  * The codec for replica fetch requests and responses. Stateless. All numbers are big endian, and both messages start
- * with the version. Fields added by later Millrace versions are appended at the end, where older versions ignore them,
- * and may be absent.
+ * with the version. A new field must go at the end, where the previous release ignores it.
  *
  * <pre>
  *   request: version 1, followerId 4, brokerEpoch 8, sessionId 8, sequence 4, maxBytes 4, maxWaitMs 4, count 4, fetches, log starts
  *     fetch: topicId 16, partition 4, point 16, acknowledgedEnd 8, highWatermark 8, wanted 1
- *     log starts: logStart 8 for each fetch, in order; omitted by older versions
+ *     log starts: logStart 8 for each fetch, in order
  *   response: version 1, status 1, count 4, partitions, fully replicated offsets, tombstone watermarks
  *     partition: topicId 16, partition 4, kind 1, point 16, then by kind
  *       records: highWatermark 8, logStartOffset 8, length 4, batches    diverging: epoch 4, endOffset 8
  *       out of range: logStartOffset 8, logEndOffset 8                   not leader: nothing
- *     fully replicated offsets, tombstone watermarks: offset 8 for each partition, in order; omitted by older versions
+ *     fully replicated offsets, tombstone watermarks: offset 8 for each partition, in order
  *   point: leaderEpoch 4, fetchOffset 8, lastFetchedEpoch 4
  * </pre>
  */
@@ -89,13 +88,12 @@ final class ReplicaMessages {
             int sequence = in.getInt();
             int maxBytes = in.getInt();
             int maxWaitMs = in.getInt();
-            int count = count(in, FETCH_BYTES);
+            int count = count(in, FETCH_BYTES + LOG_START_BYTES);
             List<PartitionFetch> fetches = new ArrayList<>(count);
             int logStarts = in.position() + FETCH_BYTES * count;
-            boolean hasLogStarts = in.limit() - logStarts >= LOG_START_BYTES * count;
             for (int i = 0; i < count; i++) {
                 long logStart =
-                        hasLogStarts ? in.getLong(logStarts + LOG_START_BYTES * i) : PartitionFetch.NOT_REPORTED;
+                        in.getLong(logStarts + LOG_START_BYTES * i);
                 fetches.add(
                         new PartitionFetch(key(in), point(in), in.getLong(), in.getLong(), logStart, in.get() != 0));
             }
@@ -183,8 +181,8 @@ final class ReplicaMessages {
                 keys.add(key(in));
                 results.add(readResult(in));
             }
-            long[] fullyReplicated = offsets(in, count, PartitionFetchResponse.NOT_REPORTED);
-            long[] watermarks = offsets(in, count, 0);
+            long[] fullyReplicated = offsets(in, count);
+            long[] watermarks = offsets(in, count);
             List<PartitionFetchResponse> answers = new ArrayList<>(count);
             for (int i = 0; i < count; i++) {
                 Optional<LeaderFetchResult> result = results.get(i);
@@ -199,12 +197,11 @@ final class ReplicaMessages {
         }
     }
 
-    /** Reads one offset for each partition, unless the sender's version omits them. */
-    private static long[] offsets(ByteBuffer in, int count, long ifOmitted) {
-        boolean present = in.remaining() >= Long.BYTES * count;
+    /** Reads one offset for each partition. */
+    private static long[] offsets(ByteBuffer in, int count) {
         long[] offsets = new long[count];
         for (int i = 0; i < count; i++) {
-            offsets[i] = present ? in.getLong() : ifOmitted;
+            offsets[i] = in.getLong();
         }
         return offsets;
     }

@@ -120,7 +120,6 @@ final class ConsumerSnapshots {
         }
     }
 
-    /** Older brokers do not version their snapshots. */
     private static int versionOf(JsonObject snapshot) {
         return snapshot.getInteger(VERSION, 0);
     }

@@ -98,8 +98,7 @@ public final class OffsetConsumer extends HostedConsumer {
                 .map(JsonObject.class::cast)
                 .map(each -> new TopicPartition(each.getString("topic"), each.getInteger("partition")))
                 .collect(Collectors.toSet()));
-        initialOffsets.restore(
-                snapshot.getJsonArray("ends", new JsonArray())); // Older brokers do not write this field.
+        initialOffsets.restore(snapshot.getJsonArray("ends"));
     }
 
     private boolean subscribed() {

@@ -54,7 +54,7 @@ class PeerCompatibilityTest {
         }
 
         PeerRequest<?, ?> kind() {
-            return Objects.requireNonNull(KINDS.get(name), () -> "older brokers still send " + name);
+            return Objects.requireNonNull(KINDS.get(name), () -> "the previous release still sends " + name);
         }
 
         Object decode(Buffer bytes) throws IOException {

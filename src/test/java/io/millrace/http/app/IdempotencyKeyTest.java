@@ -16,22 +16,16 @@ class IdempotencyKeyTest {
     @Test
     void aRetryFindsTheFirstAttemptInEitherSpelling() {
         List<String> headers = List.of("a\"b\\c", "\"a\\\"b\\\\c\"");
-        for (boolean finalized : List.of(false, true)) {
-            for (String first : headers) {
-                for (String retry : headers) {
-                    assertThat(IdempotencyKey.parse(retry).spellings(finalized))
-                            .contains(IdempotencyKey.parse(first).stored(finalized));
-                }
+        for (String first : headers) {
+            for (String retry : headers) {
+                assertThat(IdempotencyKey.parse(retry).spellings()).contains(IdempotencyKey.parse(first).bare());
             }
         }
     }
 
     @Test
-    void aQuotedKeyIsStoredAndFoundAsVersion04DoesIt() {
-        IdempotencyKey key = IdempotencyKey.parse("\"k\"");
-
-        assertThat(key.stored(false)).isEqualTo("\"k\"");
-        assertThat(key.spellings(true)).startsWith("\"k\"");
+    void aQuotedKeyIsAlsoFoundAsVersion04StoredIt() {
+        assertThat(IdempotencyKey.parse("\"k\"").spellings()).startsWith("\"k\"");
     }
 
     @Test

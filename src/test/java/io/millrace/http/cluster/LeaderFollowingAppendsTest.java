@@ -7,7 +7,6 @@ import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordBatchBuilder;
-import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.ClusterView;
@@ -33,7 +32,6 @@ class LeaderFollowingAppendsTest {
     private static final TopicId TOPIC = new TopicId(1, 1);
 
     private final List<Integer> sent = new ArrayList<>();
-    private int level = ChangeKind.HIGHEST;
     private int leaderChanges = 1;
 
     @Test
@@ -50,13 +48,6 @@ class LeaderFollowingAppendsTest {
     @Test
     void doesNotResendAfterASecondLeaderChange() {
         leaderChanges = 2;
-
-        assertThat(append(List.of(MOVED))).containsExactly(MOVED);
-    }
-
-    @Test
-    void doesNotResendWhileOlderVersionsMayRun() {
-        level = ChangeKind.VIEW.number();
 
         assertThat(append(List.of(MOVED))).containsExactly(MOVED);
     }
@@ -108,11 +99,6 @@ class LeaderFollowingAppendsTest {
         @Override
         public int controllerEpoch() {
             return 1;
-        }
-
-        @Override
-        public int featureLevel() {
-            return level;
         }
     }
 }

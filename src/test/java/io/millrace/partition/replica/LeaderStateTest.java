@@ -126,17 +126,6 @@ class LeaderStateTest {
         assertThat(leader.lowWatermark(50)).isZero();
     }
 
-    /** It runs an older version, while nodes are upgraded one after the other. */
-    @Test
-    void doesNotWaitForTheDeletionsOfAFollowerThatDoesNotTellOfThem() {
-        LeaderState leader = leader(List.of(LEADER, 2), 0, 100);
-        leader.onFollowerFetch(2, BROKER_EPOCH, 100, 0);
-
-        leader.onFollowerLogStart(2, BROKER_EPOCH, -1);
-
-        assertThat(leader.lowWatermark(50)).isEqualTo(50);
-    }
-
     @Test
     void letsNobodyInWhoStillHasWhatWasDeleted() {
         LeaderState leader = leader(List.of(LEADER), 100, 100);

@@ -32,19 +32,6 @@ class ReplicaMessagesTest {
         assertThat(decoded).isEqualTo(request);
     }
 
-    /** A follower of an older version does not say where its logs start, and a leader of one does not look for it. */
-    @Test
-    void requestsOfOlderVersionsAreRead() throws MalformedMessageException {
-        ReplicaFetchRequest request = new ReplicaFetchRequest(2, 9, 77, 1, 1 << 18, 250, List.of(FETCH, FETCH));
-        ByteBuffer message = ReplicaMessages.encode(request);
-
-        ReplicaFetchRequest decoded = ReplicaMessages.decodeRequest(message.limit(37 + 2 * 53));
-
-        PartitionFetch silent = new PartitionFetch(KEY, POINT, 5, 4, PartitionFetch.NOT_REPORTED, true);
-        assertThat(decoded.fetches()).containsExactly(silent, silent);
-        assertThat(message.hasRemaining()).isFalse();
-    }
-
     @Test
     void repliesComeOutAsTheyWentIn() throws MalformedMessageException {
         List<Optional<LeaderFetchResult>> answers = List.of(
@@ -61,18 +48,6 @@ class ReplicaMessagesTest {
         assertThat(decoded.orElseThrow())
                 .extracting(PartitionFetchResponse::fullyReplicatedOffset)
                 .containsExactly(0L, 1L, 2L, 3L);
-    }
-
-    @Test
-    void repliesOfOlderVersionsDoNotSayWhatAllHave() throws MalformedMessageException {
-        ByteBuffer reply = reply(List.of(Optional.empty(), Optional.empty()));
-
-        Optional<List<PartitionFetchResponse>> decoded =
-                ReplicaMessages.decodeResponse(reply.limit(reply.limit() - 4 * Long.BYTES));
-
-        PartitionFetchResponse silent =
-                new PartitionFetchResponse(KEY, Optional.empty(), PartitionFetchResponse.NOT_REPORTED);
-        assertThat(decoded.orElseThrow()).containsExactly(silent, silent);
     }
 
     @Test

@@ -175,7 +175,7 @@ final class TopicKeys {
                                 "The maximum decompressed size of a record batch. It applies when the broker has to"
                                         + " decompress the batch.")
                         .fallsBackTo("max.decompressed.message.bytes"),
-                // Listed only if set: tools copy the listed configs to new topics, also during a rolling upgrade.
+                // Listed only if set: tools copy the listed configs to new topics.
                 topic(
                                 "record.validation.enable",
                                 BOOLEAN,

@@ -137,7 +137,7 @@ public final class LagReader {
         }
     }
 
-    /** A leader that is down or runs an older version leaves the start offsets unknown. */
+    /** A leader that is down leaves the start offsets unknown. */
     private Future<?> readResets(List<PendingReset> resets) {
         return new PeerSplit<>(resets.stream().map(PendingReset::key).toList(), key -> logs.leaderOf(key.partition()))
                 .send(

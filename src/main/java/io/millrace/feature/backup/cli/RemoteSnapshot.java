@@ -29,7 +29,7 @@ final class RemoteSnapshot {
         throwIfRetriable(response);
         if (response.errorCode() == ProblemCode.NO_SUCH_ROUTE.code()) {
             throw CommandFailure.failed(
-                    "The broker does not support backups. Upgrade it, or stop it and copy its data directories.");
+                    "The broker does not support backups. Stop it and copy its data directories.");
         }
         this.client = client;
         this.listing = client.read(response, SnapshotListing.class);

@@ -40,7 +40,7 @@ public final class BalanceResource {
                 .handle(BalanceReport.class, this::fromController);
     }
 
-    /** If the controller is down or runs an older version, this broker reports that, and the moves in its metadata. */
+    /** If the controller is down, this broker reports that, and the moves in its metadata. */
     private Future<BalanceReport> fromController(ApiRequest request) {
         int controller = cluster.image().controllerId();
         if (controller == forwarded.nodeId() || !cluster.image().brokers().containsKey(controller)) {

@@ -8,7 +8,6 @@ import io.millrace.common.config.BrokerConfig;
 import io.millrace.feature.balancer.runtime.BalancerMetrics.Gauges;
 import io.millrace.feature.balancer.runtime.BrokerTracker.Underloaded;
 import io.millrace.feature.balancer.runtime.MoveDecisions.Committed;
-import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.EffectiveConfigs;
@@ -114,8 +113,7 @@ public final class Balancer {
                     state -> uses.decisions().end(state, Map.of(), uses.clock().nowMs()));
         }
         Mode mode = RoundPlanner.mode(config);
-        if ((mode == Mode.OFF && inFlight.isEmpty())
-                || uses.cluster().featureLevel() < ChangeKind.BALANCER_MOVE.number()) {
+        if (mode == Mode.OFF && inFlight.isEmpty()) {
             reset();
             return context.succeededFuture();
         }
@@ -214,7 +212,6 @@ public final class Balancer {
         return isController(image)
                 ? Headline.of(
                         mode,
-                        uses.cluster().featureLevel(),
                         image.moves().inFlight().size(),
                         round,
                         error)

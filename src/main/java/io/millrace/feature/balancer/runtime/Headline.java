@@ -2,7 +2,6 @@ package io.millrace.feature.balancer.runtime;
 
 import io.millrace.common.text.Amounts;
 import io.millrace.feature.balancer.runtime.BalancerStatus.State;
-import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.balance.BalancePlan.Cause;
 import io.millrace.metadata.balance.BalancePlan.Wait;
 import io.millrace.metadata.balance.BalanceSettings.Mode;
@@ -14,7 +13,7 @@ record Headline(State state, String message) {
             new Headline(State.STANDALONE, "This broker is standalone, so there is nothing to balance.");
     static final Headline NOT_CONTROLLER = new Headline(
             State.UNKNOWN,
-            "The balancer runs on the controller, which did not respond or runs an older version. The plan is unknown,"
+            "The balancer runs on the controller, which did not respond. The plan is unknown,"
                     + " and the moves may be out of date. Run 'millrace cluster status' to check the controller.");
     static final Headline NOT_COMMITTED = new Headline(
             State.WAITING, "The balancer failed to commit its moves and will retry. See the controller's log.");
@@ -29,16 +28,10 @@ record Headline(State state, String message) {
      * @param last the last round in this mode
      * @param error why the last round, or one of its moves, failed
      */
-    static Headline of(Mode mode, int featureLevel, int inFlight, Optional<Round> last, Optional<Headline> error) {
+    static Headline of(Mode mode, int inFlight, Optional<Round> last, Optional<Headline> error) {
         if (mode == Mode.OFF) {
             String rest = inFlight == 0 ? "" : " It is finishing " + Amounts.count(inFlight, "move") + ".";
             return new Headline(State.OFF, "The balancer is off." + rest);
-        }
-        if (featureLevel < ChangeKind.BALANCER_MOVE.number()) {
-            return new Headline(
-                    State.WAITING,
-                    "The balancer starts when all brokers are up and run a version that supports it. Upgrade them, or"
-                            + " remove those that are permanently down with 'millrace broker remove'.");
         }
         return error.or(() -> last.map(round -> of(round, inFlight)))
                 .orElseGet(() -> new Headline(State.WAITING, "The balancer is making its first plan."));

@@ -33,8 +33,7 @@ public final class TableKeys {
     private static final long KEY_TTL_MS = 3_600_000;
     private static final int MAX_LISTED_GROUPS = 8;
     /**
-     * Starts the entry among a key's groups that identifies the holder's password. No group name starts with a space, so
-     * brokers of earlier versions ignore it.
+     * Starts the entry among a key's groups that identifies the holder's password. No group name starts with a space.
      */
     private static final String PASSWORD_TAG = " password:";
 

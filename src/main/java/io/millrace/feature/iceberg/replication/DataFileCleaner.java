@@ -47,7 +47,7 @@ final class DataFileCleaner {
 
     private List<String> moved(TableFileSet table, List<String> names, List<Integer> assigned) throws IOException {
         FileInventory inventory = stored.await(table);
-        // An unresponsive broker may be of an older version, which looks for a file only where it was first stored.
+        // Nothing is deleted while the inventory is incomplete.
         return inventory.unresponsive().isEmpty()
                 ? names.stream()
                         .filter(file -> inventory.isFullyReplicated(table, file, assigned))

@@ -8,7 +8,7 @@ import java.util.Map;
  * The data files that the running brokers found on their disks. Immutable.
  *
  * @param listings the file sizes by node ID, table UUID and file name, for the brokers that responded
- * @param unresponsive the running brokers that did not respond, which include those of older versions
+ * @param unresponsive the running brokers that did not respond
  */
 record FileInventory(Map<Integer, Map<String, Map<String, Long>>> listings, List<Integer> unresponsive) {
     /** Returns the brokers that have a complete copy of the file. */

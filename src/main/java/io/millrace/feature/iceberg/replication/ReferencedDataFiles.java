@@ -2,8 +2,6 @@ package io.millrace.feature.iceberg.replication;
 
 import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.common.Outcome;
-import io.millrace.feature.iceberg.files.ListDataFilesRequest;
-import io.millrace.feature.iceberg.files.LocalDataFiles;
 import io.millrace.feature.iceberg.replication.FileListRequests.Referenced;
 import io.millrace.feature.iceberg.replication.FileListRequests.Selection;
 import io.millrace.feature.iceberg.runtime.TableShards;
@@ -13,9 +11,7 @@ import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -42,8 +38,7 @@ final class ReferencedDataFiles {
     Future<Void> serve() {
         return peers.serve(
                         FileListRequests.REFERENCED,
-                        selection -> listLocally(selection).map(Outcome::done))
-                .compose(served -> peers.serve(ListDataFilesRequest.KIND, this::listForOlderBroker));
+                        selection -> listLocally(selection).map(Outcome::done));
     }
 
     /** Returns the selected tables among those that this broker coordinates. */
@@ -62,19 +57,6 @@ final class ReferencedDataFiles {
         return selection.equals(Selection.ALL)
                 || selection.uuids().contains(table.uuid())
                 || FileReplicaPlacement.assigned(cluster.image(), table).contains(selection.nodeId());
-    }
-
-    private Future<Outcome<ListDataFilesRequest.Response>> listForOlderBroker(int nodeId) {
-        return listLocally(Selection.ALL).map(referenced -> {
-            Map<String, Set<String>> names = new HashMap<>();
-            for (TableFileSet table : referenced.tables()) {
-                names.put(
-                        table.uuid(),
-                        Set.copyOf(table.filesWhere(
-                                file -> LocalDataFiles.replicas(file).contains(nodeId))));
-            }
-            return Outcome.done(new ListDataFilesRequest.Response(referenced.shards(), names));
-        });
     }
 
     Future<References> query(Selection selection) {

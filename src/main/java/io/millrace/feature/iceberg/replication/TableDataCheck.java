@@ -35,7 +35,7 @@ final class TableDataCheck implements BrokerDataCheck {
                                 references.tables(),
                                 inventory -> obstacles(nodeId, departure, references.tables(), inventory))
                         : Future.failedFuture("the coordinator of a partition of " + InternalTopics.TABLES
-                                + " is down, loading or not yet upgraded"));
+                                + " is down or loading"));
     }
 
     private List<String> obstacles(

@@ -8,7 +8,6 @@ import io.millrace.common.config.topic.ScheduleSettings;
 import io.millrace.common.memory.HeapAccount;
 import io.millrace.common.memory.HeapBudget;
 import io.millrace.common.memory.HeapUse;
-import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
@@ -317,14 +316,11 @@ public final class MirrorDecisions {
                 .map(partitions -> List.of(
                         new TopicCreated(new TopicRegistration(
                                 topic.id(), topic.name(), configSync.initialConfigs(image, topic), partitions)),
-                        new MirrorTopicChanged(topic.id(), mirrorOf(state, link, topic))));
+                        new MirrorTopicChanged(topic.id(), mirrorOf(link, topic))));
     }
 
-    private static MirrorTopic mirrorOf(ClusterState state, String link, SourceTopic topic) {
-        MirrorTopic mirror = new MirrorTopic(link, true);
-        return state.isSupported(ChangeKind.MIRROR_SOURCE_CONFIGS)
-                ? mirror.withSourceConfigs(MirrorConfigSync.baseline(topic))
-                : mirror;
+    private static MirrorTopic mirrorOf(String link, SourceTopic topic) {
+        return new MirrorTopic(link, true).withSourceConfigs(MirrorConfigSync.baseline(topic));
     }
 
     /** Turns a local topic into a mirror of the source, starting with its next leader epoch. */
@@ -362,7 +358,7 @@ public final class MirrorDecisions {
                             .formatted(here.name(), here.partitions().size(), topic.partitions()));
         }
         List<MetadataChange> changes = new ArrayList<>();
-        changes.add(new MirrorTopicChanged(here.id(), mirrorOf(state, link, topic)));
+        changes.add(new MirrorTopicChanged(here.id(), mirrorOf(link, topic)));
         here.partitions()
                 .forEach(partition -> changes.add(
                         new PartitionChanged(here.id(), partition.withEpochAfter(partition.leaderEpoch()))));
@@ -379,7 +375,7 @@ public final class MirrorDecisions {
     private Outcome<List<MetadataChange>> syncWithSource(
             ClusterState state, MirrorTopic known, TopicRegistration here, SourceTopic topic) {
         ClusterImage image = state.image();
-        MirrorTopic synced = topic.configs().isEmpty() ? known : mirrorOf(state, known.link(), topic);
+        MirrorTopic synced = topic.configs().isEmpty() ? known : mirrorOf(known.link(), topic);
         Map<String, String> overrides = configSync.syncedConfigs(image, here, topic);
         return addPartitions(image, here, topic.partitions()).map(added -> {
             List<MetadataChange> changes = new ArrayList<>(added);

@@ -15,7 +15,7 @@ public record Acknowledgement(long first, long last, AcknowledgeType type, long 
     /** The longest backoff that a consumer may request. */
     public static final long MAX_BACKOFF_MS = 24 * 3_600_000L;
 
-    /** This and lower backoffs mark unsent records. A leader of an earlier version reads them as a plain release. */
+    /** This and lower backoffs mark unsent records. */
     private static final long UNSENT = -2;
 
     /** Returns records that the broker has acquired but not sent. That does not count as a delivery. */

@@ -17,7 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 
 /**
  * The share coordinator for one partition of {@code __share_group_state}. Persists the delivery state of share groups,
@@ -37,7 +36,6 @@ public final class ShareCoordinator implements Coordinator<ShareEvent> {
 
     private final int updatesPerSnapshot;
     private final Pages pages;
-    private final BooleanSupplier mayOmitDelays;
     private final HeapShare heap;
     private long heapBytes;
     private final Map<ShareKey, StoredShare> shares = new LinkedHashMap<>();
@@ -46,13 +44,10 @@ public final class ShareCoordinator implements Coordinator<ShareEvent> {
      * Creates an empty state machine.
      *
      * @param updatesPerSnapshot the number of update records between two snapshots of a partition
-     * @param mayOmitDelays whether snapshots may leave out delays. Earlier versions would redeliver completed records after such a
-     *     snapshot
      */
     public ShareCoordinator(
-            int updatesPerSnapshot, CoordinatorHeap nodeHeap, Pages pages, BooleanSupplier mayOmitDelays) {
+            int updatesPerSnapshot, CoordinatorHeap nodeHeap, Pages pages) {
         this.pages = pages;
-        this.mayOmitDelays = mayOmitDelays;
         this.heap = nodeHeap.open();
         this.updatesPerSnapshot = updatesPerSnapshot;
     }
@@ -133,7 +128,7 @@ public final class ShareCoordinator implements Coordinator<ShareEvent> {
         Optional<StoredShare> share =
                 admit(command.key(), command.leaderEpoch(), ShareCommand.ANY_EPOCH, to, decisionBuilder);
         share.ifPresent(known -> {
-            ShareState state = known.state(listedDelays(), known.delayedCount(decisionBuilder.nowMs()));
+            ShareState state = known.state(LISTED_DELAYS, known.delayedCount(decisionBuilder.nowMs()));
             if (command.leaderEpoch() > known.leaderEpoch()) {
                 decisionBuilder.emit(new ShareEvent.Update(
                         command.key(),
@@ -196,7 +191,7 @@ public final class ShareCoordinator implements Coordinator<ShareEvent> {
     /** Writes the state of a partition. Returns the offset from which its delays are still only in earlier records. */
     @CanIgnoreReturnValue
     private long snapshot(ShareKey key, StoredShare share, DecisionBuilder<ShareEvent> decisionBuilder) {
-        ShareState state = share.state(listedDelays(), 0);
+        ShareState state = share.state(LISTED_DELAYS, 0);
         decisionBuilder.emit(new ShareEvent.Snapshot(
                 key, share.snapshotNumber() + 1, state, share.createdMs(), decisionBuilder.nowMs()));
         return state.unlistedOffset();
@@ -208,10 +203,6 @@ public final class ShareCoordinator implements Coordinator<ShareEvent> {
         decisionBuilder.emit(new ShareEvent.Update(
                 key, share.snapshotNumber(), page.leaderEpoch(), page.startOffset(), page.settledCount(), page.runs()));
         return page.unlistedOffset();
-    }
-
-    private int listedDelays() {
-        return mayOmitDelays.getAsBoolean() ? LISTED_DELAYS : Integer.MAX_VALUE;
     }
 
     private void delete(

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -27,7 +26,6 @@ public final class SharePartition {
 
     private final ShareRecords records;
     private ShareLimits limits;
-    private BooleanSupplier delaysCountAsRuns = () -> false;
     private DeliveryLimitListener limitListener = (first, last) -> {};
 
     /** Learns of the records that reach the delivery limit. */
@@ -76,11 +74,6 @@ public final class SharePartition {
 
     public void setLimitListener(DeliveryLimitListener listener) {
         limitListener = listener;
-    }
-
-    /** Sets whether delays count against {@link #MAX_RUNS}, because a snapshot has to list them all. */
-    public void countDelaysAsRuns(BooleanSupplier counted) {
-        delaysCountAsRuns = counted;
     }
 
     /** Starts ordering by key, with an empty look-ahead. Records must then be acquired through the result. */
@@ -270,7 +263,6 @@ public final class SharePartition {
     /** Returns whether the run limit is reached, so that no more gaps may be created. */
     public boolean isFull() {
         return records.runs().size()
-                        + (delaysCountAsRuns.getAsBoolean() ? records.delays().size() : 0)
                 >= MAX_RUNS;
     }
 

@@ -28,7 +28,7 @@ public record BlockingRecords(PeerCalls peers, ClusterView cluster) {
                         .map(stats -> Outcome.done(stats.flatMap(BlockingRecords::of))));
     }
 
-    /** The result is also empty if the leader is down or runs an older version. */
+    /** The result is also empty if the leader is down. */
     public Future<Optional<BlockingRecord>> find(ShareKey key) {
         return peers.call(cluster.image().leaderOf(key.topicId(), key.partition()), KIND, key, TIMEOUT_MS)
                 .map(outcome -> outcome.fold(found -> found, error -> Optional.empty()));

@@ -46,7 +46,7 @@ public record LeaderCounts(PeerCalls peers, ClusterView cluster) {
         return call(new Request(key, true), LOAD_TIMEOUT_MS);
     }
 
-    /** Returns the bound that is reached. The result is also empty if the leader is down or runs an older version. */
+    /** Returns the bound that is reached. The result is also empty if the leader is down. */
     public Future<Optional<String>> bound(ShareKey key) {
         return call(new Request(key, false), MONITOR_TIMEOUT_MS)
                 .map(outcome -> outcome.fold(report -> report.flatMap(Report::bound), error -> Optional.empty()));

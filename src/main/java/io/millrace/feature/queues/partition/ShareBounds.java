@@ -23,10 +23,7 @@ record ShareBounds(HostedShareGroup host, HostedSharePartition share, ShareParti
         }
         if (partition.isFull()) {
             return Optional.of("the limit of " + Amounts.count(SharePartition.MAX_RUNS)
-                    + " ranges of records in different states. Acknowledge records, and check that the DLQ can be written."
-                    + (host.services().pagesDelays()
-                            ? ""
-                            : " Delayed records count against this limit until you run 'millrace cluster finalize'."));
+                    + " ranges of records in different states. Acknowledge records, and check that the DLQ can be written.");
         }
         if (lookAheadFull) {
             return Optional.of(

@@ -134,7 +134,6 @@ final class SharePartitionLoader {
     }
 
     private HostedSharePartition host(SharePartition partition, ShareStateWriter writes) {
-        partition.countDelaysAsRuns(() -> !services.pagesDelays());
         return new HostedSharePartition(
                 host, new PartitionId(key.topicId(), key.partition()), topic, partition, writes);
     }

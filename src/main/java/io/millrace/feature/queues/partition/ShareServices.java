@@ -6,7 +6,6 @@ import io.millrace.coordinator.CoordinatorHeap;
 import io.millrace.coordinator.group.service.RaisedAlerts;
 import io.millrace.feature.queues.dlq.DeadLetterWriter;
 import io.millrace.feature.queues.state.ShareStateStore;
-import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterView;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.service.FetchService;
@@ -38,9 +37,4 @@ public record ShareServices(
         CoordinatorHeap heap,
         Pages delayPages,
         WorkerExecutor keyWorkers) {
-
-    /** Returns whether snapshots may leave out delays, so that their number has no limit. */
-    boolean pagesDelays() {
-        return cluster.supports(ChangeKind.PAGED_SHARE_DELAYS);
-    }
 }

@@ -12,7 +12,7 @@ public record ShareFetchParams(
     /** For requests that only acknowledge. */
     public static final ShareFetchParams NOTHING = new ShareFetchParams(0, 0, 0, 0, 1, false);
 
-    /** Whether a sessionless request waits for records without acquiring them. A leader of version 0.4 responds at once. */
+    /** Whether a sessionless request waits for records without acquiring them. */
     public boolean onlyWaits() {
         return maxWaitMs > 0 && maxRecords == 0;
     }

@@ -42,7 +42,6 @@ public final class LeaderRequests {
     static final String LIST = "schedule-list";
     static final String CANCEL = "schedule-cancel";
 
-    // An older leader would ignore a search, a mask or a dry run, so these requests have names that it does not know.
     static final String SEARCH = "schedule-search";
     static final String CANCEL_DRY_RUN = "schedule-cancel-dry-run";
 

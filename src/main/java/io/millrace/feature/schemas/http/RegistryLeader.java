@@ -46,7 +46,7 @@ final class RegistryLeader {
      */
     ApiHandler onLeader(String name, boolean repeatable, ApiHandler handler) {
         forwarded.register(name, handler);
-        String dryRunName = name + "-dry-run"; // An older leader would ignore the parameter and make the change.
+        String dryRunName = name + "-dry-run"; // Brokers of 1.0.0-rc1 send this name.
         forwarded.register(dryRunName, handler);
         return request -> {
             String handlerName = request.dryRun() ? dryRunName : name;

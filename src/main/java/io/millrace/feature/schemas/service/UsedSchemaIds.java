@@ -1,7 +1,6 @@
 package io.millrace.feature.schemas.service;
 
 import io.millrace.common.Outcome;
-import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.MetadataChange;
@@ -42,7 +41,7 @@ public final class UsedSchemaIds {
         Map<String, Integer> higher = byContext.entrySet().stream()
                 .filter(used -> used.getValue() > highest(used.getKey()))
                 .collect(Collectors.toMap(used -> key(used.getKey()), Map.Entry::getValue, Math::max));
-        if (higher.isEmpty() || !cluster.supports(ChangeKind.SCHEMA_IDS)) {
+        if (higher.isEmpty()) {
             return Future.succeededFuture();
         }
         return metadata.submit(state -> new Decision<>(changes(state, higher), true))

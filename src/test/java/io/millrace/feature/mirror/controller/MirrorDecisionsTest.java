@@ -10,7 +10,6 @@ import io.millrace.common.memory.HeapBudget;
 import io.millrace.common.memory.HeapUse;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.BrokerRegistration.Endpoint;
-import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.BrokerRegistered;
@@ -223,8 +222,7 @@ class MirrorDecisionsTest {
 
     @Test
     void followsTheChangesThatNoPollHasSeenAndKeepsLocalOverrides() {
-        ClusterState finalized = linked.apply(List.of(new MetadataChange.FeatureLevelRaised(ChangeKind.HIGHEST)));
-        ClusterState created = mirror(finalized, orders(ID, 1, Map.of("retention.ms", "1000", "segment.ms", "5000")))
+        ClusterState created = mirror(linked, orders(ID, 1, Map.of("retention.ms", "1000", "segment.ms", "5000")))
                 .apply(List.of(new MetadataChange.TopicConfigChanged(
                         ID, Map.of("retention.ms", "1000", "segment.ms", "7000"))));
         ClusterState restarted = mirror(ClusterState.empty(1).apply(created.toChanges()), orders(ID, 1, Map.of()));

@@ -4,12 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.Backoff;
 import io.millrace.common.TopicId;
-import io.millrace.coordinator.TestHeap;
 import io.millrace.feature.queues.coordinator.Acknowledgement.AcknowledgeType;
 import io.millrace.feature.queues.coordinator.AcquireRequest.Batch;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
@@ -134,27 +132,6 @@ class DelayedRecordsTest {
         assertThat(partition.counts().waiting()).isEqualTo(counts.delayed());
         assertThat(partition.runCount()).isOne();
         assertThat(acquire(4)).containsExactly(new AcquiredRun(0, 0, 2), new AcquiredRun(2, 2, 2));
-    }
-
-    @Test
-    void listsEveryDelayUntilTheUpgradeIsFinalized() {
-        states = new ShareDriver(TestHeap.unlimited(), false);
-        partition = begin();
-        partition.countDelaysAsRuns(() -> true);
-
-        delayEverySecond(60_000);
-        states.send(new Checkpoint(1, 200)).reply();
-
-        assertThat(partition.isFull()).isTrue();
-        ShareEvent.Snapshot snapshot =
-                (ShareEvent.Snapshot) states.log().get(states.log().size() - 1);
-        assertThat(snapshot.state().unlistedOffset()).isEqualTo(ShareState.ALL_LISTED);
-        assertThat(snapshot.state().runs())
-                .filteredOn(run -> run.state() == RecordState.AVAILABLE)
-                .hasSize((int) partition.counts().delayed());
-        assertThat(Objects.requireNonNull(new ShareEventCodec().encode(snapshot).value())
-                        .remaining())
-                .isLessThan(1_000_000);
     }
 
     @Test

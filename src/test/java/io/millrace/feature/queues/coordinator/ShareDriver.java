@@ -16,12 +16,8 @@ final class ShareDriver extends CoordinatorDriver<ShareEvent, ShareCoordinator> 
     }
 
     ShareDriver(CoordinatorHeap heap) {
-        this(heap, true);
-    }
-
-    ShareDriver(CoordinatorHeap heap, boolean finalized) {
         super(
-                () -> new ShareCoordinator(UPDATES_PER_SNAPSHOT, heap, DelayPages.ON_HEAP, () -> finalized),
+                () -> new ShareCoordinator(UPDATES_PER_SNAPSHOT, heap, DelayPages.ON_HEAP),
                 ShareDriver::throughTheLog);
     }
 

@@ -6,9 +6,7 @@ import io.millrace.common.config.group.ShareConfig;
 import io.millrace.coordinator.group.command.ViewGroups;
 import io.millrace.feature.BrokerServices;
 import io.millrace.feature.queues.dlq.AutomaticDlq;
-import io.millrace.feature.queues.dlq.DeadLetterTopics;
 import io.millrace.http.Problems;
-import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.controller.AlterConfig;
 import io.millrace.metadata.controller.ConfigOperation;
 import io.vertx.core.Future;
@@ -53,15 +51,7 @@ record QueueCreation(BrokerServices services, Function<String, ShareConfig> conf
                 .compose(stored -> join.get())
                 .compose(joined -> isRejected(joined)
                         ? removeUnusedConfig(groupId).map(joined)
-                        : createTopicForRollback(groupId, joined).map(joined));
-    }
-
-    /** Version 0.4 would not create the topic when a record fails. An error is reported then, after another attempt. */
-    private Future<?> createTopicForRollback(String groupId, Outcome<?> joined) {
-        return joined instanceof Outcome.Done<?> && !services.cluster().supports(ChangeKind.FINALIZED_UPGRADES)
-                ? new DeadLetterTopics(services.cluster(), services.topics(), services.configs())
-                        .find(groupId, configs.apply(groupId).deadLetters())
-                : Future.succeededFuture();
+                        : Future.succeededFuture(joined));
     }
 
     /** Requests for groups that the coordinator rejects must not fill the metadata with configs. */

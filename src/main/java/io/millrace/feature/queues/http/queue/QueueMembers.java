@@ -14,7 +14,6 @@ import io.millrace.http.PollDeadline;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
-import io.millrace.http.cluster.ApplicationApiLevel;
 import io.millrace.http.cluster.BrokerCall;
 import io.millrace.metadata.ClusterView;
 import io.vertx.core.Future;
@@ -73,7 +72,6 @@ final class QueueMembers {
 
     /** Completes on the caller's context when the queue can be used. Sends a heartbeat if one is due. */
     Future<Void> join(QueueId queue) {
-        ApplicationApiLevel.require(http.services().cluster(), "Queues");
         ShareConfig config = configs.apply(queue.groupId());
         Heartbeat latest = heartbeats.get(queue);
         if (latest != null

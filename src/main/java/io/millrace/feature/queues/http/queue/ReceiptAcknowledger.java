@@ -41,7 +41,7 @@ final class ReceiptAcknowledger {
         this.ofRange = ofRange;
     }
 
-    /** Returns the shortest lock that a leader has confirmed. One of version 0.4 ignores the requested duration. */
+    /** Returns the shortest lock that a leader has confirmed. */
     int lockMs() {
         return lockMs;
     }

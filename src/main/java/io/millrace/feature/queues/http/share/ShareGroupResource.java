@@ -168,7 +168,7 @@ public final class ShareGroupResource {
         return new PartitionId(topic.id(), target.partition());
     }
 
-    /** The leader masks the keys, because a coordinator of an earlier version would pass them on unchecked. */
+    /** The leader masks the keys. */
     private Future<List<SharePartitionProgress>> describeLocal(ApiRequest request) {
         return shares.report(request.pathParameter("group"))
                 .map(statuses -> statuses.stream()
