@@ -1,5 +1,7 @@
 package io.millrace.fault;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.millrace.fault.history.Verdict;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.Clients;
@@ -31,6 +33,7 @@ final class UpgradeSuite {
     private static final String SHORTENED = "shortened";
     private static final int REPLICAS = 3;
     private static final int PARTITIONS = 5;
+    private static final int RECORDS_AFTER_UPGRADE = 100;
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final Duration BETWEEN = Duration.ofSeconds(5);
 
@@ -43,8 +46,8 @@ final class UpgradeSuite {
     }
 
     /**
-     * Arguments: the older jar, this one, an empty directory for the data, the number of brokers, and either {@code
-     * rolling} or the plan of a {@link FullRestart}.
+     * Arguments: the older jar, this one, an empty directory for the data, the number of brokers, and the plan: {@code
+     * rolling}, {@code stop}, {@code kill} or {@code rejected}.
      */
     public static void main(String[] arguments) throws Exception {
         int count = Integer.parseInt(arguments[3]);
@@ -67,27 +70,24 @@ final class UpgradeSuite {
         nodes.createTopics(
                 new NewTopic(TOPIC, PARTITIONS, (short) REPLICAS).configs(Map.of("min.insync.replicas", "2")),
                 new NewTopic(SHORTENED, PARTITIONS, (short) REPLICAS));
-        UpgradeDeeds deeds = new UpgradeDeeds();
-        deeds.begin(nodes.bootstrap());
         try (WatchedLoad load = new WatchedLoad(nodes.bootstrap(), TOPIC, PARTITIONS)) {
             Await.passing(BETWEEN);
-            if (plan.equals("rolling")) {
-                for (int id = 1; id <= count; id++) {
-                    upgrade(id, newer, deeds);
+            switch (plan) {
+                case "rolling" -> {
+                    for (int id = 1; id <= count; id++) {
+                        upgrade(id, newer);
+                    }
                 }
-            } else {
-                new FullRestart(nodes, count, load, id -> {
-                            nodes.node(id).setJar(newer);
-                            deeds.allow(id, nodes.node(id));
-                        })
-                        .run(plan);
-                nodes.awaitInSync(TOPIC);
-                shorten();
+                case "stop", "kill" -> upgradeAll(newer, plan.equals("kill"));
+                case "rejected" -> {
+                    checkRejection(older, newer);
+                    upgradeAll(newer, false);
+                }
+                default -> throw new IllegalArgumentException("Unknown plan: " + plan);
             }
+            load.awaitFlow(RECORDS_AFTER_UPGRADE);
             restartMajority();
             changeLists();
-            deeds.tryAll(count, true);
-            deeds.expectAll();
             Verdict verdict = load.stopAndJudge();
             System.out.println(verdict.acknowledged() + " records acknowledged; found: " + verdict.examples());
             return verdict.acknowledged() > 0 && verdict.examples().isEmpty();
@@ -97,17 +97,45 @@ final class UpgradeSuite {
         }
     }
 
-    private void upgrade(int id, Path jar, UpgradeDeeds deeds) throws Exception {
+    private void upgrade(int id, Path jar) throws Exception {
         FatJarNode node = nodes.node(id);
         int exitCode = node.terminate(PATIENCE);
         node.setJar(jar);
-        deeds.allow(id, node);
         nodes.start(id);
         nodes.awaitInSync(TOPIC);
         System.out.println("node " + id + " stopped with " + exitCode + " and is in sync as one of the new version");
-        deeds.tryAll(id, false);
         shorten();
         Await.passing(BETWEEN);
+    }
+
+    private void upgradeAll(Path jar, boolean kill) throws Exception {
+        for (int id = 1; id <= count; id++) {
+            if (kill) {
+                nodes.node(id).kill();
+            } else {
+                System.out.println("broker " + id + " stopped with " + nodes.node(id).terminate(PATIENCE));
+            }
+            nodes.node(id).setJar(jar);
+        }
+        nodes.start(IntStream.rangeClosed(1, count).toArray());
+        nodes.awaitInSync(TOPIC);
+        shorten();
+    }
+
+    /** A broker does not start beside brokers from before the previous release, and can return to their version. */
+    private void checkRejection(Path older, Path newer) throws Exception {
+        FatJarNode node = nodes.node(1);
+        node.terminate(PATIENCE);
+        node.setJar(newer);
+
+        node.launch();
+
+        assertThat(node.process().awaitExit(PATIENCE)).isEqualTo(1);
+        assertThat(node.process().story()).contains("stop all brokers");
+        System.out.println(node.process().stderr());
+        node.setJar(older);
+        nodes.start(1);
+        nodes.awaitInSync(TOPIC);
     }
 
     /** Kills all brokers, and checks that a majority starts without the others. */

@@ -11,6 +11,7 @@ import io.millrace.testkit.FatJarCluster;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.InProcessCommand;
 import io.millrace.testkit.StoreServer;
+import io.millrace.metadata.ChangeKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,12 +25,13 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
 
 /**
- * Upgrades from 0.4 under load, uses its features, kills the brokers and returns to 0.4, and then upgrades again and finalizes: {@code
- * scripts/upgrade-test 7161c04f NODES rollback}. A cluster changes its version one broker at a time. Owned by one thread.
+ * Upgrades from the previous release under load, uses the features, kills the brokers and returns to that release, and then upgrades again
+ * and finalizes: {@code scripts/upgrade-test edf5a30a7 NODES rollback}. A cluster changes its version one broker at a time. Owned by one thread.
  */
 final class RollbackSuite {
     private static final String TOPIC = "watched";
     private static final int PARTITIONS = 5;
+    private static final boolean HAS_NEW_FORMATS = ChangeKind.HIGHEST > ChangeKind.LAST_AUTOMATIC;
 
     private final Sample sample;
     private final FatJarCluster nodes;
@@ -47,7 +49,7 @@ final class RollbackSuite {
         this.newer = newer;
     }
 
-    /** Arguments: the jar of 0.4, this one, an empty directory for the data, and the number of brokers. */
+    /** Arguments: the jar of the previous release, this one, an empty directory for the data, and the number of brokers. */
     public static void main(String[] arguments) throws Exception {
         Path older = Path.of(arguments[0]).toAbsolutePath();
         Sample sample = new Sample(Path.of(arguments[2]));
@@ -93,26 +95,24 @@ final class RollbackSuite {
 
             step("Upgrading");
             replaceAll(newer, false);
-            assertThat(command(0, "status")).contains("return to version 0.4");
+            assertThat(command(0, "status").contains("return to version " + ChangeKind.ROLLBACK_VERSION)).isEqualTo(HAS_NEW_FORMATS);
             writeContent();
+            new ReleaseCandidateSample(first).write();
             ApplicationSample upgraded = new ApplicationSample(first, "upgraded");
             String tokenUpgraded = upgraded.write();
 
-            step("Killing the brokers and returning to 0.4");
+            step("Killing the brokers and returning to " + ChangeKind.ROLLBACK_VERSION);
             replaceAll(older, true);
             assertThat(command(0, "status")).doesNotContain("finalize");
             checkContent();
+            new ReleaseCandidateSample(first).check();
             upgraded.check(tokenUpgraded);
             ApplicationSample rolledBack = new ApplicationSample(first, "back");
             String tokenBack = rolledBack.write();
 
             step("Upgrading again and finalizing");
             replaceAll(newer, true);
-            assertThat(command(0, "finalize", "--yes")).contains("no way back", "Finalized");
-            assertThat(command(0, "status")).doesNotContain("finalize");
-            for (int id : ids().toArray()) {
-                checkOlderJarRefuses(id);
-            }
+            finalizeUpgrade();
             beforeUpgrade.check(tokenBefore);
             rolledBack.check(tokenBack);
 
@@ -134,9 +134,22 @@ final class RollbackSuite {
             node.setJar(jar);
             nodes.start(id);
             nodes.awaitInSync(TOPIC);
-            if (id < count) {
+            if (id < count && HAS_NEW_FORMATS) {
                 assertThat(command(1, "finalize", "--yes")).contains("older version");
             }
+        }
+    }
+
+    private void finalizeUpgrade() throws Exception {
+        String output = command(0, "finalize", "--yes");
+        assertThat(command(0, "status")).doesNotContain("finalize");
+        if (!HAS_NEW_FORMATS) {
+            assertThat(output).contains("nothing to finalize");
+            return;
+        }
+        assertThat(output).contains("no way back", "Finalized");
+        for (int id : ids().toArray()) {
+            checkOlderJarRefuses(id);
         }
     }
 
