@@ -33,16 +33,14 @@ row 'Kills, pauses, network partitions, disk and clock faults, and operator acti
 step faults '^acknowledged ' "scripts/fault-test --for 30m --nodes 4 --set balance=on --features --slower 10 --slack 2 --share-classes $classes"
 step operator-actions '^acknowledged ' "scripts/fault-test --for 30m --only operator --features --slower 10 --slack 2 --share-classes $classes"
 
-row 'Upgrades from 0.1, 0.2, 0.3 and 0.4 under load, and the rollback to 0.4' \
+row 'Upgrades from every earlier release under load, and the rollback to 1.0.0-rc1' \
   '# records acknowledged' 'or more acknowledged records checked'
 for nodes in 1 3; do
-  step "rollback-$nodes" 'records acknowledged' "scripts/upgrade-test $classes 7161c04f $nodes rollback"
+  step "upgrade-$nodes" 'records acknowledged' "scripts/upgrade-test $classes edf5a30a7 $nodes"
 done
-for old in 7161c04f fd2b3629 3ccd9509; do
-  step "upgrade-$old" 'records acknowledged' "scripts/upgrade-test $classes $old 3 rolling"
-done
-for old in 51feb6b2 d49f4ab9 c89690e; do
-  step "upgrade-$old" 'records acknowledged' "scripts/upgrade-test $classes $old"
+step upgrade-7161c04f 'records acknowledged' "scripts/upgrade-test $classes 7161c04f 3 rejected kill"
+for old in fd2b3629 3ccd9509 51feb6b2 d49f4ab9 c89690e; do
+  step "upgrade-$old" 'records acknowledged' "scripts/upgrade-test $classes $old 3 stop kill"
 done
 
 row 'A [year on a fast clock](ageing.md), on one broker and on three: memory, files and latency must level off' \

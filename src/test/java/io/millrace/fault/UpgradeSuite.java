@@ -113,7 +113,8 @@ final class UpgradeSuite {
             if (kill) {
                 nodes.node(id).kill();
             } else {
-                System.out.println("broker " + id + " stopped with " + nodes.node(id).terminate(PATIENCE));
+                System.out.println(
+                        "broker " + id + " stopped with " + nodes.node(id).terminate(PATIENCE));
             }
             nodes.node(id).setJar(jar);
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.fault.WatchedLoad;
 import io.millrace.fault.history.Verdict;
+import io.millrace.metadata.ChangeKind;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.ChildProcess;
 import io.millrace.testkit.ClientSession;
@@ -11,7 +12,6 @@ import io.millrace.testkit.FatJarCluster;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.InProcessCommand;
 import io.millrace.testkit.StoreServer;
-import io.millrace.metadata.ChangeKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,7 +95,8 @@ final class RollbackSuite {
 
             step("Upgrading");
             replaceAll(newer, false);
-            assertThat(command(0, "status").contains("return to version " + ChangeKind.ROLLBACK_VERSION)).isEqualTo(HAS_NEW_FORMATS);
+            assertThat(command(0, "status").contains("return to version " + ChangeKind.ROLLBACK_VERSION))
+                    .isEqualTo(HAS_NEW_FORMATS);
             writeContent();
             new ReleaseCandidateSample(first).write();
             ApplicationSample upgraded = new ApplicationSample(first, "upgraded");

@@ -77,8 +77,7 @@ final class ShareCoordination {
         int updates = config.updatesPerSnapshot();
         CoordinatorKind<ShareEvent> kind = new CoordinatorKind<>(
                 InternalTopics.SHARE_GROUP_STATE,
-                () -> new ShareCoordinator(
-                        updates, heap, delayPages),
+                () -> new ShareCoordinator(updates, heap, delayPages),
                 new ShareEventCodec(),
                 Effects.NONE,
                 config.writeTimeoutMs(),

@@ -78,11 +78,7 @@ final class FetchResponseDispatcher {
             return;
         }
         LeaderFetchResult result = response.result().get();
-        partition
-                .hosted()
-                .log()
-                .setFullyReplicatedOffset(
-                        response.fullyReplicatedOffset());
+        partition.hosted().log().setFullyReplicatedOffset(response.fullyReplicatedOffset());
         if (!response.completesFetch()) {
             // The owner only has to publish the new high watermark.
             partition.hosted().applyLeaderFetch(context, result);

@@ -92,8 +92,7 @@ final class ReplicaMessages {
             List<PartitionFetch> fetches = new ArrayList<>(count);
             int logStarts = in.position() + FETCH_BYTES * count;
             for (int i = 0; i < count; i++) {
-                long logStart =
-                        in.getLong(logStarts + LOG_START_BYTES * i);
+                long logStart = in.getLong(logStarts + LOG_START_BYTES * i);
                 fetches.add(
                         new PartitionFetch(key(in), point(in), in.getLong(), in.getLong(), logStart, in.get() != 0));
             }

@@ -18,7 +18,8 @@ class IdempotencyKeyTest {
         List<String> headers = List.of("a\"b\\c", "\"a\\\"b\\\\c\"");
         for (String first : headers) {
             for (String retry : headers) {
-                assertThat(IdempotencyKey.parse(retry).spellings()).contains(IdempotencyKey.parse(first).bare());
+                assertThat(IdempotencyKey.parse(retry).spellings())
+                        .contains(IdempotencyKey.parse(first).bare());
             }
         }
     }

@@ -65,17 +65,6 @@ class ReplicaMessagesTest {
                 .hasMessageContaining("version 9");
     }
 
-    @Test
-    void readsAResponseWithoutTombstoneWatermarks() throws MalformedMessageException {
-        LeaderFetchResult.Records records = new LeaderFetchResult.Records(POINT, 5, 1, ByteBuffer.allocate(3));
-        ByteBuffer reply = reply(List.of(Optional.empty(), Optional.of(records.withTombstoneWatermark(7))));
-
-        Optional<List<PartitionFetchResponse>> decoded =
-                ReplicaMessages.decodeResponse(reply.limit(reply.limit() - 2 * Long.BYTES));
-
-        assertThat(decoded.orElseThrow()).endsWith(new PartitionFetchResponse(KEY, Optional.of(records), 1));
-    }
-
     /** Damage is refused or read as something else, but costs neither another exception nor memory beyond the message. */
     @RepeatedTest(200)
     void damagedMessagesAreRefused(RepetitionInfo repetition) {

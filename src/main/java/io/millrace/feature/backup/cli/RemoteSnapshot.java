@@ -28,8 +28,7 @@ final class RemoteSnapshot {
         BrokerHttpClient.Response response = client.postHarmless(BackupResource.PATH, "");
         throwIfRetriable(response);
         if (response.errorCode() == ProblemCode.NO_SUCH_ROUTE.code()) {
-            throw CommandFailure.failed(
-                    "The broker does not support backups. Stop it and copy its data directories.");
+            throw CommandFailure.failed("The broker does not support backups. Stop it and copy its data directories.");
         }
         this.client = client;
         this.listing = client.read(response, SnapshotListing.class);

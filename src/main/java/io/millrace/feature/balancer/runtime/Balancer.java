@@ -210,11 +210,7 @@ public final class Balancer {
         Mode mode = RoundPlanner.mode(config);
         Optional<Round> round = last.filter(planned -> planned.mode() == mode);
         return isController(image)
-                ? Headline.of(
-                        mode,
-                        image.moves().inFlight().size(),
-                        round,
-                        error)
+                ? Headline.of(mode, image.moves().inFlight().size(), round, error)
                 : Headline.NOT_CONTROLLER;
     }
 

@@ -37,8 +37,7 @@ final class ReferencedDataFiles {
     /** Starts serving requests from other brokers. */
     Future<Void> serve() {
         return peers.serve(
-                        FileListRequests.REFERENCED,
-                        selection -> listLocally(selection).map(Outcome::done));
+                FileListRequests.REFERENCED, selection -> listLocally(selection).map(Outcome::done));
     }
 
     /** Returns the selected tables among those that this broker coordinates. */

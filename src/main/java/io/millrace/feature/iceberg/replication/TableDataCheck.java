@@ -34,8 +34,8 @@ final class TableDataCheck implements BrokerDataCheck {
                         ? stored.query(
                                 references.tables(),
                                 inventory -> obstacles(nodeId, departure, references.tables(), inventory))
-                        : Future.failedFuture("the coordinator of a partition of " + InternalTopics.TABLES
-                                + " is down or loading"));
+                        : Future.failedFuture(
+                                "the coordinator of a partition of " + InternalTopics.TABLES + " is down or loading"));
     }
 
     private List<String> obstacles(

@@ -45,8 +45,7 @@ public final class ShareCoordinator implements Coordinator<ShareEvent> {
      *
      * @param updatesPerSnapshot the number of update records between two snapshots of a partition
      */
-    public ShareCoordinator(
-            int updatesPerSnapshot, CoordinatorHeap nodeHeap, Pages pages) {
+    public ShareCoordinator(int updatesPerSnapshot, CoordinatorHeap nodeHeap, Pages pages) {
         this.pages = pages;
         this.heap = nodeHeap.open();
         this.updatesPerSnapshot = updatesPerSnapshot;

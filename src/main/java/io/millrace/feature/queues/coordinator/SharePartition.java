@@ -262,8 +262,7 @@ public final class SharePartition {
 
     /** Returns whether the run limit is reached, so that no more gaps may be created. */
     public boolean isFull() {
-        return records.runs().size()
-                >= MAX_RUNS;
+        return records.runs().size() >= MAX_RUNS;
     }
 
     /** Completes an available record without a consumer. Returns false if the record is not available. */

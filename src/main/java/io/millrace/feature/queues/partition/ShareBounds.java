@@ -22,8 +22,9 @@ record ShareBounds(HostedShareGroup host, HostedSharePartition share, ShareParti
                     + " locked records (share.partition.max.record.locks). Acknowledge records, or raise the limit.");
         }
         if (partition.isFull()) {
-            return Optional.of("the limit of " + Amounts.count(SharePartition.MAX_RUNS)
-                    + " ranges of records in different states. Acknowledge records, and check that the DLQ can be written.");
+            return Optional.of(
+                    "the limit of " + Amounts.count(SharePartition.MAX_RUNS)
+                            + " ranges of records in different states. Acknowledge records, and check that the DLQ can be written.");
         }
         if (lookAheadFull) {
             return Optional.of(

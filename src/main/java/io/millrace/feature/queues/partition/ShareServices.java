@@ -36,5 +36,4 @@ public record ShareServices(
         AcknowledgementMetrics acknowledgements,
         CoordinatorHeap heap,
         Pages delayPages,
-        WorkerExecutor keyWorkers) {
-}
+        WorkerExecutor keyWorkers) {}

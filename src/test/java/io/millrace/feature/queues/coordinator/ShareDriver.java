@@ -16,9 +16,7 @@ final class ShareDriver extends CoordinatorDriver<ShareEvent, ShareCoordinator> 
     }
 
     ShareDriver(CoordinatorHeap heap) {
-        super(
-                () -> new ShareCoordinator(UPDATES_PER_SNAPSHOT, heap, DelayPages.ON_HEAP),
-                ShareDriver::throughTheLog);
+        super(() -> new ShareCoordinator(UPDATES_PER_SNAPSHOT, heap, DelayPages.ON_HEAP), ShareDriver::throughTheLog);
     }
 
     private static ShareEvent throughTheLog(ShareEvent event) {

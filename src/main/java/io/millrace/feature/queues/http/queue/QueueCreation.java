@@ -49,9 +49,8 @@ record QueueCreation(BrokerServices services, Function<String, ShareConfig> conf
         String topic = AutomaticDlq.topicOf(groupId, configs.apply(groupId).deadLetters());
         return alter(groupId, ConfigOperation.set(DLQ_TOPIC, topic))
                 .compose(stored -> join.get())
-                .compose(joined -> isRejected(joined)
-                        ? removeUnusedConfig(groupId).map(joined)
-                        : Future.succeededFuture(joined));
+                .compose(joined ->
+                        isRejected(joined) ? removeUnusedConfig(groupId).map(joined) : Future.succeededFuture(joined));
     }
 
     /** Requests for groups that the coordinator rejects must not fill the metadata with configs. */
