@@ -15,21 +15,25 @@ const NAMED = 5;
 /** The partitions in a given state that have a replica on a broker. */
 const useThose = (id, state) => useLoad((signal) => get('/admin/partitions', { broker: id, state, page_size: NAMED }, signal), [id, state], { everyMs: 5_000 }).value;
 
-/** A broker that is down: for how long, the affected partitions, and the recovery options. */
+/** A broker that is down or cut off: for how long, the affected partitions, and the recovery options. */
 export function Trouble({ broker: { id, endpoints } }) {
   const { alerts = [], pending = [] } = useAlerts().value ?? {};
   const since = [...alerts, ...pending].find(({ name, broker }) => name === 'broker_not_active' && broker === id)?.since;
   const [way, setWay] = useState('start');
   const host = endpoints.find((each) => each.host)?.host;
-  return html`<${Panel} title=${`Broker ${id} ${since ? `has been down since ${time(since)} (${duration(Date.now() - since)})` : 'is down'}`}>
+  const links = alerts.filter(({ name }) => name === 'broker_link_broken');
+  const state = links.length ? 'unavailable' : 'down';
+  return html`<${Panel} title=${`Broker ${id} ${since ? `has been ${state} since ${time(since)} (${duration(Date.now() - since)})` : `is ${state}`}`}>
     <div class="inside trouble">
+      ${links.length > 0 && html`<section><h3>Broken links</h3>${links.map(({ broker, message }) => html`<p key=${broker}>${message}</p>`)}</section>`}
       <section><h3>Impact</h3><${Hanging} id=${id} /></section>
       <section><h3>Recovery</h3>
         <div class="choice" role="group" aria-label="Recovery options">
           ${[['start', 'Restart'], ['replace', 'Replace a lost disk'], ['remove', 'Remove permanently']].map(([name, label]) => html`<button type="button" key=${name} aria-pressed=${name === way ? 'true' : 'false'} onClick=${() => setWay(name)}>${label}</button>`)}
         </div>
         ${way === 'start' && html`<p>${host ? html`On <strong>${host}</strong>, start` : 'Start'} the broker with its previous configuration. It catches up automatically and then regains leadership of its partitions.</p>
-          <${Command} text="systemctl start millrace" /><p class="quiet">This command applies to the Debian package. To find out why the broker stopped, check the end of its log: <code>journalctl -u millrace</code>.</p>`}
+          <${Command} text="systemctl start millrace" /><p class="quiet">This command applies to the Debian package. To find out why the broker stopped, check the end of its log: <code>journalctl -u millrace</code>.
+            If it is running, <code>millrace cluster status</code> shows which of its ports the other brokers cannot reach.</p>`}
         ${way === 'replace' && html`<${OnlyThere} id=${id} /><p>Start a broker with the same node ID and an empty data directory, on the same machine or on another one with the same address. It replicates its partitions from the other brokers.
           Records that existed only on the lost disk cannot be recovered.</p><${Command} text="millrace start --node-id ${id} --cluster … --data …" /><p class="quiet">Use the same <code>--cluster</code> value, listeners and ports as before.</p>`}
         ${way === 'remove' && html`<p>Choose <em>Drain</em> above to reassign its replicas to other brokers. Then remove it from the cluster:</p><${Command} text="millrace broker remove ${id}" />`}

@@ -1,11 +1,11 @@
 package io.millrace.feature;
 
+import io.millrace.cluster.health.ReachableMembers;
 import io.millrace.cluster.isrmap.SharedMap;
 import io.millrace.cluster.tls.MemberSockets;
 import io.millrace.http.alert.AlertSource;
 import io.millrace.log.directory.LogManager;
 import io.millrace.metadata.BrokerRegistration;
-import io.millrace.metadata.Membership;
 import io.millrace.metadata.store.ClusterStore;
 import io.vertx.core.Vertx;
 import java.util.Optional;
@@ -33,7 +33,7 @@ public record BrokerResources(
      */
     public record ClusterResources(
             BrokerRegistration registration,
-            Membership membership,
+            ReachableMembers membership,
             SharedMap sharedMap,
             String host,
             Optional<MemberSockets> sockets,

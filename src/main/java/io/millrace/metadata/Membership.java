@@ -16,8 +16,8 @@ public interface Membership {
     Map<Integer, Integer> supportedLevels();
 
     /**
-     * Returns the brokers that have left and whose hosts confirm that they are not running. An unreachable broker is
-     * not included. Blocks for seconds.
+     * Returns the brokers that have left and whose hosts refuse connections. A firewall can do the same, so no guarantee
+     * may depend on this. Blocks for seconds.
      */
     Set<Integer> stopped();
 
@@ -31,6 +31,11 @@ public interface Membership {
      * backed off. Normally empty, and cheap enough to call for every request.
      */
     default Set<Integer> silent() {
+        return Set.of();
+    }
+
+    /** Returns the members whose heartbeats no longer arrive here, and which stay because the oldest member receives them. */
+    default Set<Integer> suspected() {
         return Set.of();
     }
 

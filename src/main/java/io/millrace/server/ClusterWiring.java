@@ -19,6 +19,7 @@ import io.millrace.server.bootstrap.StrayLogs;
 import io.millrace.server.member.BrokerLifecycle;
 import io.millrace.server.member.DemotionListener;
 import io.millrace.server.member.HealthMonitor;
+import io.millrace.server.member.LinkStatus;
 import io.millrace.server.member.LogEndReporter;
 import io.millrace.server.member.MajorityMonitor;
 import io.millrace.server.member.MetadataStallWatchdog;
@@ -49,6 +50,7 @@ final class ClusterWiring {
     private final ReplicationWiring replication;
     private final PartitionWiring partitions;
     private final BrokerLifecycle lifecycle;
+    private final LinkStatus links;
 
     ClusterWiring(
             BrokerContext broker, MetadataWiring metadata, OpenPartitions open, ClusterResources clusterResources) {
@@ -90,6 +92,8 @@ final class ClusterWiring {
         MetadataStallWatchdog heldUp = new MetadataStallWatchdog(
                 clusterResources.membership(), metadata.controller(), broker.clock(), clusterResources.leave());
         replication.partitions().onDiskStall(heldUp::onDiskStall);
+        this.links = new LinkStatus(
+                broker.config(), metadata.controller(), clusterResources.membership(), replication::blockedPorts);
         this.lifecycle = new BrokerLifecycle(broker.config(), clusterResources.registration());
     }
 
@@ -100,6 +104,10 @@ final class ClusterWiring {
     /** See {@link StaleLeaderGuard#get}. */
     Optional<OperationError> staleLeaderError() {
         return staleLeader.get();
+    }
+
+    LinkStatus links() {
+        return links;
     }
 
     /** Creates the broker's partitions with replication. */
@@ -163,13 +171,7 @@ final class ClusterWiring {
                 replication.partitions()::longestDelayMs,
                 broker.config().logDirs().stream().map(this::probeOf).toList());
         HealthMonitor monitor = new HealthMonitor(
-                broker.config(),
-                broker.clock(),
-                clusterResources.membership(),
-                metadata.controller(),
-                peers,
-                storage,
-                staleLeader);
+                broker.config(), broker.clock(), links, metadata.controller(), peers, storage, staleLeader);
         Context thread = new SocketWorkers(broker.vertx()).contextOn("millrace-health");
         broker.steps().done("the health monitor", monitor::stop);
         TimedWait.await(

@@ -11,6 +11,7 @@ import io.millrace.feature.BrokerResources.ClusterResources;
 import io.millrace.feature.BrokerServices;
 import io.millrace.http.HealthCheck;
 import io.millrace.log.directory.LogManager.LogDirState;
+import io.millrace.metadata.Membership;
 import io.millrace.monitoring.LogDirReports;
 import io.millrace.monitoring.NodeHistory;
 import io.millrace.monitoring.NodeSample;
@@ -45,10 +46,11 @@ final class IsrMapWiring {
     IsrMapWiring(BrokerContext broker, ClusterResources cluster, HostedPartitions partitions) {
         this.broker = broker;
         this.partitions = partitions;
-        this.reader = new IsrMapReader(cluster.sharedMap(), cluster.membership(), broker.clock());
+        Membership sharing = cluster.membership().connected(); // The map travels over the membership port.
+        this.reader = new IsrMapReader(cluster.sharedMap(), sharing, broker.clock());
         this.writer = new IsrMapWriter(
                 cluster.sharedMap(), broker.nodeId(), cluster.registration().incarnation());
-        this.cleaner = new IsrMapCleaner(cluster.sharedMap(), cluster.membership(), reader, writer, broker.nodeId());
+        this.cleaner = new IsrMapCleaner(cluster.sharedMap(), sharing, reader, writer, broker.nodeId());
     }
 
     IsrMap isrMap() {

@@ -8,6 +8,7 @@ import io.millrace.common.metrics.LatencyHistogram;
 import io.millrace.common.metrics.MetricsSource;
 import io.millrace.feature.BrokerContext;
 import io.millrace.feature.BrokerFeature;
+import io.millrace.feature.BrokerResources.ClusterResources;
 import io.millrace.feature.BrokerServices;
 import io.millrace.kafka.net.KafkaEndpoint;
 import io.millrace.log.directory.LogManager;
@@ -78,7 +79,8 @@ final class MetricsWiring {
                 image,
                 broker.resources()
                         .cluster()
-                        .map(part -> part.membership().members().keySet())
+                        .map(ClusterResources::membership)
+                        .map(reachable -> reachable.members().keySet())
                         .orElse(image.brokers().keySet()));
     }
 

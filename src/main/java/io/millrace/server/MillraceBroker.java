@@ -46,6 +46,7 @@ import io.millrace.server.bootstrap.ClusterLink;
 import io.millrace.server.bootstrap.EventLoops;
 import io.millrace.server.bootstrap.HazelcastLink;
 import io.millrace.server.config.ForeignFiles;
+import io.millrace.server.member.LinkStatus;
 import io.millrace.server.memory.HeapMonitor;
 import io.millrace.server.port.CertificateExpiry;
 import io.millrace.server.port.PortSecurity;
@@ -287,8 +288,9 @@ public final class MillraceBroker implements RunningNode {
         member.ifPresent(ClusterWiring::stopReplicationFirst);
         partitions.stopReadsFirst();
 
-        BrokerServices services =
-                new ServiceWiring(context, metadata, partitions, coordinators, auditLog).start(features);
+        Optional<LinkStatus> links = member.map(ClusterWiring::links);
+        BrokerServices services = new ServiceWiring(context, metadata, partitions, coordinators, auditLog)
+                .start(features, () -> links.map(LinkStatus::broken).orElse(List.of()));
         auditLog.setAuthorizer(services.access());
         Housekeeping housekeeping = partitions.housekeeping();
         metrics.add(housekeeping);
@@ -323,6 +325,7 @@ public final class MillraceBroker implements RunningNode {
                 List.of(
                         certificates,
                         resources.storageAlerts(),
+                        () -> links.map(LinkStatus::current).orElse(List.of()),
                         new CompactionAlert(broker.nodeId(), housekeeping::compactionFailures),
                         new BackgroundBudgetAlert(
                                 broker.nodeId(), broker.scheduler().budget()::pausedNanos, broker.clock()),

@@ -27,6 +27,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -117,6 +118,11 @@ final class ReplicationWiring {
 
     Latency followerFetches() {
         return server.latency();
+    }
+
+    /** See {@link RoutingReplicaTransport#blockedPorts}. */
+    Set<Integer> blockedPorts() {
+        return transport.blockedPorts();
     }
 
     MetricsSource metrics() {

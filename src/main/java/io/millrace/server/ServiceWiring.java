@@ -23,6 +23,7 @@ import io.millrace.feature.ReadServices;
 import io.millrace.http.cluster.RoutedAppends;
 import io.millrace.kafka.api.data.DataApis;
 import io.millrace.log.directory.LogManager;
+import io.millrace.metadata.BrokenLink;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.controller.Controller;
 import io.millrace.metadata.runtime.ControllerVerticle;
@@ -67,6 +68,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Creates the services of a broker from its components, and starts the background work that only they need. Used only
@@ -107,7 +109,7 @@ final class ServiceWiring {
         this.coordinators = coordinators;
     }
 
-    BrokerServices start(List<BrokerFeature> features) throws IOException {
+    BrokerServices start(List<BrokerFeature> features, Supplier<List<BrokenLink>> brokenLinks) throws IOException {
         for (BrokerFeature feature : features) {
             feature.prepareReads();
         }
@@ -130,8 +132,8 @@ final class ServiceWiring {
         ReplicaMoves moves = partitions.moves();
         KeptLogReports keptLogs = keptLogs(peers);
         TopicSpace topicSpace = reclaimDiskSpace(disks, keptLogs, peers);
-        ConfigService configs =
-                new ConfigService(commands, decisions, cluster, config, views, topicSpace::retentionWarning);
+        ConfigService configs = new ConfigService(
+                commands, decisions, cluster, config, views, topicSpace::retentionWarning, brokenLinks);
         RoutedAppends internalAppends = internalAppends(peers);
         new AuditLogWiring(broker, auditLog).start(internalAppends, internalTopics);
         GroupService groups = coordinators.groups().service(cluster);

@@ -23,7 +23,7 @@ class StaleRightsIT {
     private static final String DOUBT = "ACLs may be stale";
 
     @Test
-    void aNodeServesRecordsAsTheSurvivorAndNotWhileItIsCutOff(@TempDir Path home) throws Exception {
+    void aBrokerServesNoRecordsWhileAFirewallDropsOrRejectsItsPackets(@TempDir Path home) throws Exception {
         try (FaultCluster cluster = FaultCluster.start(home, 1)) {
             cluster.createTopics(new NewTopic("secret", Map.of(0, List.of(1))));
             HttpProbe first = new HttpProbe(cluster.node(1).http());
@@ -48,11 +48,15 @@ class StaleRightsIT {
             Await.slowlyUntil("it reads again", PATIENCE, () -> read(first).status() == 200);
             cluster.awaitFullIsr();
 
-            cluster.node(2).kill();
-            cluster.node(3).kill();
+            String reject = "ip daddr { %s, %s } meta l4proto tcp reject with tcp reset"
+                    .formatted(
+                            cluster.networks().place(2).host(),
+                            cluster.networks().place(3).host());
+            cluster.networks().filter(1, "chain o { type filter hook output priority 0; " + reject + "; };");
+            Await.slowlyUntil(
+                    "it reads no more", PATIENCE, () -> read(first).body().contains(DOUBT));
             Await.passing(Duration.ofSeconds(8));
-            Answer alone = Await.until("the survivor reads", PATIENCE, () -> read(first), said -> said.status() == 200);
-            assertThat(alone.array()).hasSize(1);
+            assertThat(read(first).body()).contains(DOUBT);
         }
     }
 

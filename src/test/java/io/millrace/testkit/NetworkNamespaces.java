@@ -166,6 +166,16 @@ public final class NetworkNamespaces implements AutoCloseable {
         ip("-n", namespace(node), "route", "flush", "cache");
     }
 
+    /** Gives a node a firewall that consists of these nftables chains. Needs {@code nft}. */
+    public void filter(int node, String chains) throws IOException, InterruptedException {
+        ip("netns", "exec", namespace(node), "nft", "table inet firewall { " + chains + " }");
+    }
+
+    /** Ends what {@link #filter} began. */
+    public void unfilter(int node) throws IOException, InterruptedException {
+        ip("netns", "exec", namespace(node), "nft", "delete table inet firewall");
+    }
+
     /** Puts a node far away until what is returned is closed: each packet from and to it takes that long. */
     public AutoCloseable stretch(int node, int delayMs) throws IOException, InterruptedException {
         return LongCable.between(port(node), name, delayMs);
@@ -193,7 +203,8 @@ public final class NetworkNamespaces implements AutoCloseable {
             if (program.awaitExit(PATIENCE) != 0) {
                 throw new AssertionError(
                         "Cutting networks takes network namespaces: run this as root, or in a container"
-                                + " with CAP_SYS_ADMIN and CAP_NET_ADMIN, with iproute2 installed\n" + program.story());
+                                + " with CAP_SYS_ADMIN and CAP_NET_ADMIN, with iproute2 and nftables installed\n"
+                                + program.story());
             }
         }
     }

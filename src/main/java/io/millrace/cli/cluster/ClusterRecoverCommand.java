@@ -152,7 +152,7 @@ final class ClusterRecoverCommand implements Callable<Integer> {
                 + numbers.stream().sorted().map(String::valueOf).collect(Collectors.joining(", "));
     }
 
-    private static boolean acceptsConnections(InetSocketAddress address) {
+    static boolean acceptsConnections(InetSocketAddress address) {
         try (Socket socket = new Socket()) {
             socket.connect(address, PROBE_TIMEOUT_MS);
             return true;

@@ -10,8 +10,10 @@ import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.JsonOption;
 import io.millrace.cli.terminal.Table;
+import io.millrace.metadata.BrokenLink;
 import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.controller.FeatureLevelDecisions;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -65,6 +67,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
             @Nullable Integer controller,
             List<Broker> brokers,
             @Nullable String demotion,
+            List<Link> brokenLinks,
             DescribedFeatureLevel featureLevel,
             Quorum quorum,
             Partitions partitions,
@@ -78,6 +81,12 @@ final class ClusterStatusCommand implements Callable<Integer> {
             String state,
             @Nullable Integer leaders,
             int replicas) {}
+
+    private record Link(int from, int to, String port, String message) {
+        Link(BrokenLink link) {
+            this(link.from(), link.to(), link.port().label(), link.describe());
+        }
+    }
 
     private record Quorum(boolean lost, long highWatermark, int voters, long reachableVoters, int requiredVoters) {}
 
@@ -115,13 +124,16 @@ final class ClusterStatusCommand implements Callable<Integer> {
             Node controller = cluster.controller().get();
             boolean stale = controller == null || QuorumProbe.isLost(voting, quorum);
             List<String> failures = new ArrayList<>();
+            DescribedHealth health = nodes.size() == 1
+                    ? DescribedHealth.NOTHING
+                    : DescribedHealth.read(
+                            admin, answering, id -> isRunning(id, nodes, answering), client.timeoutMs(), failures);
             Status status = new Status(
                     cluster.clusterId().get(),
                     controller == null || stale ? null : controller.id(),
                     brokers(nodes, answering, described, stale),
-                    stale || nodes.size() == 1
-                            ? null
-                            : DescribedDemotion.read(admin, answering, failures).orElse(null),
+                    stale ? null : health.demotion().orElse(null),
+                    health.brokenLinks().stream().map(Link::new).toList(),
                     DescribedFeatureLevel.read(admin, answering, failures),
                     new Quorum(
                             stale,
@@ -138,6 +150,15 @@ final class ClusterStatusCommand implements Callable<Integer> {
             List<String> offline = status.partitions().offline();
             return check && (offline == null || !offline.isEmpty()) ? ExitCode.FAILED : ExitCode.OK;
         }
+    }
+
+    /** An admin client sends no request to a fenced broker, which may only be cut off from the others. */
+    private static boolean isRunning(int id, List<Node> nodes, Set<Integer> answering) {
+        return answering.contains(id)
+                || nodes.stream()
+                        .filter(node -> node.id() == id && node.isFenced())
+                        .map(node -> new InetSocketAddress(node.host(), node.port()))
+                        .anyMatch(ClusterRecoverCommand::acceptsConnections);
     }
 
     private void print(Status status) {
@@ -160,6 +181,10 @@ final class ClusterStatusCommand implements Callable<Integer> {
         table.print(console);
         if (status.demotion() != null) {
             console.println(status.demotion());
+        }
+        status.brokenLinks().forEach(link -> console.println(link.message()));
+        if (!status.brokenLinks().isEmpty()) {
+            console.println(BrokenLink.REMEDY);
         }
         console.println(quorumSummary(status.quorum()));
         printPartitions(status.partitions());

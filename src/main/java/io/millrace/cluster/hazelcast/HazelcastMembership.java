@@ -95,6 +95,11 @@ final class HazelcastMembership implements Membership, MembershipListener {
     }
 
     @Override
+    public Set<Integer> suspected() {
+        return heartbeats.suspected();
+    }
+
+    @Override
     public void onChange(Runnable listener) {
         listeners.add(listener);
     }

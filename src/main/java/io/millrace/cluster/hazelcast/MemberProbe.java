@@ -41,7 +41,7 @@ enum MemberProbe {
         }
     }
 
-    /** Returns whether the host refuses the connection, which shows that nothing listens on the port. */
+    /** Returns whether the host refuses the connection, as it does if nothing listens on the port. */
     static boolean isConnectionRefused(InetSocketAddress address) {
         try (Socket socket = new Socket()) {
             socket.connect(address, RESPONSE_TIMEOUT_MS);

@@ -77,6 +77,7 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Environmen
     private final Map<String, Integer> nodeIdsByIncarnation = new HashMap<>();
     private String metadataLogError = "";
     private long lastErrorLoggedMs;
+    private boolean wasLeader;
     private long logFailingSinceMs = NEVER;
     private final MetadataLogWatchdog watchdog =
             new MetadataLogWatchdog((int) (LOG_FAILURE_TIMEOUT_MS / CHECK_INTERVAL_MS));
@@ -248,6 +249,10 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Environmen
             waitReason = here;
             LOG.info("Metadata quorum status: {}", here.isEmpty() ? "healthy at commit " + node.committed() : here);
         }
+        if (node.isLeader() && !wasLeader) {
+            LOG.info("Broker {} leads the metadata quorum in term {}", nodeId, node.highestTerm());
+        }
+        wasLeader = node.isLeader();
         if (here.isEmpty()) {
             wasReady = true;
             onReady.run();

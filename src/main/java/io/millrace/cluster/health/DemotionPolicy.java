@@ -52,7 +52,7 @@ public final class DemotionPolicy {
         }
     }
 
-    /** @param delaysWrites tests whether a partition that this broker leads is waiting for another broker */
+    /** @param delaysWrites tests whether writes are waiting for the link to another broker */
     public DemotionPolicy(int nodeId, IntPredicate delaysWrites) {
         this.nodeId = nodeId;
         this.delaysWrites = delaysWrites;
@@ -137,20 +137,20 @@ public final class DemotionPolicy {
             int silent, long forMs, List<HealthReport> all, Set<Integer> voters, List<Integer> oldestFirst) {
         List<HealthReport> witnesses =
                 all.stream().filter(report -> report.nodeId() != silent).toList();
-        if (!isMajority(witnesses, voters) || !oldestFirst.contains(silent) || !delaysWrites.test(silent)) {
+        if (!isMajority(witnesses, voters) || !oldestFirst.contains(silent)) {
             return Optional.empty();
         }
+        boolean writesWait = delaysWrites.test(silent);
         Set<Integer> agreeing = witnesses.stream()
                 .filter(report -> report.silenceOf(silent) > 0)
                 .map(HealthReport::nodeId)
                 .collect(Collectors.toUnmodifiableSet());
-        if (agreeing.size() == witnesses.size()) {
-            return Optional.of(new Suspicion(
-                    silent,
-                    Cause.UNRESPONSIVE,
-                    forMs,
-                    "it did not respond to the other brokers for " + forMs + " ms",
-                    Set.of()));
+        boolean sendsReports = witnesses.size() < all.size();
+        if (agreeing.size() == witnesses.size() && !sendsReports) {
+            String evidence = "it did not respond to the other brokers for " + forMs + " ms";
+            return writesWait
+                    ? Optional.of(new Suspicion(silent, Cause.UNRESPONSIVE, forMs, evidence, Set.of()))
+                    : Optional.empty();
         }
         // The end with more broken links, or else the younger one: the oldest member drops those that it cannot hear.
         long ownBrokenLinks = all.get(0).silentMs().size();
@@ -160,7 +160,7 @@ public final class DemotionPolicy {
         return Optional.of(new Suspicion(
                 demotesSilent ? silent : nodeId,
                 Cause.BROKEN_LINK,
-                forMs * 2 / 3,
+                writesWait ? forMs * 2 / 3 : forMs * 2 / 5,
                 "its link to broker " + (demotesSilent ? nodeId : silent) + " carried no response for " + forMs + " ms",
                 demotesSilent ? agreeing : all.get(0).silentMs().keySet()));
     }

@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param metadataVersion the latest committed version that the broker knows
  * @param demotedLeader the broker that is demoted as a leader in that version, or {@link #NO_BROKER}
  * @param disk its slowest log directory; empty while it does not measure its disks
- * @param silentMs how long each broker that has missed a check has been silent
+ * @param silentMs how long each active broker has left checks or fetches unanswered, if it has
  */
 public record HealthReport(
         int nodeId, long metadataVersion, int demotedLeader, Optional<Disk> disk, Map<Integer, Long> silentMs) {

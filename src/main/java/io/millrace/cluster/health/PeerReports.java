@@ -6,17 +6,18 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The latest reports of the other active brokers, and how long they have left checks unanswered. Owned by one context. */
+/** The latest reports of the other brokers, and how long they have left checks unanswered. Owned by one context. */
 public final class PeerReports {
     public static final long TICK_MS = 250;
 
     /** An older report is not evidence, and a broker that was silent for less is merely busy. */
     static final long FRESH_MS = 3 * TICK_MS;
 
-    private static final long NEVER = Long.MIN_VALUE / 2;
+    private static final long NEVER = Long.MAX_VALUE;
 
     private final TreeMap<Integer, Peer> peers = new TreeMap<>();
     private long nowMs;
@@ -28,17 +29,28 @@ public final class PeerReports {
 
         long reportedAtMs;
         long unansweredSinceMs = NEVER;
+        long unfetchableSinceMs = NEVER;
+        boolean active;
     }
 
     public PeerReports(int nodeId) {
         lastChecked = nodeId; // Brokers begin their rounds at different peers.
     }
 
-    /** Advances the time by one tick. */
-    public void tick(Set<Integer> activePeers) {
+    /**
+     * Advances the time by one tick.
+     *
+     * @param fenced the running brokers that are fenced, which are checked but left out of this broker's reports
+     * @param unfetchable the leaders from which this broker has no way to fetch
+     */
+    public void tick(Set<Integer> active, Set<Integer> fenced, Set<Integer> unfetchable) {
         nowMs += TICK_MS;
-        peers.keySet().retainAll(activePeers);
-        activePeers.forEach(nodeId -> peers.computeIfAbsent(nodeId, added -> new Peer()));
+        peers.keySet().removeIf(nodeId -> !active.contains(nodeId) && !fenced.contains(nodeId));
+        Stream.concat(active.stream(), fenced.stream()).forEach(nodeId -> {
+            Peer peer = peers.computeIfAbsent(nodeId, added -> new Peer());
+            peer.active = active.contains(nodeId);
+            peer.unfetchableSinceMs = unfetchable.contains(nodeId) ? Math.min(peer.unfetchableSinceMs, nowMs) : NEVER;
+        });
     }
 
     /**
@@ -56,9 +68,9 @@ public final class PeerReports {
                 || fresh().stream().anyMatch(report -> !report.silentMs().isEmpty());
         List<Integer> due = new ArrayList<>();
         peers.forEach((nodeId, peer) -> {
-            if (suspicious || nodeId == lastChecked) {
+            if (suspicious || !peer.active || nodeId == lastChecked) {
                 due.add(nodeId);
-                peer.unansweredSinceMs = peer.unansweredSinceMs == NEVER ? nowMs : peer.unansweredSinceMs;
+                peer.unansweredSinceMs = Math.min(peer.unansweredSinceMs, nowMs);
             }
         });
         return due;
@@ -86,17 +98,52 @@ public final class PeerReports {
     public Map<Integer, Long> silentMs() {
         Map<Integer, Long> silent = new TreeMap<>();
         peers.forEach((nodeId, peer) -> {
-            if (peer.unansweredSinceMs != NEVER && nowMs - peer.unansweredSinceMs >= FRESH_MS) {
-                silent.put(nodeId, nowMs - peer.unansweredSinceMs);
+            long forMs = nowMs - Math.min(peer.unansweredSinceMs, peer.unfetchableSinceMs);
+            if (peer.active && forMs >= FRESH_MS) {
+                silent.put(nodeId, forMs);
             }
         });
         return silent;
     }
 
+    /** Returns the brokers that have left this broker's checks unanswered for that long. */
+    public Set<Integer> unansweredFor(long timeoutMs) {
+        return peers.entrySet().stream()
+                .filter(peer -> nowMs - peer.getValue().unansweredSinceMs >= timeoutMs)
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /**
+     * Returns the brokers that respond neither to this broker nor to any broker that responds to it. Reports do not cover a
+     * fenced broker, so it is unreachable until it responds to this one.
+     */
+    public Set<Integer> unreachable(long timeoutMs) {
+        Set<Integer> unanswered = unansweredFor(timeoutMs);
+        List<HealthReport> witnesses = peers.entrySet().stream()
+                .filter(peer -> !unanswered.contains(peer.getKey()))
+                .flatMap(peer -> Stream.ofNullable(peer.getValue().report))
+                .toList();
+        // The others may have begun their checks later, so half of the timeout counts as agreement.
+        return unanswered.stream()
+                .filter(nodeId -> !Objects.requireNonNull(peers.get(nodeId)).active
+                        || witnesses.stream().allMatch(witness -> witness.silenceOf(nodeId) >= timeoutMs / 2))
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Gives these brokers the whole timeout again. After an outage, connections return one by one, and the last is not broken. */
+    public void restartSilences(Set<Integer> nodeIds) {
+        peers.forEach((nodeId, peer) -> {
+            if (nodeIds.contains(nodeId)) {
+                peer.unansweredSinceMs = Math.max(peer.unansweredSinceMs, nowMs - FRESH_MS);
+            }
+        });
+    }
+
     /** Returns the reports that have just arrived. */
     public List<HealthReport> fresh() {
         return peers.values().stream()
-                .filter(peer -> nowMs - peer.reportedAtMs <= FRESH_MS)
+                .filter(peer -> peer.active && nowMs - peer.reportedAtMs <= FRESH_MS)
                 .flatMap(peer -> Stream.ofNullable(peer.report))
                 .toList();
     }

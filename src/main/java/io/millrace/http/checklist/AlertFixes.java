@@ -23,6 +23,10 @@ final class AlertFixes {
                     "no_quorum",
                     ReplicaCheck.NAME,
                     START + " If a majority is permanently lost, see 'millrace cluster recover --help'."),
+            new Fix(
+                    "broker_link_broken",
+                    ReplicaCheck.NAME,
+                    "Run 'millrace cluster status' to list the links, and open their ports between the brokers."),
             new Fix("broker_unresponsive|offline_partitions|under_min_isr|under_replicated", ReplicaCheck.NAME, START),
             new Fix(
                     "open_to_clients",

@@ -13,6 +13,8 @@ import io.millrace.common.config.key.ConfigTable;
 import io.millrace.common.config.key.ConfigType;
 import io.millrace.common.config.key.ValueRule;
 import io.millrace.common.config.topic.ScheduleSettings;
+import io.millrace.metadata.BrokenLink;
+import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.ClusterView;
@@ -34,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -57,12 +60,21 @@ public final class ConfigService {
                     "Which broker is demoted, and why. Set only while one is.")
             .withoutDefault();
 
+    private static final ConfigKey BROKEN_LINKS = ConfigKey.broker(
+                    BrokenLink.CONFIG_KEY,
+                    ConfigType.STRING,
+                    "",
+                    ValueRule.any(),
+                    "The brokers and ports from which this broker gets no response. Set only while there are any.")
+            .withoutDefault();
+
     private final MetadataCommands metadata;
     private final Controller controller;
     private final ClusterView cluster;
     private final BrokerConfig startup;
     private final ViewValidator views;
     private final SpaceCheck space;
+    private final Supplier<List<BrokenLink>> brokenLinks;
 
     /** Finds the size limit that a disk cannot honor, among the configs that a topic gets. */
     public interface SpaceCheck {
@@ -81,7 +93,8 @@ public final class ConfigService {
                 cluster,
                 startup,
                 ViewValidator.UNAVAILABLE,
-                (before, after) -> Future.succeededFuture(Optional.empty()));
+                (before, after) -> Future.succeededFuture(Optional.empty()),
+                List::of);
     }
 
     /** Creates a service that can also alter views. */
@@ -91,7 +104,9 @@ public final class ConfigService {
             ClusterView cluster,
             BrokerConfig startup,
             ViewValidator views,
-            SpaceCheck space) {
+            SpaceCheck space,
+            Supplier<List<BrokenLink>> brokenLinks) {
+        this.brokenLinks = brokenLinks;
         this.space = space;
         this.views = views;
         this.metadata = metadata;
@@ -102,7 +117,7 @@ public final class ConfigService {
 
     /** Returns this service with another destination for its commands. */
     public ConfigService with(MetadataCommands other) {
-        return new ConfigService(other, controller, cluster, startup, views, space);
+        return new ConfigService(other, controller, cluster, startup, views, space, brokenLinks);
     }
 
     /** Effective config of a topic in the current image. */
@@ -187,15 +202,19 @@ public final class ConfigService {
                             + " to that broker.");
         }
         BrokerConfig config = effective();
-        return Outcome.done(
-                Stream.of(ConfigDescriptions.ofBroker(config), ConfigDescriptions.ofKafka(config), demotion())
-                        .flatMap(List::stream)
-                        .toList());
+        return Outcome.done(Stream.of(ConfigDescriptions.ofBroker(config), ConfigDescriptions.ofKafka(config), health())
+                .flatMap(List::stream)
+                .toList());
     }
 
-    private List<ConfigValue> demotion() {
-        return cluster.newestImage().demotedBroker().stream()
-                .map(broker -> new ConfigValue(DEMOTION, broker.demotionMessage(), ConfigSource.DEFAULT, List.of()))
+    private List<ConfigValue> health() {
+        Optional<String> demotion = cluster.newestImage().demotedBroker().flatMap(BrokerRegistration::demotionMessage);
+        Optional<String> links =
+                Optional.of(BrokenLink.format(brokenLinks.get())).filter(value -> !value.isEmpty());
+        return Stream.of(
+                        new ConfigValue(DEMOTION, demotion, ConfigSource.DEFAULT, List.of()),
+                        new ConfigValue(BROKEN_LINKS, links, ConfigSource.DEFAULT, List.of()))
+                .filter(config -> config.value().isPresent())
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package io.millrace.server.bootstrap;
 
+import io.millrace.cluster.health.ReachableMembers;
 import io.millrace.common.Clock;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicPartition;
@@ -102,7 +103,7 @@ public final class BrokerBootstrap {
                 started.alerts(),
                 Optional.of(new BrokerResources.ClusterResources(
                         registration.registered(),
-                        link.membership(),
+                        new ReachableMembers(link.membership()),
                         link.sharedMap(),
                         own.host(),
                         link.sockets(),

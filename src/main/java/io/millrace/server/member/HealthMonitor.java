@@ -14,7 +14,6 @@ import io.millrace.common.Outcome;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.FailureDetectionConfig;
 import io.millrace.metadata.BrokerRegistration;
-import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.Membership;
 import io.millrace.metadata.controller.BrokerDecisions;
@@ -27,13 +26,17 @@ import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Exchanges health reports with the other brokers, demotes one that delays writes, and ends this broker's own demotion.
+ * Exchanges health reports with the other brokers, finds those that are unreachable, demotes one that delays writes, and ends this broker's own demotion.
  * Every broker does this, because the faulty one can be the controller.
  *
  * <p>Owned by the context that runs {@link #start}, which must never wait for a disk.
@@ -43,6 +46,7 @@ public final class HealthMonitor {
     private final FailureDetectionConfig config;
     private final Clock clock;
     private final Membership membership;
+    private final LinkStatus links;
     private final ControllerVerticle metadata;
     private final PeerCalls calls;
     private final Storage storage;
@@ -68,7 +72,7 @@ public final class HealthMonitor {
     public HealthMonitor(
             BrokerConfig startup,
             Clock clock,
-            Membership membership,
+            LinkStatus links,
             ControllerVerticle metadata,
             PeerCalls calls,
             Storage storage,
@@ -76,14 +80,17 @@ public final class HealthMonitor {
         this.nodeId = startup.nodeId();
         this.config = startup.cluster().failureDetection();
         this.clock = clock;
-        this.membership = membership;
+        this.membership = links.connected();
+        this.links = links;
         this.metadata = metadata;
         this.calls = calls;
         this.storage = storage;
         this.guard = guard;
         this.decisions = new BrokerDecisions(startup);
         this.peers = new PeerReports(nodeId);
-        this.policy = new DemotionPolicy(nodeId, new WaitingWrites(storage.partitions(), metadata)::waitFor);
+        WaitingWrites writes = new WaitingWrites(storage.partitions(), metadata);
+        this.policy = new DemotionPolicy(
+                nodeId, peer -> writes.waitFor(peer) || links.unfetchable().contains(peer));
         this.own = report(Optional.empty());
     }
 
@@ -103,19 +110,15 @@ public final class HealthMonitor {
         vertx.setTimer(PeerReports.TICK_MS, ignored -> {
             if (!stopped) {
                 scheduleTick(vertx);
-                if (metadata.supports(ChangeKind.BROKER_DEMOTION)) {
-                    tick();
-                }
+                tick();
             }
         });
     }
 
     private void tick() {
         ClusterImage image = metadata.newestImage();
-        peers.tick(image.brokers().values().stream()
-                .filter(broker -> broker.active() && broker.nodeId() != nodeId)
-                .map(BrokerRegistration::nodeId)
-                .collect(Collectors.toSet()));
+        peers.tick(otherBrokers(image, BrokerRegistration::active), fencedMembers(image), links.unfetchable());
+        links.update(peers);
         boolean demoted = image.isDemoted(nodeId);
         own = report(measureDisks(demoted));
         guard.onReport(own);
@@ -134,6 +137,21 @@ public final class HealthMonitor {
         } else {
             due = null;
         }
+    }
+
+    private Set<Integer> fencedMembers(ClusterImage image) {
+        Map<Integer, UUID> members = membership.members();
+        return otherBrokers(
+                image,
+                broker -> broker.state() == BrokerRegistration.State.FENCED
+                        && broker.incarnation().equals(members.get(broker.nodeId())));
+    }
+
+    private Set<Integer> otherBrokers(ClusterImage image, Predicate<BrokerRegistration> matches) {
+        return image.brokers().values().stream()
+                .filter(broker -> broker.nodeId() != nodeId && matches.test(broker))
+                .map(BrokerRegistration::nodeId)
+                .collect(Collectors.toSet());
     }
 
     /** Returns the slowest disk. A cluster without delays measures none. */
@@ -157,7 +175,7 @@ public final class HealthMonitor {
 
     private void check(int peer) {
         long sentNanos = clock.nowNanos();
-        calls.call(peer, HealthReport.EXCHANGE, own, config.demotionTimeoutMs()).onSuccess(outcome -> {
+        calls.call(peer, HealthReport.EXCHANGE, own, links.timeoutMs()).onSuccess(outcome -> {
             if (outcome instanceof Outcome.Done<HealthReport> response) {
                 peers.onResponse(response.value());
                 guard.onResponse(response.value(), sentNanos);
@@ -176,11 +194,13 @@ public final class HealthMonitor {
         return Outcome.done(report(own.disk()));
     }
 
+    /** A fenced broker passes no verdict, because it would blame an active one for its own broken link. */
     private Optional<Verdict> judge(ClusterImage image) {
+        BrokerRegistration self = image.brokers().get(nodeId);
         if (!config.demotionEnabled()) {
             return Optional.empty();
         }
-        long backoffFactor = Math.max(1, membership.failureTimeoutMs() / config.failureTimeoutMs());
+        long backoffFactor = links.timeoutMs() / config.failureTimeoutMs();
         return policy
                 .tick(
                         own,
@@ -189,6 +209,7 @@ public final class HealthMonitor {
                         () -> List.copyOf(membership.members().keySet()),
                         config.demotionTimeoutMs() * backoffFactor)
                 .stream()
+                .filter(verdict -> self != null && self.active())
                 .filter(verdict -> BrokerDecisions.canDemote(image, verdict.nodeId(), verdict.demotion()))
                 .findFirst();
     }

@@ -3,7 +3,6 @@ package io.millrace.server.member;
 import io.millrace.common.Clock;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.Membership;
@@ -27,8 +26,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Tracks whether this broker's credentials and ACLs may be stale because a majority could have changed them without it.
  * This is the case while the broker is partitioned or after a long process pause, until a commit of its own proves that
- * it has caught up. Stopped brokers change nothing, so the last survivor of a cluster is not stale. The same holds for its
- * leaderships, which a shorter pause can already end.
+ * it has caught up. The same holds for its leaderships, which a shorter pause can already end. A stopped broker and a
+ * firewall refuse connections alike, so the ACLs of the last running broker also count as stale.
  *
  * <p>Thread-safe because the published state is volatile; {@link #check} is confined to one context.
  */
@@ -73,8 +72,11 @@ public final class StaleAclGuard implements Supplier<Optional<OperationError>> {
     /** Cleared by a commit that proves this broker has caught up. */
     private volatile boolean mayBeBehind;
 
-    /** True if no majority has run without this broker. */
+    /** True if no majority appears to have run without this broker. */
     private volatile boolean isSurvivor;
+
+    /** True if the brokers that were absent at some time since the last commit are enough for a majority. */
+    private volatile boolean missedMajority;
 
     /** The start time of the last check that found a pause, and of the last one that determined {@link #isSurvivor}. */
     private volatile long resumedMs = Long.MIN_VALUE;
@@ -123,7 +125,7 @@ public final class StaleAclGuard implements Supplier<Optional<OperationError>> {
     @Override
     public Optional<OperationError> get() {
         boolean mayBeStale = majority.isPartitioned()
-                ? !isSurvivor
+                ? missedMajority || !isSurvivor
                 : mayBeBehind || majority.get().isPresent();
         return mayBeStale && usesAccessControl() ? STALE_ACL_ERROR : Optional.empty();
     }
@@ -186,18 +188,10 @@ public final class StaleAclGuard implements Supplier<Optional<OperationError>> {
     }
 
     private void evaluate(Set<Integer> stopped, long beganMs) {
-        ClusterImage image = cluster.image();
-        Set<Integer> elsewhere = new HashSet<>(image.brokers().keySet());
+        Set<Integer> elsewhere = new HashSet<>(cluster.image().brokers().keySet());
         elsewhere.removeAll(membership.members().keySet());
-        elsewhere.removeAll(stopped);
-        // Observers may or may not have become voters since this image.
-        boolean mayCommit =
-                elsewhere.size() > image.brokers().size() / 2 || Majority.isReached(image.voters(), elsewhere);
-        if (mayCommit && isolatedSinceMs.isEmpty()) {
-            isolatedSinceMs = OptionalLong.of(beganMs);
-        }
-        if (mayCommit && !wasLongIsolated && beganMs - isolatedSinceMs.orElseThrow() > GRACE_PERIOD_MS) {
-            wasLongIsolated = true;
+        if (!missedMajority && mayCommit(elsewhere)) {
+            missedMajority = true;
             if (usesAccessControl()) {
                 log.warn(
                         "Brokers {} may be changing users and ACLs without this broker. Rejecting reads and writes of"
@@ -205,16 +199,25 @@ public final class StaleAclGuard implements Supplier<Optional<OperationError>> {
                         elsewhere);
             }
         }
+        elsewhere.removeAll(stopped);
+        boolean mayCommit = mayCommit(elsewhere);
+        if (mayCommit && isolatedSinceMs.isEmpty()) {
+            isolatedSinceMs = OptionalLong.of(beganMs);
+        }
+        wasLongIsolated |= mayCommit && beganMs - isolatedSinceMs.orElseThrow() > GRACE_PERIOD_MS;
         isSurvivor = !mayCommit && !wasLongIsolated;
         evaluatedMs = beganMs;
     }
 
-    /** The no-op rewrites the feature level, so the cluster must have recorded one. */
+    /** Observers may or may not have become voters since this image. */
+    private boolean mayCommit(Set<Integer> brokers) {
+        ClusterImage image = cluster.image();
+        return brokers.size() > image.brokers().size() / 2 || Majority.isReached(image.voters(), brokers);
+    }
+
     private Future<?> catchUp() {
-        boolean confirms = cluster.featureLevel() >= ChangeKind.LEADER_EPOCH_CHECKS.number();
         long covered = interruptions.get();
-        return metadata.submit(state ->
-                        new Decision<>(confirms ? List.of(FeatureLevelDecisions.noOpChange(state)) : List.of(), true))
+        return metadata.submit(state -> new Decision<>(List.of(FeatureLevelDecisions.noOpChange(state)), true))
                 .timeout(COMMIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .onSuccess(outcome -> {
                     if (outcome instanceof Outcome.Done && covered == interruptions.get()) {
@@ -226,6 +229,7 @@ public final class StaleAclGuard implements Supplier<Optional<OperationError>> {
     private void onCaughtUp() {
         coveredInterruptions = interruptions.get();
         mayBeBehind = false;
+        missedMajority = false;
         isolatedSinceMs = OptionalLong.empty();
         wasLongIsolated = false;
     }

@@ -134,6 +134,31 @@ class DemotionPolicyTest {
     }
 
     @Test
+    void demotesOneEndOfABrokenLinkLaterIfNoWriteWaitsForIt() {
+        cluster.writing = false;
+        cluster.cut = (one, other) -> one == 1 && other == 2;
+
+        assertThat(cluster.runFor(4_750)).isEmpty();
+        assertAll(cluster.runFor(1_000), 2, Cause.BROKEN_LINK);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void movesTheLeadersOfABrokerThatAnswersChecksButCannotReplicate(boolean asLeader) {
+        cluster.unfetchable = (follower, leader) -> (asLeader ? leader : follower) == 1;
+
+        assertAll(cluster.runFor(4_000), 1, Cause.BROKEN_LINK);
+    }
+
+    @Test
+    void demotesNobodyForALinkToAFencedBroker() {
+        cluster.fenced = Set.of(1);
+        cluster.cut = (one, other) -> one == 1 && other == 2;
+
+        assertThat(cluster.runFor(30_000)).isEmpty();
+    }
+
+    @Test
     void choosesTheBrokerWithMoreBrokenLinks() {
         cluster = new HealthCluster(5);
         cluster.cut = (one, other) -> one == 1 && other <= 3;

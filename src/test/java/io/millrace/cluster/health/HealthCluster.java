@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.IntPredicate;
 import java.util.function.IntToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -20,6 +21,11 @@ import java.util.stream.IntStream;
 final class HealthCluster {
     IntToLongFunction fsyncMs = broker -> 2;
     BiPredicate<Integer, Integer> cut = (one, other) -> false;
+    /** Messages from one broker to the other are lost, and those in the opposite direction arrive. */
+    BiPredicate<Integer, Integer> oneWay = (from, to) -> false;
+
+    BiPredicate<Integer, Integer> unfetchable = (follower, leader) -> false;
+    Set<Integer> fenced = Set.of();
     Set<Integer> frozen = Set.of();
     Set<Integer> hungWrites = Set.of();
     boolean writing = true;
@@ -54,12 +60,21 @@ final class HealthCluster {
             report = new HealthReport(id, 0, HealthReport.NO_BROKER, Optional.empty(), Map.of());
         }
 
+        private Set<Integer> others(IntPredicate matches) {
+            return brokers.keySet().stream()
+                    .filter(other -> other != id && matches.test(other))
+                    .collect(Collectors.toSet());
+        }
+
         List<Verdict> tick() {
             long durationMs = fsyncMs.applyAsLong(id);
             if (nowMs - fsyncStartMs >= durationMs) {
                 fsync.tryComplete(durationMs);
             }
-            peers.tick(brokers.keySet().stream().filter(other -> other != id).collect(Collectors.toSet()));
+            peers.tick(
+                    others(other -> !fenced.contains(other)),
+                    others(fenced::contains),
+                    others(other -> unfetchable.test(id, other)));
             report = new HealthReport(
                     id,
                     0,
@@ -68,13 +83,20 @@ final class HealthCluster {
                     peers.silentMs());
             for (int other : peers.startChecks(report.disk().isPresent())) {
                 checks++;
-                if (!frozen.contains(other) && !cut.test(id, other) && !cut.test(other, id)) {
+                if (!frozen.contains(other)
+                        && !cut.test(id, other)
+                        && !cut.test(other, id)
+                        && !oneWay.test(id, other)) {
                     Broker peer = Objects.requireNonNull(brokers.get(other));
                     peer.peers.onRequest(report);
-                    peers.onResponse(peer.report);
+                    if (!oneWay.test(other, id)) {
+                        peers.onResponse(peer.report);
+                    }
                 }
             }
-            return policy.tick(report, peers.fresh(), brokers.keySet(), () -> List.copyOf(brokers.keySet()), 2_000);
+            List<Verdict> verdicts =
+                    policy.tick(report, peers.fresh(), brokers.keySet(), () -> List.copyOf(brokers.keySet()), 2_000);
+            return fenced.contains(id) ? List.of() : verdicts;
         }
     }
 
@@ -88,6 +110,10 @@ final class HealthCluster {
                 .filter(broker -> broker.policy.expectedOwnDemotion(2_000).isPresent())
                 .map(broker -> broker.id)
                 .toList();
+    }
+
+    PeerReports reportsAt(int broker) {
+        return Objects.requireNonNull(brokers.get(broker)).peers;
     }
 
     /** Returns all verdicts of all brokers in that time. */

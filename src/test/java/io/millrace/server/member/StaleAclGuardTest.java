@@ -63,14 +63,14 @@ class StaleAclGuardTest {
     }
 
     @Test
-    void nobodyChangesAnythingWithTooFewNodesThatRun() {
+    void refusedConnectionsDoNotProveThatTheAclsAreCurrent() {
         StaleAclGuard rights = among(3, true);
-        members.leave(2);
+        members.stop(2);
         members.stop(3);
 
         rights.check().await();
 
-        assertThat(rights.get()).isEmpty();
+        assertThat(rights.get()).isPresent();
     }
 
     @Test
@@ -96,7 +96,7 @@ class StaleAclGuardTest {
         members.stop(3);
         rights.check().await();
 
-        assertThat(rights.get()).isPresent();
+        assertThat(rights.minorityError()).isPresent();
     }
 
     @Test
@@ -113,7 +113,7 @@ class StaleAclGuardTest {
         members.stop(3);
         rights.check().await();
 
-        assertThat(rights.get()).isEmpty();
+        assertThat(rights.minorityError()).isEmpty();
     }
 
     @Test

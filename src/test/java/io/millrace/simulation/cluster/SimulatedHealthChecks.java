@@ -1,12 +1,14 @@
 package io.millrace.simulation.cluster;
 
 import io.millrace.cluster.health.DiskProbe;
+import io.millrace.cluster.health.ReachableMembers;
 import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.cluster.rpc.PeerRequest;
 import io.millrace.common.Outcome;
 import io.millrace.common.config.FailureDetectionConfig;
 import io.millrace.common.file.FileReplacement;
 import io.millrace.server.member.HealthMonitor;
+import io.millrace.server.member.LinkStatus;
 import io.millrace.server.member.ProcessPauseDetector;
 import io.millrace.server.member.StaleLeaderGuard;
 import io.vertx.core.Future;
@@ -18,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -43,7 +46,7 @@ public final class SimulatedHealthChecks {
         HealthMonitor monitor = new HealthMonitor(
                 broker.config,
                 broker.clock,
-                broker.link.membership(),
+                new LinkStatus(broker.config, broker.metadata, new ReachableMembers(broker.link.membership()), Set::of),
                 broker.metadata,
                 new Calls(broker.id(), thread),
                 new HealthMonitor.Storage(broker.partitions, broker.owners::longestDelayMs, disks),

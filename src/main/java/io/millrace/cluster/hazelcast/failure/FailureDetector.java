@@ -74,6 +74,12 @@ final class FailureDetector {
         return peer != null && !peer.suspected && peer.silentMs >= timeoutMs;
     }
 
+    /** Returns whether a member has been silent since it was suspected. */
+    boolean isSuspected(UUID incarnation) {
+        Peer peer = members.get(incarnation);
+        return peer != null && peer.suspected;
+    }
+
     /** Returns the latest sign of overload, as a sentence fragment. */
     String lastSign() {
         return lastSign;

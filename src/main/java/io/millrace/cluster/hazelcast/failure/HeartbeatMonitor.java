@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +42,7 @@ public final class HeartbeatMonitor {
     private volatile long term;
     private volatile int factor = 1;
     private volatile Set<Integer> silent = Set.of();
+    private volatile Set<Integer> suspected = Set.of();
 
     /**
      * Creates a monitor that has not started.
@@ -96,6 +98,11 @@ public final class HeartbeatMonitor {
         return silent;
     }
 
+    /** Returns the node IDs of the members that this broker suspects. */
+    public Set<Integer> suspected() {
+        return suspected;
+    }
+
     /** Records the highest term of the metadata quorum that this broker knows. */
     public void onTerm(long highestTerm) {
         term = highestTerm;
@@ -124,10 +131,8 @@ public final class HeartbeatMonitor {
             }
         }
         List<UUID> suspects = detector.check(heartbeats, term, clock.monotonicMs());
-        silent = others.entrySet().stream()
-                .filter(member -> detector.isSilent(member.getKey()))
-                .flatMap(member -> nodeIds.apply(member.getValue()).stream())
-                .collect(Collectors.toUnmodifiableSet());
+        silent = nodeIdsOf(others, detector::isSilent);
+        suspected = nodeIdsOf(others, detector::isSuspected);
         publishFactor();
         for (UUID suspect : suspects) {
             Member member = Objects.requireNonNull(others.get(suspect));
@@ -135,6 +140,13 @@ public final class HeartbeatMonitor {
             log.warn("Suspecting that the broker at {} has failed: {}", member.getAddress(), reason);
             cluster.suspectMember(member, reason, true);
         }
+    }
+
+    private Set<Integer> nodeIdsOf(Map<UUID, Member> members, Predicate<UUID> matches) {
+        return members.entrySet().stream()
+                .filter(member -> matches.test(member.getKey()))
+                .flatMap(member -> nodeIds.apply(member.getValue()).stream())
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     private void publishFactor() {

@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * completed. No request overtakes another, so the fetch session survives the change. A leader that does not respond on
  * the event bus either is down, which is no reason to fall back.
  *
- * <p>Confined to the fetching context, except for {@link #inUse}. Bounded by the requests of one fetcher.
+ * <p>Confined to the fetching context, except for {@link #inUse} and {@link #isPortBlocked}. Bounded by the requests of one fetcher.
  */
 final class ReplicaRoute {
     static final long PROBE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -64,7 +64,8 @@ final class ReplicaRoute {
     /** The last failed probe, until a response over the event bus shows that the leader itself is up. */
     private @Nullable FailedProbe unconfirmed;
 
-    private boolean unreachableLogged;
+    private volatile boolean unreachableLogged;
+    private volatile long lastPortFailureNanos;
     private volatile @Nullable ReplicationTransport inUse;
 
     /** What all routes of a broker share. */
@@ -88,6 +89,11 @@ final class ReplicaRoute {
     /** Returns the transport that carried the last response; empty if the last request failed. Any thread. */
     Optional<ReplicationTransport> inUse() {
         return Optional.ofNullable(inUse);
+    }
+
+    /** Returns whether the leader runs, but recent attempts to reach its replication port have failed. Any thread. */
+    boolean isPortBlocked() {
+        return unreachableLogged && transports.clock().nowNanos() - lastPortFailureNanos < 2 * PROBE_INTERVAL_NANOS;
     }
 
     Future<ReceivedMessage> request(ByteBuffer request, long timeoutMs) {
@@ -155,6 +161,9 @@ final class ReplicaRoute {
         if (via == SOCKET) {
             chosen = transports.configured();
         }
+        if (cause instanceof UnreachablePortException) {
+            lastPortFailureNanos = transports.clock().nowNanos();
+        }
         if (transports.configured() == SOCKET
                 && !unreachableLogged
                 && cause instanceof UnreachablePortException unreachable) {
@@ -190,6 +199,9 @@ final class ReplicaRoute {
             transports.vertx().cancelTimer(timerId);
             endProbe();
             unconfirmed = answered.failed() ? new FailedProbe(endpoint, answered.cause()) : null;
+            if (answered.failed()) {
+                lastPortFailureNanos = transports.clock().nowNanos();
+            }
             choose(answered.succeeded() ? SOCKET : EVENTBUS);
         });
     }

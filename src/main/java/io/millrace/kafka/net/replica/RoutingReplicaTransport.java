@@ -14,10 +14,12 @@ import io.vertx.core.Vertx;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * The replica transport of a broker. It fetches from each leader as {@code replication.transport} says. It always
@@ -71,6 +73,14 @@ public final class RoutingReplicaTransport implements ReplicaTransport, MetricsS
         if (route != null) {
             route.close();
         }
+    }
+
+    /** Returns the leaders that run, but whose replication port this broker cannot reach. Any thread. */
+    public Set<Integer> blockedPorts() {
+        return routes.entrySet().stream()
+                .filter(route -> route.getValue().isPortBlocked())
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     /** The event bus is served first, so that a follower that finds the port can also fall back. */
