@@ -3,6 +3,7 @@ package io.millrace.fault;
 import io.millrace.fault.FaultCluster.Gear;
 import io.millrace.fault.churn.ChurnTopic;
 import io.millrace.fault.failover.FailoverSuite;
+import io.millrace.fault.failover.LinkSuite;
 import io.millrace.fault.history.JepsenHistory;
 import io.millrace.fault.operator.OperatorActions;
 import java.nio.file.Files;
@@ -126,9 +127,15 @@ public final class FaultSuite {
         System.out.printf("to end early, with a verdict: touch %s%n", home.resolve(ENOUGH));
         boolean kept;
         try (JepsenHistory history = args.length > 5 ? JepsenHistory.to(Path.of(args[5])) : null) {
-            kept = FailoverSuite.names().containsAll(names)
-                    ? FailoverSuite.run(home, names, ConfigOverrides.fromSystemProperties(), duration)
-                    : run(home, nodes, names, duration, new Random(seed), history);
+            Map<String, String> overrides = ConfigOverrides.fromSystemProperties();
+            if (LinkSuite.selects(names)) {
+                kept = LinkSuite.run(
+                        home, names, overrides, duration, new Random(seed), () -> Files.exists(home.resolve(ENOUGH)));
+            } else if (FailoverSuite.names().containsAll(names)) {
+                kept = FailoverSuite.run(home, names, overrides, duration);
+            } else {
+                kept = run(home, nodes, names, duration, new Random(seed), history);
+            }
         } catch (Exception | AssertionError failed) {
             failed.printStackTrace(System.out);
             kept = false; // Exit in any case, because clients that have started would keep this process alive.
@@ -148,12 +155,12 @@ public final class FaultSuite {
     }
 
     private static void checkSelection(List<String> names, int nodes) {
-        if (FailoverSuite.names().containsAll(names) && nodes == 3) {
+        if ((FailoverSuite.names().containsAll(names) || LinkSuite.selects(names)) && nodes == 3) {
             return;
         }
         if (!areOperatorActions(names) && !allNames().containsAll(names)) {
             throw new IllegalArgumentException(
-                    "--only takes either faults %s, operator actions %s, or with three brokers %s"
+                    "--only takes either faults %s, operator actions %s, or with three brokers links or %s"
                             .formatted(allNames(), OperatorActions.names(), FailoverSuite.names()));
         }
         if (areOperatorActions(names) && (nodes != 3 || Balancing.ENABLED)) {

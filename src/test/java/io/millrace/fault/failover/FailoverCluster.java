@@ -1,8 +1,10 @@
 package io.millrace.fault.failover;
 
 import io.millrace.fault.power.VolatileDisk;
+import io.millrace.metadata.BrokenLink.Port;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.FatJarCluster;
+import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.NetworkNamespaces;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +29,8 @@ final class FailoverCluster implements AutoCloseable {
 
     FailoverCluster(Path home, Map<String, String> overrides) throws Exception {
         this.home = home;
-        Map<String, String> configs = new HashMap<>(Map.of("offsets.topic.num.partitions", "3"));
+        Map<String, String> configs = new HashMap<>(Map.of(
+                "offsets.topic.num.partitions", "3", "replication.port", "5702", "cluster.messages.port", "5703"));
         configs.putAll(overrides);
         brokers =
                 new FatJarCluster(home, Stream.of(1, 2, 3).map(networks::place).toList(), configs);
@@ -57,6 +60,16 @@ final class FailoverCluster implements AutoCloseable {
         Map<String, String> configs = new HashMap<>(topicConfigs);
         configs.put("min.insync.replicas", "2");
         brokers.createTopics(new NewTopic(TOPIC, assignment).configs(configs));
+    }
+
+    /** Returns the number of a port on which a broker listens for the others. */
+    String port(int broker, Port port) {
+        FatJarNode node = brokers.node(broker);
+        return switch (port) {
+            case MEMBERSHIP -> node.setting("cluster.listen").replaceFirst(".*:", "");
+            case MESSAGES -> node.setting("cluster.messages.port");
+            case REPLICATION -> node.setting("replication.port");
+        };
     }
 
     /** Returns the leader before any fault. */

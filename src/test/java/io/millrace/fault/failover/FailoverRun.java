@@ -30,7 +30,7 @@ final class FailoverRun {
         }
     }
 
-    private interface Step {
+    interface Step {
         void run() throws Exception;
     }
 

@@ -32,6 +32,7 @@ final class TimedLoad implements AutoCloseable {
     private final long startNanos = System.nanoTime();
     private final AtomicLongArray acknowledgedMs = new AtomicLongArray(MAX_RECORDS);
     private final AtomicLongArray readMs = new AtomicLongArray(MAX_RECORDS);
+    private final AtomicLongArray lastOffsets = new AtomicLongArray(FailoverCluster.PARTITIONS);
     private final ExecutorService threads = Executors.newFixedThreadPool(2);
     private final List<Future<?>> clients;
     private volatile @Nullable Exception sendFailure;
@@ -53,6 +54,7 @@ final class TimedLoad implements AutoCloseable {
                         new ProducerRecord<>(FailoverCluster.TOPIC, number % FailoverCluster.PARTITIONS, null, number),
                         (sent, failure) -> {
                             if (failure == null) {
+                                lastOffsets.set(sent.partition(), sent.offset());
                                 acknowledgedMs.set(number, nowMs());
                             } else {
                                 sendFailure = failure;
@@ -79,6 +81,10 @@ final class TimedLoad implements AutoCloseable {
         return (int) (nowMs() * RECORDS_PER_SECOND / 1_000);
     }
 
+    long lastAcknowledgedOffset(int partition) {
+        return lastOffsets.get(partition);
+    }
+
     /** Waits until every record that is due has been acknowledged and read. */
     void awaitDelivery() {
         int end = position();
@@ -88,6 +94,16 @@ final class TimedLoad implements AutoCloseable {
                         || IntStream.rangeClosed(0, end)
                                 .allMatch(number -> acknowledgedMs.get(number) > 0 && readMs.get(number) > 0));
         assertThat(sendFailure).isNull();
+    }
+
+    /** Waits until every record that is due has been acknowledged, or has waited for longer than the limit. */
+    void awaitAcknowledgments(Duration limit) {
+        int end = position();
+        Await.until(
+                "all records are acknowledged or late",
+                () -> IntStream.rangeClosed(0, end)
+                        .allMatch(number ->
+                                acknowledgedMs.get(number) > 0 || nowMs() - dueMs(number) > limit.toMillis()));
     }
 
     /** Returns the waits for an acknowledgment, on the partitions whose original leader matches. */

@@ -1,4 +1,4 @@
-/** How long clients wait for a slow broker, with default timeouts everywhere: {@code scripts/fault-test --only failover}. */
+/** How long clients wait for a slow broker or a broken link, with default timeouts: {@code scripts/fault-test --only failover} and {@code links}. */
 @NullMarked
 package io.millrace.fault.failover;
 
