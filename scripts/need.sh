@@ -1,7 +1,14 @@
 # Sourced by the other scripts: checks that a program is available, and installs it when run as root.
 
 need() { # program, Debian package
-  command -v "$1" >/dev/null && return
+  command -v "$1" >/dev/null || install_package "$@"
+}
+
+need_header() { # C header, Debian package
+  gcc -E -include "$1" - </dev/null >/dev/null 2>&1 || install_package "$@"
+}
+
+install_package() { # what is missing, Debian package
   local self; self=$(basename "$0")
   if [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null; then
     echo "$self: installing $2 ..." >&2
