@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /** Identity of one incarnation of a topic (KIP-516): 128 bits, printed as unpadded URL-safe base64. Immutable. */
-public record TopicId(long mostSignificantBits, long leastSignificantBits) {
+public record TopicId(long mostSignificantBits, long leastSignificantBits) implements Comparable<TopicId> {
     /** Means "no ID" on the wire. */
     public static final TopicId ZERO = new TopicId(0, 0);
 
@@ -39,6 +39,13 @@ public record TopicId(long mostSignificantBits, long leastSignificantBits) {
         } catch (IllegalArgumentException notBase64) {
             return Optional.empty();
         }
+    }
+
+    /** Clients choose these keys. A hash map searches colliding keys in logarithmic time only if they are comparable. */
+    @Override
+    public int compareTo(TopicId other) {
+        int byHighBits = Long.compare(mostSignificantBits, other.mostSignificantBits);
+        return byHighBits != 0 ? byHighBits : Long.compare(leastSignificantBits, other.leastSignificantBits);
     }
 
     @Override

@@ -94,7 +94,32 @@ public final class SchemaRequests {
 
     /** A body whose array of this index has so many elements, each with names of its own. */
     public static byte[] many(ApiKeys key, int version, int arrayIndex, int count) {
+        return fill(new SchemaRequests(new Random(1), MAX_MANY_BYTES), key, version, arrayIndex, count);
+    }
+
+    /** Like {@link #many}, but all names have the same hash code, as have all IDs, and all numbers are equal. */
+    public static byte[] colliding(ApiKeys key, int version, int arrayIndex, int count) {
         SchemaRequests request = new SchemaRequests(new Random(1), MAX_MANY_BYTES);
+        request.colliding = true;
+        return fill(request, key, version, arrayIndex, count);
+    }
+
+    /** One of 65,536 names that have the same hash code. */
+    public static String collidingName(int number) {
+        StringBuilder name = new StringBuilder();
+        for (int bit = 0; bit < Short.SIZE; bit++) {
+            name.append((number >> bit & 1) == 0 ? "Aa" : "BB");
+        }
+        return name.toString();
+    }
+
+    /** An ID whose halves both have the hash code 0. */
+    public static Uuid collidingId(int number) {
+        long half = (long) number << Integer.SIZE | number;
+        return new Uuid(half, half);
+    }
+
+    private static byte[] fill(SchemaRequests request, ApiKeys key, int version, int arrayIndex, int count) {
         request.single = true;
         request.arraysLeft = arrayIndex;
         request.claim = count;
@@ -104,6 +129,7 @@ public final class SchemaRequests {
     }
 
     private boolean filled;
+    private boolean colliding;
     private int named;
     private int claim;
 
@@ -175,16 +201,22 @@ public final class SchemaRequests {
 
     private String name() {
         if (named > 0) {
-            return "somebody-elses-topic-" + named;
+            return colliding ? collidingName(named) : "somebody-elses-topic-" + named;
         }
         return NAMES[random.nextInt(NAMES.length)];
     }
 
     private long number() {
+        if (colliding) {
+            return 2;
+        }
         return random.nextInt(4) == 0 ? random.nextLong() : NUMBERS[random.nextInt(NUMBERS.length)];
     }
 
     private Object id() {
+        if (colliding) {
+            return collidingId(named);
+        }
         return switch (random.nextInt(3)) {
             case 0 -> Uuid.ZERO_UUID;
             case 1 -> SampleRequests.TOPIC_ID;

@@ -212,13 +212,15 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
         if (RequestDecoder.keepsFrameWithoutRecords(frame)) {
             frame = onHeap(frame);
         }
-        DecodedRequest decoded = dispatch.decode(frame);
+        DecodedRequest decoded = dispatch.decode(frame, intake.violatedLimit());
         if (decoded instanceof DecodedRequest.Rejected refused) {
             frame.release();
             reject(refused.reason());
             return;
         }
-        DecodedRequest.Request request = (DecodedRequest.Request) decoded;
+        DecodedRequest.Request request = decoded instanceof DecodedRequest.TooLarge tooLarge
+                ? tooLarge.excerpt()
+                : (DecodedRequest.Request) decoded;
         boolean transactional = revocationGrace.inspect(request);
         checkAuthentication();
         if (closing) {
@@ -234,6 +236,9 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
         responses.enqueue(exchange);
         if (!revocationGrace.admits(request)) {
             RevocationGrace.reject(exchange, transactional, dispatch);
+            finished(exchange);
+        } else if (decoded instanceof DecodedRequest.TooLarge tooLarge) {
+            dispatch.rejectTooLarge(exchange, tooLarge.reason());
             finished(exchange);
         } else if (held.startOrHold(exchange)) {
             begin(exchange);

@@ -7,6 +7,7 @@ import io.millrace.kafka.api.RequestDeniedException;
 import io.millrace.kafka.protocol.DecodedRequest;
 import io.millrace.kafka.protocol.DecodedRequest.Request;
 import io.millrace.kafka.protocol.EncodedResponse;
+import io.millrace.kafka.protocol.ErrorResponses;
 import io.millrace.kafka.protocol.RequestDecoder;
 import io.millrace.kafka.protocol.ResponseEncoder;
 import io.millrace.kafka.protocol.ResponseErrors;
@@ -23,7 +24,6 @@ import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersion;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.requests.AbstractResponse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,8 +49,8 @@ final class RequestDispatch {
         this.encoder = encoder;
     }
 
-    DecodedRequest decode(ByteBuf frame) {
-        return decoder.decode(frame);
+    DecodedRequest decode(ByteBuf frame, Optional<String> lengthViolation) {
+        return decoder.decode(frame, lengthViolation);
     }
 
     /**
@@ -76,6 +76,11 @@ final class RequestDispatch {
     /** Completes the exchange with an error, without calling a handler. */
     void reject(Exchange exchange, RequestDeniedException denial) {
         fail(exchange, denial);
+    }
+
+    /** Completes the exchange of a request that exceeds a limit. */
+    void rejectTooLarge(Exchange exchange, String reason) {
+        fail(exchange, new RequestDeniedException(Errors.INVALID_REQUEST, reason));
     }
 
     private void finish(Exchange exchange, ApiMessage response) {
@@ -144,12 +149,12 @@ final class RequestDispatch {
             exception = new UnknownServerException(
                     "The broker encountered an unexpected error. See the broker log for details.");
         }
-        Optional<AbstractResponse> error = errorResponse(exchange, exception);
+        Optional<ApiMessage> error = errorResponse(exchange, exception);
         if (error.isEmpty()) {
             exchange.finishWithoutResponse();
             exchange.closeConnection("a request failed, and no error response can be sent");
         } else {
-            finish(exchange, error.get().data());
+            finish(exchange, error.get());
         }
     }
 
@@ -157,9 +162,9 @@ final class RequestDispatch {
      * Returns empty if no response is expected or Kafka's classes cannot build one. They assume requests from Kafka's
      * own clients, which this one need not be.
      */
-    private static Optional<AbstractResponse> errorResponse(Exchange exchange, ApiException exception) {
+    private static Optional<ApiMessage> errorResponse(Exchange exchange, ApiException exception) {
         try {
-            return Optional.ofNullable(exchange.request().body().getErrorResponse(0, exception));
+            return ErrorResponses.of(exchange.request().body(), exception);
         } catch (RuntimeException | Error unexpected) {
             log.warn(
                     "{}: failed to build an error response for {}",

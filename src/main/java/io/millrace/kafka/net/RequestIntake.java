@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>After its first kilobyte, a frame is read only when memory for all of it is reserved. Partly read frames therefore
  * never wait for each other. A frame that arrives slowly while other connections wait releases its reservation and
- * continues in the spool file, chunk by chunk. Once complete, it is loaded under a new reservation.
+ * continues in the spool file, chunk by chunk. Once complete, it is loaded under a new reservation. A frame that exceeds a
+ * limit is discarded as it arrives, except for its first bytes.
  */
 final class RequestIntake {
     /**
@@ -57,6 +58,7 @@ final class RequestIntake {
     private int frameBytes;
 
     private short apiKey;
+    private @Nullable DiscardedFrame discarded;
     private @Nullable SpooledFrame spooled;
     private @Nullable ByteBuf loaded;
 
@@ -132,7 +134,15 @@ final class RequestIntake {
         if (closed || isWaiting() || (frameBytes == 0 && !readHead())) {
             return null;
         }
+        if (discarded != null) {
+            return discarded.discard(frames) ? taken(discarded.start()) : null;
+        }
         return spooled != null ? nextSpooled(spooled) : nextInMemory();
+    }
+
+    /** The limit that the last frame exceeds, if any. Such a frame has only its first bytes. */
+    Optional<String> violatedLimit() {
+        return discarded == null ? Optional.empty() : Optional.of(discarded.reason());
     }
 
     private boolean readHead() {
@@ -142,28 +152,33 @@ final class RequestIntake {
                 return false;
             }
             apiKey = frames.nextApiKey();
-            violation = lengthViolation(frames.nextLength());
+            violation = listener.lengthViolation(frames.nextLength());
         }
         if (violation.isPresent()) {
             listener.reject(violation.get());
             return false;
         }
         frameBytes = Integer.BYTES + frames.nextLength();
+        Optional<String> tooLong = lengthViolation(frames.nextLength());
+        if (tooLong.isPresent() && !ApiKeys.hasId(apiKey)) {
+            listener.reject("unknown API key " + apiKey);
+            return false;
+        }
+        discarded = tooLong.isPresent() ? new DiscardedFrame(frameBytes, tooLong.get()) : null;
         return true;
     }
 
     private Optional<String> lengthViolation(int length) {
-        Optional<String> violation = listener.lengthViolation(length);
-        if (violation.isPresent() || !isProduce()) {
-            return violation.isPresent() ? violation : RequestDecoder.lengthViolation(apiKey, length);
+        if (!isProduce()) {
+            return RequestDecoder.lengthViolation(apiKey, length);
         }
         return length <= requests.maxFrameBytes()
                 ? Optional.empty()
-                : Optional.of("a produce request of " + length
+                : Optional.of("A produce request of " + length
                         + " bytes exceeds the limit, which is twice queued.max.request.bytes="
                         + requests.records().limitBytes()
                         + ". Send smaller requests (max.request.size), or increase queued.max.request.bytes and the"
-                        + " JVM's direct memory");
+                        + " JVM's direct memory.");
     }
 
     private @Nullable ByteBuf nextInMemory() {

@@ -25,6 +25,13 @@ public sealed interface DecodedRequest {
             boolean unknownVersion)
             implements DecodedRequest {}
 
+    /**
+     * A request that exceeds a limit. It gets an error response, and the connection stays usable.
+     *
+     * @param excerpt the request's first entry, from which the error response is built; it must not be handled
+     */
+    record TooLarge(Request excerpt, String reason) implements DecodedRequest {}
+
     /** A malformed or unsupported request. The connection must be closed. */
     record Rejected(String reason) implements DecodedRequest {}
 }

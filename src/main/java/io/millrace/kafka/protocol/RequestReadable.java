@@ -3,14 +3,11 @@ package io.millrace.kafka.protocol;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.protocol.Readable;
-import org.apache.kafka.common.protocol.types.Schema;
 import org.apache.kafka.common.utils.internals.ByteUtils;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a request's fields from its frame and bounds the memory that decoding allocates. Every field becomes a heap
- * object, so a request with more than {@link #MAX_FIELDS} fields is rejected, however small they are. It also bounds
- * decoding time: a guarded body is checked for colliding keys before its first long array is read.
+ * object, so a request with more than {@link #MAX_FIELDS} fields is rejected, however small they are.
  *
  * <p>Confined to the connection's event loop. Byte buffers and records remain slices of the frame.
  */
@@ -21,13 +18,10 @@ final class RequestReadable implements Readable {
     private final ByteBuffer buffer;
     private int fieldsLeft;
 
-    /** The last number read. Before an array, this is its element count. */
-    private int lastNumber;
-
-    /** The schema of a body whose keys must still be checked if it has a long array; otherwise null. */
-    private @Nullable Schema guardedSchema;
-
-    private int bodyPosition;
+    /** Thrown when a request has more than {@link #MAX_FIELDS} fields. */
+    static final class TooManyFieldsException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
 
     RequestReadable(ByteBuffer buffer) {
         this(buffer, MAX_FIELDS);
@@ -38,15 +32,9 @@ final class RequestReadable implements Readable {
         this.fieldsLeft = fieldsLeft;
     }
 
-    /** Enables the key collision check for the body that starts here. It runs only if an array is long. */
-    void enableCollisionCheck(Schema schema) {
-        guardedSchema = schema;
-        bodyPosition = buffer.position();
-    }
-
     private ByteBuffer field() {
         if (--fieldsLeft < 0) {
-            throw new MalformedRequestException("more than " + MAX_FIELDS + " fields in one request");
+            throw new TooManyFieldsException();
         }
         return buffer;
     }
@@ -63,8 +51,7 @@ final class RequestReadable implements Readable {
 
     @Override
     public int readInt() {
-        lastNumber = field().getInt();
-        return lastNumber;
+        return field().getInt();
     }
 
     @Override
@@ -79,8 +66,7 @@ final class RequestReadable implements Readable {
 
     @Override
     public int readUnsignedVarint() {
-        lastNumber = ByteUtils.readUnsignedVarint(field());
-        return lastNumber;
+        return ByteUtils.readUnsignedVarint(field());
     }
 
     @Override
@@ -115,17 +101,9 @@ final class RequestReadable implements Readable {
         }
     }
 
-    /**
-     * Returns the remaining bytes, capped at the remaining field budget. The generated code checks an array's length
-     * against this value before allocating it, and each element is at least one field.
-     */
     @Override
     public int remaining() {
-        if (lastNumber > HashCollisionGuard.HARMLESS_COUNT && guardedSchema != null) {
-            HashCollisionGuard.check(guardedSchema, buffer.duplicate().position(bodyPosition));
-            guardedSchema = null;
-        }
-        return Math.min(buffer.remaining(), fieldsLeft);
+        return buffer.remaining();
     }
 
     @Override

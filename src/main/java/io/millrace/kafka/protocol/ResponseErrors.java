@@ -5,6 +5,8 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.ObjIntConsumer;
+import org.apache.kafka.common.message.AddPartitionsToTxnResponseData;
+import org.apache.kafka.common.message.AddPartitionsToTxnResponseData.AddPartitionsToTxnTopicResult;
 import org.apache.kafka.common.message.AlterConfigsResponseData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.ProduceResponseData;
@@ -43,8 +45,24 @@ public final class ResponseErrors {
         } else if (response instanceof AlterConfigsResponseData alter) {
             // Kafka's class throws if the request named a resource twice.
             alter.responses().forEach(resource -> counter.accept(Errors.forCode(resource.errorCode()), 1));
+        } else if (response instanceof AddPartitionsToTxnResponseData added) {
+            // Kafka's class takes quadratic time if topic names collide.
+            if (added.resultsByTopicV3AndBelow().isEmpty()) {
+                counter.accept(Errors.forCode(added.errorCode()), 1);
+            }
+            countPartitions(added.resultsByTopicV3AndBelow(), counter);
+            added.resultsByTransaction().forEach(transaction -> countPartitions(transaction.topicResults(), counter));
         } else {
             wrap(response, version).errorCounts().forEach(counter::accept);
+        }
+    }
+
+    private static void countPartitions(
+            Iterable<AddPartitionsToTxnTopicResult> topics, ObjIntConsumer<Errors> counter) {
+        for (var topic : topics) {
+            for (var partition : topic.resultsByPartition()) {
+                counter.accept(Errors.forCode(partition.partitionErrorCode()), 1);
+            }
         }
     }
 

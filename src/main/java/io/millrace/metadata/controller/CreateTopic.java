@@ -1,5 +1,6 @@
 package io.millrace.metadata.controller;
 
+import io.millrace.common.ClientKeys;
 import io.millrace.metadata.ViewRegistration;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,7 @@ public record CreateTopic(
     public static final int DEFAULT = -1;
 
     public CreateTopic {
-        assignments = Map.copyOf(assignments);
+        assignments = ClientKeys.copyOf(assignments);
         configs = List.copyOf(configs);
     }
 

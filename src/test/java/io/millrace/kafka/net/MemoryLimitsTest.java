@@ -45,6 +45,7 @@ import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
 import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -243,10 +244,18 @@ class MemoryLimitsTest {
     }
 
     @Test
-    void aRequestThatCanNeverFitIsRejectedByItsHead() {
-        byte[] head = Arrays.copyOf(produce(2 * LIMIT_BYTES + 1, 1, 0), 6);
+    void requestThatCanNeverFitGetsAnErrorAndKeepsItsConnection() {
+        WireClient client = connect();
 
-        assertThat(connect().send(head).isClosedByServer()).isTrue();
+        client.send(produce(2 * LIMIT_BYTES + 1, 1, 0)).send(produce(100, 1, 0));
+
+        var response = (ProduceResponseData) client.receive(ApiKeys.PRODUCE, 9).body();
+        var partition =
+                response.responses().iterator().next().partitionResponses().get(0);
+        assertThat(Errors.forCode(partition.errorCode())).isEqualTo(Errors.INVALID_REQUEST);
+        assertThat(partition.errorMessage()).contains("queued.max.request.bytes");
+        client.receive(ApiKeys.PRODUCE, 9);
+        assertThat(intactProduces).hasValue(1);
     }
 
     @Test

@@ -296,7 +296,7 @@ class RequestFuzzTest {
     /** The answer's bytes without their length; empty when the connection would be closed, or nothing be said. */
     private Optional<byte[]> exchange(RequestDispatch dispatch, byte[] frame) {
         ByteBuf bytes = allocator.directBuffer(frame.length).writeBytes(frame, 4, frame.length - 4);
-        DecodedRequest decoded = dispatch.decode(bytes);
+        DecodedRequest decoded = dispatch.decode(bytes, Optional.empty());
         if (decoded instanceof DecodedRequest.Rejected) {
             bytes.release();
             return Optional.empty();

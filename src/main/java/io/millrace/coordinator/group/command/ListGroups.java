@@ -1,5 +1,6 @@
 package io.millrace.coordinator.group.command;
 
+import io.millrace.common.ClientKeys;
 import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.group.event.GroupEvent;
@@ -15,8 +16,8 @@ import java.util.Set;
 public record ListGroups(Set<String> states, Set<String> types) implements GroupCommand<ListGroups.Reply> {
 
     public ListGroups {
-        states = Set.copyOf(states);
-        types = Set.copyOf(types);
+        states = ClientKeys.copyOf(states);
+        types = ClientKeys.copyOf(types);
     }
 
     /** The groups, in no particular order. */

@@ -1,5 +1,6 @@
 package io.millrace.coordinator.group.command;
 
+import io.millrace.common.ClientKeys;
 import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.group.event.ClientIdentity;
@@ -83,8 +84,8 @@ public record StreamsGroupHeartbeat(
         public static final TaskOffsets UNCHANGED = new TaskOffsets(Optional.empty(), Optional.empty());
 
         public TaskOffsets {
-            offsets = offsets.map(Map::copyOf);
-            endOffsets = endOffsets.map(Map::copyOf);
+            offsets = offsets.map(ClientKeys::copyOf);
+            endOffsets = endOffsets.map(ClientKeys::copyOf);
         }
     }
 

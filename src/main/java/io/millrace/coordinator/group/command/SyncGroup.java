@@ -1,5 +1,6 @@
 package io.millrace.coordinator.group.command;
 
+import io.millrace.common.ClientKeys;
 import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.group.event.GroupEvent;
@@ -26,7 +27,7 @@ public record SyncGroup(
         implements GroupCommand<SyncGroup.Reply> {
 
     public SyncGroup {
-        assignments = Map.copyOf(assignments);
+        assignments = ClientKeys.copyOf(assignments);
     }
 
     /** The member's assignment. */

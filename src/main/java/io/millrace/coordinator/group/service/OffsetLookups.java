@@ -22,7 +22,14 @@ public final class OffsetLookups {
     private final Map<Key, Lookup> lookups = new ConcurrentHashMap<>();
 
     /** A client and a partition. The client is hashed, because its ID can be 32 KB long. */
-    record Key(TopicPartition partition, int clientHash) {
+    record Key(TopicPartition partition, int clientHash) implements Comparable<Key> {
+        /** Keeps a hash map fast if a client sends colliding keys. */
+        @Override
+        public int compareTo(Key other) {
+            int byPartition = partition.compareTo(other.partition);
+            return byPartition != 0 ? byPartition : Integer.compare(clientHash, other.clientHash);
+        }
+
         static Key of(TopicPartition partition, String clientId, String clientHost) {
             return new Key(partition, Objects.hash(clientHost, clientId));
         }

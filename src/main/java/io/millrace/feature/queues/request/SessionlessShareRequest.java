@@ -1,5 +1,6 @@
 package io.millrace.feature.queues.request;
 
+import io.millrace.common.ClientKeys;
 import io.millrace.common.PartitionId;
 import io.millrace.feature.queues.coordinator.Acknowledgement;
 import java.util.List;
@@ -19,7 +20,7 @@ public record SessionlessShareRequest(
         Map<PartitionId, List<Acknowledgement>> acknowledgements) {
     public SessionlessShareRequest {
         partitions = List.copyOf(partitions);
-        acknowledgements = Map.copyOf(acknowledgements);
+        acknowledgements = ClientKeys.copyOf(acknowledgements);
     }
 
     /** Returns the lock duration to report: that of a renewal, which confirms it to the client, or else the group's. */

@@ -1,5 +1,6 @@
 package io.millrace.feature.queues.request;
 
+import io.millrace.common.ClientKeys;
 import io.millrace.common.PartitionId;
 import io.millrace.feature.queues.coordinator.Acknowledgement;
 import io.millrace.security.access.Caller;
@@ -35,6 +36,6 @@ public record ShareRequest(
     public ShareRequest {
         added = List.copyOf(added);
         forgotten = List.copyOf(forgotten);
-        acknowledgements = Map.copyOf(acknowledgements);
+        acknowledgements = ClientKeys.copyOf(acknowledgements);
     }
 }

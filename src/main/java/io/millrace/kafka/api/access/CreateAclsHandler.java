@@ -38,7 +38,7 @@ final class CreateAclsHandler implements ApiHandler<CreateAclsRequestData, Creat
         if (request.creations().size() > MAX_ACLS) {
             return rejectAll(
                     request,
-                    Errors.INVALID_REQUEST,
+                    Errors.POLICY_VIOLATION,
                     "A request can create at most " + MAX_ACLS + " ACLs. Split it into several requests.");
         }
         List<AclCreationResult> results = new ArrayList<>();

@@ -5,4 +5,10 @@ package io.millrace.kafka.api.admin;
  *
  * @param type the resource type code, which may be invalid
  */
-record ResourceName(byte type, String name) {}
+record ResourceName(byte type, String name) implements Comparable<ResourceName> {
+    /** Clients choose these keys. A hash map searches colliding keys in logarithmic time only if they are comparable. */
+    @Override
+    public int compareTo(ResourceName other) {
+        return type != other.type ? Byte.compare(type, other.type) : name.compareTo(other.name);
+    }
+}

@@ -3,6 +3,7 @@ package io.millrace.kafka.api.group;
 import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.ResourceKind.GROUP;
 
+import io.millrace.common.ClientKeys;
 import io.millrace.common.Outcome;
 import io.millrace.coordinator.group.command.ListGroups;
 import io.millrace.coordinator.group.service.GroupService;
@@ -11,7 +12,6 @@ import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
 import io.vertx.core.Future;
 import java.util.Locale;
-import java.util.Set;
 import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.ListGroupsResponseData;
 import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
@@ -29,7 +29,8 @@ final class ListGroupsHandler implements ApiHandler<ListGroupsRequestData, ListG
 
     @Override
     public Future<ListGroupsResponseData> handle(RequestContext context, ListGroupsRequestData request) {
-        ListGroups list = new ListGroups(Set.copyOf(request.statesFilter()), Set.copyOf(request.typesFilter()));
+        ListGroups list =
+                new ListGroups(ClientKeys.copyOf(request.statesFilter()), ClientKeys.copyOf(request.typesFilter()));
         boolean all = context.access().allowsOnCluster(DESCRIBE);
         return groups.list(list).map(outcome -> {
             ListGroupsResponseData response = new ListGroupsResponseData();

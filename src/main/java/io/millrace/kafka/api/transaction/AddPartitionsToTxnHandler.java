@@ -110,10 +110,7 @@ final class AddPartitionsToTxnHandler
         return transactions.addPartitions(command).map(refusals -> results(partitions, refusals, version));
     }
 
-    /**
-     * Deduplicates: a repeated partition gets one result, as in Kafka, and equal results would collide in the
-     * response's hash table.
-     */
+    /** A repeated partition gets one result, as in Kafka. */
     private static List<TopicPartition> partitions(AddPartitionsToTxnTopicCollection topics) {
         return topics.stream()
                 .flatMap(topic ->
