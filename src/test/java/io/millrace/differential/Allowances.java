@@ -11,6 +11,11 @@ import java.util.Optional;
 /** The rows of the manual that a sequence can run into. {@code AllowancesTest} checks that each row exists. */
 final class Allowances {
     static final List<Allowance> ALL = List.of(
+            Allowance.of(
+                    "accept more than 10,000 entries",
+                    FIELD,
+                    "large request=(create-partitions|alter-quotas) size=(?!10000)\\d{5}",
+                    ".*errorCode: POLICY_VIOLATION / (NONE|UNKNOWN_TOPIC_OR_PARTITION)"),
             Allowance.of("can omit aborted transactions", FIELD, "fetch", "unusedAbort.*: listed / absent"),
             Allowance.of("instead of null", FIELD, "fetch", "unusedAbort.*: null / absent"),
             Allowance.of(

@@ -26,6 +26,7 @@ final class Brokers implements AutoCloseable {
             Map.entry("auto.create.topics.enable", "false"),
             Map.entry("offsets.topic.num.partitions", "1"),
             Map.entry("transaction.state.log.num.partitions", "1"),
+            Map.entry("share.coordinator.state.topic.num.partitions", "1"),
             Map.entry("log.retention.check.interval.ms", "100"),
             Map.entry("log.cleaner.backoff.ms", "100"),
             Map.entry("offsets.retention.check.interval.ms", "86400000"),
@@ -40,30 +41,38 @@ final class Brokers implements AutoCloseable {
             "controller.quorum.append.linger.ms", "0",
             "group.coordinator.append.linger.ms", "0",
             "group.consumer.assignor.offload.enable", "false",
+            "share.coordinator.state.topic.replication.factor", "1",
+            "share.coordinator.state.topic.min.isr", "1",
             "broker.session.timeout.ms", "120000",
             "broker.heartbeat.interval.ms", "500",
             "log.cleaner.dedupe.buffer.size", "2097152");
 
     private final Path home;
+    private final Map<String, String> settings = new HashMap<>(SETTINGS);
     private ReferenceKafka kafka;
     private FatJarNode millrace;
     private final AtomicInteger names = new AtomicInteger();
     private int restarts;
 
     Brokers(Path home) throws IOException {
+        this(home, Map.of());
+    }
+
+    Brokers(Path home, Map<String, String> overrides) throws IOException {
         this.home = home;
+        settings.putAll(overrides);
         kafka = newKafka();
         millrace = newMillrace();
     }
 
     private ReferenceKafka newKafka() throws IOException {
-        Map<String, String> kafkaSettings = new HashMap<>(SETTINGS);
+        Map<String, String> kafkaSettings = new HashMap<>(settings);
         kafkaSettings.putAll(KAFKA_SETTINGS);
         return new ReferenceKafka(Files.createTempDirectory(home, "kafka"), kafkaSettings);
     }
 
     private FatJarNode newMillrace() throws IOException {
-        return new FatJarNode(Files.createTempDirectory(home, "millrace"), SETTINGS);
+        return new FatJarNode(Files.createTempDirectory(home, "millrace"), settings);
     }
 
     /** Continues with empty brokers, because the groups and transactional IDs of finished sequences accumulate. */

@@ -286,7 +286,7 @@ final class ConfigOperations {
                 step.version(ApiKeys.DESCRIBE_CONFIGS));
     }
 
-    private static Errors set(
+    static Errors set(
             Session session,
             ConfigResource.Type type,
             String name,

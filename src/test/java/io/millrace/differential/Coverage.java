@@ -20,7 +20,8 @@ final class Coverage {
                 errors.add(value);
             }
         });
-        Map<String, Integer> counts = outcomes.computeIfAbsent(step.operation(), unused -> new TreeMap<>());
+        String name = (step.operation() + " " + step.argument("request")).strip();
+        Map<String, Integer> counts = outcomes.computeIfAbsent(name, unused -> new TreeMap<>());
         (errors.isEmpty() ? Set.of("NONE") : errors).forEach(error -> counts.merge(error, 1, Integer::sum));
         used.forEach(allowance -> allowances.merge(allowance.row(), 1, Integer::sum));
         if (step.operation().endsWith("-config") && !step.argument("key").isEmpty()) {

@@ -34,11 +34,13 @@ record Difference(List<Step> steps, List<Field> fields) {
 
     @Override
     public String toString() {
-        return "  scripts/differential-test --replay '" + Step.print(steps) + "'\n"
-                + fields.stream()
-                        .limit(PRINTED_FIELDS)
-                        .map(field -> "    %s: Kafka %s, Millrace %s"
-                                .formatted(field.path(), field.kafka(), field.millrace()))
-                        .collect(Collectors.joining("\n"));
+        return "  scripts/differential-test --replay '" + Step.print(steps) + "'\n" + printFields();
+    }
+
+    String printFields() {
+        return fields.stream()
+                .limit(PRINTED_FIELDS)
+                .map(field -> "    %s: Kafka %s, Millrace %s".formatted(field.path(), field.kafka(), field.millrace()))
+                .collect(Collectors.joining("\n"));
     }
 }

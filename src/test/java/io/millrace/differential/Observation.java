@@ -21,8 +21,8 @@ final class Observation {
     static final String ABSENT = "absent";
 
     /** Fields that identify the broker or depend on its speed. Error messages are free text and also left out. */
-    private static final Set<String> IGNORED =
-            Set.of("throttleTimeMs", "host", "port", "clusterId", "clientHost", "documentation", "records");
+    private static final Set<String> IGNORED = Set.of(
+            "throttleTimeMs", "host", "port", "clusterId", "clientHost", "documentation", "records", "statusDetail");
 
     private static final List<String> IDENTITIES = List.of(
             "name",
@@ -40,7 +40,8 @@ final class Observation {
             "producerId",
             "firstOffset",
             "batchIndex",
-            "key");
+            "key",
+            "user");
 
     private final Map<String, String> values = new LinkedHashMap<>();
     private final Map<String, Integer> counts = new HashMap<>();
@@ -103,7 +104,8 @@ final class Observation {
                 .filter(element::hasNonNull)
                 .findFirst()
                 .map(field -> normalizer.apply(field, element.get(field).asText()))
-                .orElse("");
+                .orElseGet(() -> normalizer.apply(
+                        "entityName", element.at("/entity/0/entityName").asText()));
     }
 
     private String unique(String path) {

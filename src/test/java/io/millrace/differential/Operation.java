@@ -28,7 +28,8 @@ record Operation(String name, boolean readOnly, BiConsumer<Session, Step> action
                         ClassicGroupOperations.ALL,
                         ConsumerGroupOperations.ALL,
                         ConfigOperations.ALL,
-                        CleanupOperations.ALL)
+                        CleanupOperations.ALL,
+                        LargeOperations.ALL)
                 .flatMap(List::stream)
                 .filter(operation -> operation.name.equals(name))
                 .findFirst()

@@ -38,6 +38,7 @@ final class Session implements AutoCloseable {
     final Map<String, Producer> producers = new HashMap<>();
     final Map<String, Member> members = new HashMap<>();
     final Map<String, JoinGroupRequestData> joinsByMemberId = new HashMap<>();
+    final Map<String, String> variables = new HashMap<>();
     int fetchSessionId;
     int fetchSessionEpoch;
     int fetchSessionVersion;
