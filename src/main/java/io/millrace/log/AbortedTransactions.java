@@ -58,6 +58,7 @@ final class AbortedTransactions {
                 TransactionIndex.SearchResult search =
                         each.indexes().transactions().search(fromOffset, toOffset);
                 failIfDeleted(each);
+                failIfIncomplete(each);
                 found.addAll(search.transactions());
                 if (search.complete()) {
                     break;
@@ -69,6 +70,14 @@ final class AbortedTransactions {
             }
         }
         return List.copyOf(found);
+    }
+
+    private void failIfIncomplete(LogSegment segment) throws IOException {
+        if (state.manifest().lacksAborts(segment)) {
+            state.corruption().requestFileCheck();
+            throw new IOException(segment.indexes().transactions().file()
+                    + " was removed or truncated outside of the broker. Restart the broker to rebuild it");
+        }
     }
 
     /** A deleted transaction index reads as an empty one, so a result is valid only if its segment still exists. */

@@ -155,6 +155,9 @@ public final class CorruptionTracker {
         LogSegment active = state.segments().active();
         for (LogSegment segment : state.segments().list()) {
             Optional<String> fault = fileError(segment.records());
+            if (fault.isEmpty() && state.manifest().hasShortIndexFile(segment)) {
+                fault = Optional.of("the transaction index has lost entries, which a restart of the broker rebuilds");
+            }
             if (fault.isPresent()) {
                 LogCorruption logCorruption =
                         new LogCorruption(segment.records().path(), 0, segment.baseOffset(), fault.get());

@@ -57,6 +57,7 @@ public final class LogState {
     private volatile boolean closed;
 
     private final CorruptionTracker corruption = new CorruptionTracker(this);
+    private final SegmentManifest manifest = new SegmentManifest(this);
     private final HotTail hotTail = new HotTail();
     private final LogWalLink wal = new LogWalLink(this);
 
@@ -268,6 +269,9 @@ public final class LogState {
         if (end.offset() > flushedEnd.offset() || (end.offset() == flushedEnd.offset() && rolled)) {
             flushedEnd = end;
             environment.checkpoints().markStale();
+            if (rolled) {
+                manifest.update();
+            }
         }
     }
 
@@ -301,11 +305,12 @@ public final class LogState {
     }
 
     /**
-     * Writes a producer snapshot at the log end, without an fsync. The transaction index is fsynced first, because
+     * Writes a producer snapshot at the log end, without an fsync. The transaction index is fsynced and listed in the manifest first, because
      * recovery does not rebuild it below a snapshot.
      */
     void takeProducerSnapshot() throws IOException {
         fsyncTransactionIndex();
+        manifest.update();
         producers.takeSnapshot();
     }
 
@@ -321,6 +326,10 @@ public final class LogState {
         TransactionIndex transactions = segments.active().indexes().transactions();
         transactions.restore();
         transactions.fsync(environment.opener());
+    }
+
+    public SegmentManifest manifest() {
+        return manifest;
     }
 
     LogWalLink wal() {

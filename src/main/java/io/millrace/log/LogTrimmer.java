@@ -171,6 +171,7 @@ public final class LogTrimmer {
         List<LogSegment> segments = state.segments().list();
         long newStart = Math.max(state.logStartOffset(), segments.get(count).baseOffset());
         advanceLogStart(newStart);
+        state.manifest().remove(0, segments.get(count).baseOffset());
         state.segments().removeFirst(count);
         state.producers()
                 .snapshots()

@@ -182,6 +182,7 @@ public final class LogTruncation {
                     logDirectory, () -> state.environment().checkpoints().write(logDirectory)));
         }
         state.epochs().beginTruncation(end.offset());
+        state.manifest().beginTruncation();
     }
 
     private List<LogSegment> segmentsUpTo(LogSegment last) {
@@ -193,6 +194,7 @@ public final class LogTruncation {
     private void replaceSegments(List<LogSegment> next, Comparator<LogSegment> order, DestructionReason reason) {
         List<LogSegment> removed = new ArrayList<>(state.segments().list());
         state.segments().replaceAll(next);
+        remaining.add(state.manifest()::removeTruncated);
         removed.removeIf(state.segments()::contains);
         removed.sort(order);
         for (LogSegment segment : removed) {
@@ -237,6 +239,7 @@ public final class LogTruncation {
     /** Has {@link #finish} roll back the changes of a failed append to the indexes, epoch cache and producer state. */
     void scheduleRollback() {
         state.epochs().beginTruncation(state.logEnd().offset() + 1); // A leader's epoch may start at the log end.
+        state.manifest().beginTruncation();
         remaining.add(state.segments().active().records()::trim);
         remaining.add(this::rollBackIndexes);
         remaining.add(this::rollBackState);
@@ -254,6 +257,7 @@ public final class LogTruncation {
             remaining.element().run();
             remaining.remove();
         }
+        state.manifest().endTruncation();
     }
 
     private void rollBackIndexes() throws IOException {

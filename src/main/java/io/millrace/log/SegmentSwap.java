@@ -126,6 +126,10 @@ public final class SegmentSwap {
             state.wal().revoke();
             state.allowGaps();
             state.gaps().setTombstoneWatermark(Math.max(tombstoneWatermark(), tombstoneWatermark));
+            state.manifest()
+                    .remove(
+                            segment.baseOffset(),
+                            current.get(at + sources.size()).baseOffset());
             segment.rename(directory, LogFiles.SWAP);
             FileReplacement.fsync(directory);
         } catch (IOException failed) {
@@ -144,6 +148,7 @@ public final class SegmentSwap {
         segment.rename(directory, "");
         segment.markCompactionOutput();
         state.segments().replaceAll(next);
+        state.manifest().update();
         for (LogSegment source : sources) {
             source.close();
             scheduleDeletion(source);

@@ -62,6 +62,9 @@ final class SegmentVerifier {
     LogCorruption check(int context, int from, int to) throws IOException {
         validEnd = from;
         previousPosition = context;
+        if (state.manifest().isReplaced(segment)) {
+            return corruption(0, segment.baseOffset(), "the file was replaced with one that has other records");
+        }
         expected = context == 0 ? segment.baseOffset() : UNKNOWN;
         BatchCursor cursor = new BatchCursor(segment.records(), context, limit, WINDOW.get());
         LogCorruption logCorruption = null;

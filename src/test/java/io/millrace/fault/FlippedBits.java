@@ -75,7 +75,7 @@ final class FlippedBits {
 
     private static List<Path> walFiles(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
-            return files.filter(file -> file.getFileName().toString().startsWith("millrace-wal."))
+            return files.filter(file -> file.getFileName().toString().matches("millrace-wal\\.\\d+"))
                     .sorted()
                     .toList();
         }

@@ -70,7 +70,7 @@ class HousekeepingIT {
                 "few segments are left",
                 PATIENCE,
                 () -> names(directory),
-                names -> names.stream().noneMatch(name -> name.endsWith(".deleted"))
+                names -> names.stream().noneMatch(name -> name.matches("\\d+\\..*\\.deleted"))
                         && names.stream().filter(name -> name.endsWith(".log")).count() <= 3);
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.common.config.TopicConfig;
+import io.millrace.log.file.LogFiles;
 import io.millrace.log.record.RecordSlice;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -151,7 +152,7 @@ class LogCorruptionTest {
     }
 
     @Test
-    void theScanReportsASegmentThatWasReplacedWithThatOfAnotherPartition(@TempDir Path other) throws IOException {
+    void theScanReportsAReplacedSegmentThatNoManifestLists(@TempDir Path other) throws IOException {
         LogFixture foreign = new LogFixture(other.resolve("log"), SMALL);
         foreign.clock.advanceMs(1_000);
         for (int i = 0; i < 40; i++) {
@@ -159,8 +160,10 @@ class LogCorruptionTest {
         }
         foreign.close();
         Path replacement = foreign.partitionDirectory().resolve(SEGMENT_45);
-        log.restart(partition ->
-                Files.copy(replacement, partition.resolve(SEGMENT_45), StandardCopyOption.REPLACE_EXISTING));
+        log.restart(partition -> {
+            Files.delete(partition.resolve(LogFiles.SEGMENT_MANIFEST));
+            Files.copy(replacement, partition.resolve(SEGMENT_45), StandardCopyOption.REPLACE_EXISTING);
+        });
 
         LogScrub scrub = log.log().corruption().scrub(false);
         while (scrub.step(ENOUGH_BYTES) > 0) {

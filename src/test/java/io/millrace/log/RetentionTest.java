@@ -203,7 +203,7 @@ class RetentionTest {
         fixture.clock.advanceMs(1001);
         fixture.manager().deleteExpiredFiles();
 
-        assertThat(fixture.files()).noneMatch(name -> name.endsWith(".deleted"));
+        assertThat(fixture.files()).noneMatch(name -> name.matches("\\d+\\..*\\.deleted"));
         ByteBuffer bytes = ByteBuffer.allocate(slice.sizeBytes());
         assertThat(slice.read(bytes, 0)).isPositive();
         slice.close();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.config.TopicConfig;
 import io.millrace.log.LogFixture.Damage;
+import io.millrace.log.file.LogFiles;
 import io.millrace.log.producer.AppendOrigin;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.testkit.TestFiles;
@@ -118,11 +119,7 @@ class SegmentHoleTest {
     void aCompactedLogMayHaveGaps() throws IOException {
         log.config(SMALL.with("cleanup.policy", "compact"));
 
-        log.restart(partition -> {
-            for (String suffix : List.of(".log", ".index", ".timeindex")) {
-                Files.delete(partition.resolve("00000000000000000090" + suffix));
-            }
-        });
+        log.restart(COMPACTED_AWAY);
 
         assertThat(log.log().firstMissing()).isEmpty();
     }
@@ -152,7 +149,9 @@ class SegmentHoleTest {
         assertThat(log.log().logStartOffset()).isEqualTo(45);
     }
 
+    /** By Kafka or an earlier version, which delete the manifest when they open the log. */
     private static final Damage COMPACTED_AWAY = partition -> {
+        Files.delete(partition.resolve(LogFiles.SEGMENT_MANIFEST));
         for (String suffix : List.of(".log", ".index", ".timeindex")) {
             Files.delete(partition.resolve("00000000000000000090" + suffix));
         }

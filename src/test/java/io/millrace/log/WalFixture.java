@@ -118,7 +118,7 @@ public final class WalFixture implements AutoCloseable {
 
     static List<Path> walFiles(Path logDirectory) throws IOException {
         try (Stream<Path> files = Files.list(logDirectory)) {
-            return files.filter(file -> file.getFileName().toString().startsWith("millrace-wal."))
+            return files.filter(file -> file.getFileName().toString().matches("millrace-wal\\.\\d+"))
                     .sorted()
                     .toList();
         }

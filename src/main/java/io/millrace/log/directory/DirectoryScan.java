@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * @param identityError why {@code meta.properties} is invalid
  * @param usedByMillrace whether a Millrace broker has loaded its logs from it, rather than only Kafka
  * @param metadataLossAccepted see {@link #acceptMetadataLoss}
- * @param lostWal whether its write-ahead log is missing, or was corrupt
+ * @param lostWal whether its write-ahead log is missing or incomplete, or was corrupt
  */
 public record DirectoryScan(
         Path path,
@@ -90,7 +90,8 @@ public record DirectoryScan(
                 names.stream().anyMatch(OWN_FILES.asMatchPredicate()),
                 names.contains(METADATA_LOST_FILE),
                 names.contains(LogDirectory.CLEAN_SHUTDOWN_FILE) && !marked,
-                WalLossMarker.exists(path) || (marked && !WalRecovery.hasFiles(path)),
+                WalLossMarker.exists(path)
+                        || (marked && WalRecovery.findLoss(path).isPresent()),
                 DirectoryHistory.read(path));
     }
 

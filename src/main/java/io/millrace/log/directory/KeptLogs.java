@@ -97,6 +97,7 @@ public final class KeptLogs {
     private static KeptLog survey(Path directory, PartitionId partition) throws IOException {
         LogSurvey found = LogSurvey.of(
                 directory,
+                partition.partition(),
                 TopicConfig.defaults().with("cleanup.policy", "compact"),
                 new LogLoader.Checkpoints(0, 0, false, false, false));
         return new KeptLog(

@@ -64,7 +64,7 @@ public record StoredLogs(
                             name,
                             child,
                             PartitionMetadataFile.read(child).orElse(TopicId.ZERO),
-                            LogSurvey.of(child, topicConfigs.apply(name.topic()), marks, hasWal)));
+                            LogSurvey.of(child, name.partition(), topicConfigs.apply(name.topic()), marks, hasWal)));
                 }
             } catch (IOException failed) {
                 unreadable.put(Objects.requireNonNull(name), FileErrorMessages.describe(failed));

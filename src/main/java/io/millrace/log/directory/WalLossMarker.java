@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * An empty file which records that a directory's write-ahead log was corrupt or missing, so that any of its logs may lack acknowledged
+ * An empty file which records that a directory's write-ahead log was corrupt, incomplete or missing, so that any of its logs may lack acknowledged
  * records. It outlives restarts, because the broker can leave the ISRs only after the operator has removed the corrupt files. Stateless.
  */
 final class WalLossMarker {

@@ -11,6 +11,7 @@ import io.millrace.log.wal.WriteAheadLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,17 +56,16 @@ final class WalStartup {
 
     private static void replay(LogDirectory directory, WalRecovery recovery) throws IOException {
         boolean marked = MetaPropertiesWalMarker.isMarked(directory.path());
-        if (!WalRecovery.hasFiles(directory.path())) {
-            if (marked) {
-                LOG.warn(
-                        "The write-ahead log in {} is missing. If it was removed after a crash, this broker may have lost"
-                                + " acknowledged records. Its replicas will fetch them again if other replicas are in sync",
-                        directory.path());
-                WalLossMarker.create(directory.path());
-            }
-            return;
+        Optional<String> loss = marked ? WalRecovery.findLoss(directory.path()) : Optional.empty();
+        if (loss.isPresent()) {
+            LOG.warn(
+                    "The write-ahead log in {} {}. If files were removed or replaced after a crash, this broker may have lost"
+                            + " acknowledged records. Its replicas will fetch them again if other replicas are in sync",
+                    directory.path(),
+                    loss.get());
+            WalLossMarker.create(directory.path());
         }
-        if (DiskSpaceReserve.isLowOnSpace(directory.path())) {
+        if (WalRecovery.hasFiles(directory.path()) && DiskSpaceReserve.isLowOnSpace(directory.path())) {
             for (Path leftover : directory.leftovers()) {
                 RecordDestruction.delete(leftover, DestructionReason.MARKED); // Replay may have to extend the segments.
             }

@@ -26,6 +26,12 @@ public final class LogFiles {
 
     /** Suffix of a file that is awaiting deletion. */
     public static final String DELETED = ".deleted";
+    /**
+     * Lists the segments of a log. Kafka and earlier versions change segments without updating it. They delete a file with this suffix when they
+     * open the log, so it is never out of date.
+     */
+    public static final String SEGMENT_MANIFEST = "millrace.segments" + DELETED;
+
     /** Output of a compaction that has not finished. */
     public static final String CLEANED = ".cleaned";
     /** Output of a finished compaction that is replacing its sources. */

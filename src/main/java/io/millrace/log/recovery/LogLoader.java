@@ -25,6 +25,8 @@ import io.millrace.log.segment.LogSegment;
 import io.millrace.log.segment.LogSegments;
 import io.millrace.log.segment.SegmentFile;
 import io.millrace.log.segment.SegmentIndexes;
+import io.millrace.log.segment.SegmentManifestFile;
+import io.millrace.log.segment.SegmentSummary;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -83,9 +85,16 @@ public final class LogLoader {
         if (isUnused(directory, names, checkpoints)) {
             return loadUnused(topicPartition, directory, config, checkpoints.clean());
         }
-        OptionalLong lost = MissingSegments.detect(directory, names, checkpoints);
-        new LeftoverFiles(directory).cleanUp();
         TopicId topicId = PartitionMetadataFile.read(directory).orElse(TopicId.ZERO);
+        SegmentManifestFile manifest = new SegmentManifestFile(directory, topicId, topicPartition.partition());
+        SegmentLosses losses = SegmentLosses.find(manifest, names, checkpoints, environment.opener());
+        boolean dense = validGaps(new OffsetGapMarker(directory), config, checkpoints) == LogRecovery.Gaps.NONE;
+        OptionalLong lost =
+                MissingSegments.detect(directory, names, checkpoints, losses.firstMissing(checkpoints, dense));
+        List<SegmentSummary> listed = names.contains(LogFiles.SEGMENT_MANIFEST)
+                ? new SegmentRepair(environment, topicPartition, manifest).run(losses)
+                : List.of();
+        new LeftoverFiles(directory).cleanUp();
         LeaderEpochCache epochs = loadEpochs(topicPartition, directory, checkpoints.clean());
         boolean epochsKnown = epochs.latestEpoch().isPresent();
         new LegacySegmentConverter(topicPartition, directory, epochs::epochOf).upgrade();
@@ -152,7 +161,17 @@ public final class LogLoader {
                 start,
                 new LogPosition(end, active.baseOffset(), active.records().sizeBytes()),
                 cut ? lowest(hole, OptionalLong.of(end)) : hole);
-        return new PartitionLog(loaded, config, environment);
+        return open(new PartitionLog(loaded, config, environment), listed);
+    }
+
+    private static PartitionLog open(PartitionLog log, List<SegmentSummary> listed) throws IOException {
+        try {
+            log.components().state().manifest().open(listed);
+            return log;
+        } catch (IOException | RuntimeException failed) {
+            log.closeWithoutFlush();
+            throw failed;
+        }
     }
 
     /** Returns whether a log is as it was created, so that there is nothing to recover and nothing can be missing. */

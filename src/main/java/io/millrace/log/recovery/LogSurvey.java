@@ -8,8 +8,11 @@ import io.millrace.log.file.CheckpointFile;
 import io.millrace.log.file.FileOpener;
 import io.millrace.log.file.LogFiles;
 import io.millrace.log.file.OffsetGapMarker;
+import io.millrace.log.file.PartitionMetadataFile;
 import io.millrace.log.segment.BatchCursor;
+import io.millrace.log.segment.SegmentEnd;
 import io.millrace.log.segment.SegmentFile;
+import io.millrace.log.segment.SegmentManifestFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -39,13 +42,14 @@ public record LogSurvey(
         OptionalLong firstMissing) {
     private static final FileOpener READ_ONLY = (path, options) -> FileChannel.open(path, StandardOpenOption.READ);
 
-    public static LogSurvey of(Path directory, TopicConfig config, LogLoader.Checkpoints checkpoints)
+    public static LogSurvey of(Path directory, int partition, TopicConfig config, LogLoader.Checkpoints checkpoints)
             throws IOException {
-        return of(directory, config, checkpoints, false);
+        return of(directory, partition, config, checkpoints, false);
     }
 
     /** If a write-ahead log awaits its replay, a log that ends before its recovery point has not lost records. */
-    public static LogSurvey of(Path directory, TopicConfig config, LogLoader.Checkpoints checkpoints, boolean hasWal)
+    public static LogSurvey of(
+            Path directory, int partition, TopicConfig config, LogLoader.Checkpoints checkpoints, boolean hasWal)
             throws IOException {
         List<String> names;
         try (Stream<Path> files = Files.list(directory)) {
@@ -60,6 +64,14 @@ public record LogSurvey(
         MissingRecordsMarker.read(directory).ifPresent(missing);
         MissingSegments.find(directory, names, checkpoints).ifPresent(missing);
         NavigableSet<Long> withSwaps = MissingSegments.baseOffsetsAfterSwaps(names);
+        SegmentManifestFile manifest =
+                new SegmentManifestFile(directory, PartitionMetadataFile.readIfValid(directory), partition);
+        SegmentLosses losses = SegmentLosses.find(manifest, names, checkpoints, READ_ONLY);
+        (hasWal ? losses.beforeReplay() : losses)
+                .firstMissing(checkpoints, dense)
+                .ifPresent(missing);
+        losses.replacedBaseOffsets().forEach(bases::remove);
+        losses.replacedBaseOffsets().forEach(withSwaps::remove);
         long start = Math.max(checkpoints.logStartOffset(), withSwaps.isEmpty() ? 0 : withSwaps.first());
         if (dense && checkpoints.clean() && start > checkpoints.logStartOffset()) {
             missing.add(checkpoints.logStartOffset());

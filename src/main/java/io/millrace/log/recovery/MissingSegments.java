@@ -14,6 +14,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 
 /**
  * Finds segments whose log file was removed or emptied outside of the broker. The broker creates a segment's offset index after its log file and
@@ -22,10 +23,16 @@ import java.util.stream.Collectors;
 final class MissingSegments {
     private MissingSegments() {}
 
-    /** Returns the first offset of a missing segment, and records it durably. Call before leftover files are removed. */
-    static OptionalLong detect(Path directory, List<String> names, LogLoader.Checkpoints checkpoints)
+    /**
+     * Returns the first offset of a missing segment, and records it durably. Call before leftover files are removed.
+     *
+     * @param listed the first offset that is missing according to the segment manifest
+     */
+    static OptionalLong detect(
+            Path directory, List<String> names, LogLoader.Checkpoints checkpoints, OptionalLong listed)
             throws IOException {
-        OptionalLong first = find(directory, names, checkpoints);
+        OptionalLong first = LongStream.concat(find(directory, names, checkpoints).stream(), listed.stream())
+                .min();
         if (first.isPresent()) {
             MissingRecordsMarker.write(directory, first.getAsLong());
         }

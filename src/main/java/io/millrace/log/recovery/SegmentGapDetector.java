@@ -2,6 +2,7 @@ package io.millrace.log.recovery;
 
 import io.millrace.log.LogEnvironment;
 import io.millrace.log.segment.LogSegment;
+import io.millrace.log.segment.SegmentEnd;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -38,7 +38,7 @@ public final class LeftoverFiles {
         List<Path> cleaned = new ArrayList<>();
         for (Path file : files()) {
             String name = name(file);
-            if (name.endsWith(LogFiles.DELETED)) {
+            if (name.endsWith(LogFiles.DELETED) && !name.equals(LogFiles.SEGMENT_MANIFEST)) {
                 RecordDestruction.delete(file, DestructionReason.MARKED);
             } else if (name.startsWith(LogFiles.PRODUCER_SPILL)) {
                 RecordDestruction.delete(file, DestructionReason.NO_RECORDS);

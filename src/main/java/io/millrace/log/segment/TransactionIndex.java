@@ -250,6 +250,11 @@ public final class TransactionIndex {
         return new SearchResult(found, false);
     }
 
+    /** Returns the size that the entries have in the file. Any thread. */
+    public long sizeBytes() throws IOException {
+        return (long) entries().count * ENTRY_BYTES;
+    }
+
     /** Every entry. Any thread. */
     public List<AbortedTransaction> all() throws IOException {
         return search(0, Long.MAX_VALUE).transactions();

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Creates, recycles and deletes the files of a WAL. Files with frames are always invalidated oldest first, because an append must not
@@ -27,6 +28,7 @@ final class WalCheckpointer {
     private final List<WalFile> files = new ArrayList<>();
     private volatile int fileCount;
     private long generation;
+    private List<WalManifest.Entry> listed = List.of();
 
     WalCheckpointer(Path directory, int fileBytes, FileOpener opener, Clock clock, WalMarker marker, WalWriter writer) {
         this.directory = directory;
@@ -59,6 +61,18 @@ final class WalCheckpointer {
         fileCount = files.size();
         file.recycle(++generation, clock.monotonicMs());
         writer.addSpare(file);
+    }
+
+    /** Writes the manifest if a file has changed. A file without a durable header is not listed, and stays unused. */
+    void updateManifest() throws IOException {
+        List<WalManifest.Entry> entries = IntStream.range(0, files.size())
+                .mapToObj(number -> files.get(number).manifestEntry(number))
+                .filter(entry -> entry.header().generation() > 0)
+                .toList();
+        if (!writer.isStopped() && !entries.equals(listed)) {
+            WalManifest.write(directory, entries);
+            listed = entries;
+        }
     }
 
     void fsyncPieces(Pacer pacer) throws IOException {
@@ -107,6 +121,8 @@ final class WalCheckpointer {
     /** Stops writing, fsyncs all segments that have entries, and deletes the WAL. Needs no free disk space. Can be retried. */
     void deleteAll() throws IOException {
         writer.stop();
+        WalManifest.delete(directory);
+        listed = List.of();
         List<WalFile> used = writer.usedFiles();
         for (WalFile file : List.copyOf(files)) {
             if (!used.contains(file)) {

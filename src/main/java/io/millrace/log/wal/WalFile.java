@@ -49,6 +49,10 @@ final class WalFile {
     private final Map<TopicPartition, List<WalTarget>> targets = new ConcurrentHashMap<>();
     private WalFormat.Header header = new WalFormat.Header(0, 0);
     private int position;
+
+    /** The position of the last frame that is fsynced, or 0. Any thread. */
+    private volatile int lastFrameAt;
+
     private long recycledMs;
 
     private WalFile(Path path, FileChannel channel, int sizeBytes) {
@@ -61,7 +65,8 @@ final class WalFile {
         List<Path> found = new ArrayList<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, PREFIX + "*")) {
             for (Path file : files) {
-                if (Files.isRegularFile(file)) { // A topic can have such a name.
+                // A topic can have such a name.
+                if (Files.isRegularFile(file) && !file.endsWith(WalManifest.FILE_NAME)) {
                     found.add(file);
                 }
             }
@@ -107,11 +112,13 @@ final class WalFile {
 
     /** Durably invalidates all frames by writing a new header. */
     void recycle(long generation, long nowMs) throws IOException {
-        header = new WalFormat.Header(generation, NONCES.nextLong());
-        WalFormat.putHeader(headerPage.clear(), header);
+        WalFormat.Header next = new WalFormat.Header(generation, NONCES.nextLong());
+        WalFormat.putHeader(headerPage.clear(), next);
         FileWrites.writeFully(channel, path, headerPage, 0);
         channel.force(false);
+        header = next;
         position = PAGE_BYTES;
+        lastFrameAt = 0;
         recycledMs = nowMs;
     }
 
@@ -122,6 +129,12 @@ final class WalFile {
         position += frame.limit();
         FileWrites.writeFully(channel, path, frame, at);
         channel.force(false);
+        lastFrameAt = at;
+    }
+
+    /** May be called while frames are written, but not during {@link #recycle}. */
+    WalManifest.Entry manifestEntry(int number) {
+        return new WalManifest.Entry(number, header, lastFrameAt);
     }
 
     void addTarget(WalTarget target) {

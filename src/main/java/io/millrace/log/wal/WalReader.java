@@ -56,9 +56,7 @@ final class WalReader {
     WalReader(List<Path> files) throws IOException {
         for (Path file : files) {
             try (FileChannel channel = FileChannel.open(file)) {
-                read(channel, 0, PAGE_BYTES);
-                Optional<WalFormat.Header> header = WalFormat.readHeader(buffer, file);
-                header.ifPresent(found -> sources.add(new Source(file, found)));
+                readHeader(buffer, channel, file).ifPresent(found -> sources.add(new Source(file, found)));
             }
         }
         sources.sort(Comparator.comparingLong(source -> source.header().generation()));
@@ -102,7 +100,7 @@ final class WalReader {
         long expectedAt = PAGE_BYTES;
         long at = PAGE_BYTES;
         while (at < sizeBytes) {
-            if (!readFrame(channel, at, source.header().nonce())) {
+            if (!readFrame(buffer, channel, at, source.header().nonce())) {
                 at += PAGE_BYTES;
                 continue;
             }
@@ -117,14 +115,20 @@ final class WalReader {
         }
     }
 
-    private boolean readFrame(FileChannel channel, long at, long nonce) throws IOException {
-        if (!read(channel, at, FRAME_HEADER_BYTES) || buffer.getLong(WalFormat.FRAME_NONCE_AT) != nonce) {
+    static Optional<WalFormat.Header> readHeader(ByteBuffer buffer, FileChannel channel, Path file) throws IOException {
+        read(buffer, channel, 0, PAGE_BYTES);
+        return WalFormat.readHeader(buffer, file);
+    }
+
+    /** Returns whether a valid frame starts at this position. It is then in the buffer. */
+    static boolean readFrame(ByteBuffer buffer, FileChannel channel, long at, long nonce) throws IOException {
+        if (!read(buffer, channel, at, FRAME_HEADER_BYTES) || buffer.getLong(WalFormat.FRAME_NONCE_AT) != nonce) {
             return false;
         }
         int sizeBytes = buffer.getInt(WalFormat.FRAME_SIZE_AT);
         return sizeBytes > FRAME_HEADER_BYTES
                 && sizeBytes <= MAX_FRAME_BYTES
-                && read(channel, at, sizeBytes)
+                && read(buffer, channel, at, sizeBytes)
                 && buffer.getInt(0) == WalFormat.checksum(buffer, sizeBytes);
     }
 
@@ -167,7 +171,7 @@ final class WalReader {
     }
 
     /** Returns false if the file ends first. */
-    private boolean read(FileChannel channel, long at, int sizeBytes) throws IOException {
+    private static boolean read(ByteBuffer buffer, FileChannel channel, long at, int sizeBytes) throws IOException {
         buffer.clear().limit(sizeBytes);
         int count = 0;
         while (buffer.hasRemaining() && count >= 0) {

@@ -20,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -62,6 +63,14 @@ public final class WalRecovery {
         return !WalFile.list(directory).isEmpty();
     }
 
+    /** Returns what is missing from a directory that is marked as having a WAL, as a clause. Changes nothing. */
+    public static Optional<String> findLoss(Path directory) throws IOException {
+        return hasFiles(directory)
+                ? WalManifest.findLoss(directory)
+                        .map(file -> "is incomplete, because " + file.getFileName() + " is missing or lacks writes")
+                : Optional.of("is missing");
+    }
+
     /** Returns what {@link #recover} would set aside, or throws its {@link CorruptWalException}. Changes nothing. */
     public static Unapplied survey(Path directory, List<Path> directories, boolean current) throws IOException {
         OpenFiles readOnly = OpenFiles.withinProcessLimit((path, options) -> FileChannel.open(path));
@@ -97,7 +106,7 @@ public final class WalRecovery {
     }
 
     /**
-     * Leaves the log directory without a WAL. If this fails, the WAL is kept.
+     * Leaves the log directory without a WAL. If this fails, the WAL is kept. Record the result of {@link #findLoss} first.
      *
      * @param current whether {@code meta.properties} records that the directory has a WAL
      */
@@ -105,6 +114,7 @@ public final class WalRecovery {
         List<Path> files = WalFile.list(directory);
         WalReader reader = new WalReader(files);
         List<Path> used = reader.files();
+        WalManifest.delete(directory);
         // The unused files go first, because the replay may need their space.
         delete(files.stream().filter(file -> !used.contains(file)).toList());
         if (!used.isEmpty()) {

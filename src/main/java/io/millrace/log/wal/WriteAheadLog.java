@@ -253,6 +253,7 @@ public final class WriteAheadLog {
         Pacer pacer = budget.pacer();
         // Bounded, so that a revocation that waits for the lock gets its turn under constant load.
         for (int step = 0; step < FILES && !isPaused(); step++) {
+            checkpointer.updateManifest();
             checkpointer.fsyncPieces(pacer);
             if (needsFiles()) {
                 checkpointer.addFile(pacer);

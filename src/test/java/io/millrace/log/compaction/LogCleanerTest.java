@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.millrace.common.config.TopicConfig;
+import io.millrace.log.file.LogFiles;
 import io.millrace.log.record.ControlRecord;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.testkit.Seeds;
@@ -387,6 +388,7 @@ class LogCleanerTest {
                 Path copy = directory.resolve("crash" + crashAfter);
                 copyTree(source, copy);
                 Path partition = copy.resolve(log.partitionDirectory().getFileName());
+                Files.delete(partition.resolve(LogFiles.SEGMENT_MANIFEST)); // A swap first removes its entries.
                 for (String[] rename : renames.subList(0, crashAfter)) {
                     Files.move(partition.resolve(rename[0]), partition.resolve(rename[1]));
                 }

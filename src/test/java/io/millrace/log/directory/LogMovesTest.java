@@ -107,7 +107,7 @@ class LogMovesTest {
         copy.catchUp(Long.MAX_VALUE, new DeletingPacer());
 
         assertThat(manager.moves().finish(copy)).isTrue();
-        assertThat(log.directory()).hasParent(target).isDirectoryNotContaining("glob:**.deleted");
+        assertThat(log.directory()).hasParent(target).isDirectoryNotContaining("glob:**/0*.deleted");
         assertThat(log.segmentCount()).isOne();
         assertThat(recordBytesIn(log.directory())).isEqualTo(log.sizeBytes()).isEqualTo(copy.sizeBytes());
     }

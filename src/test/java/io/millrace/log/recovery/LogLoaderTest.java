@@ -56,7 +56,7 @@ class LogLoaderTest extends WrittenLogFixture {
         write(segments);
         Checkpoints checkpoints = new Checkpoints(recoveryPoint, logStart, clean, false, true);
 
-        LogSurvey survey = LogSurvey.of(directory, config, checkpoints);
+        LogSurvey survey = LogSurvey.of(directory, 0, config, checkpoints);
         PartitionLog log = load(checkpoints);
 
         assertThat(List.of(log.logEnd().offset(), survey.endOffset())).containsOnly(end);
@@ -178,7 +178,8 @@ class LogLoaderTest extends WrittenLogFixture {
 
         Files.delete(segment(2));
 
-        assertThat(LogSurvey.of(directory, config, crashedAt(0)).firstMissing()).hasValue(2);
+        assertThat(LogSurvey.of(directory, 0, config, crashedAt(0)).firstMissing())
+                .hasValue(2);
     }
 
     @ParameterizedTest
@@ -204,7 +205,7 @@ class LogLoaderTest extends WrittenLogFixture {
     void theSurveyDoesNotCountWhatFollowsAGapAfterTheRecoveryPoint() throws IOException {
         write("0-2 3-5");
 
-        LogSurvey survey = LogSurvey.of(directory, config, crashedAt(2));
+        LogSurvey survey = LogSurvey.of(directory, 0, config, crashedAt(2));
 
         assertThat(survey.endOffset()).isEqualTo(2);
         assertThat(survey.sizeBytes()).isEqualTo(Files.size(segment(0)));
@@ -216,7 +217,8 @@ class LogLoaderTest extends WrittenLogFixture {
         write("0-2");
         MissingRecordsMarker.write(directory, 1);
 
-        assertThat(LogSurvey.of(directory, config, crashedAt(2)).firstMissing()).hasValue(1);
+        assertThat(LogSurvey.of(directory, 0, config, crashedAt(2)).firstMissing())
+                .hasValue(1);
     }
 
     @Test
@@ -224,7 +226,7 @@ class LogLoaderTest extends WrittenLogFixture {
         write("0-2");
         Files.move(segment(0), segment(2));
 
-        assertThatThrownBy(() -> LogSurvey.of(directory, config, new Checkpoints(2, 0, true, false, true)))
+        assertThatThrownBy(() -> LogSurvey.of(directory, 0, config, new Checkpoints(2, 0, true, false, true)))
                 .hasMessageContaining("offset 1,");
     }
 
@@ -233,7 +235,8 @@ class LogLoaderTest extends WrittenLogFixture {
         write("0-2 2-4");
         append(0, record(batchAt(2)).limit(30));
 
-        assertThat(LogSurvey.of(directory, config, crashedAt(4)).firstMissing()).hasValue(0);
+        assertThat(LogSurvey.of(directory, 0, config, crashedAt(4)).firstMissing())
+                .hasValue(0);
     }
 
     @ParameterizedTest
@@ -274,7 +277,8 @@ class LogLoaderTest extends WrittenLogFixture {
     void rejectsSegmentsThatOverlap() throws IOException {
         write("0-3 2-4");
 
-        assertThatThrownBy(() -> LogSurvey.of(directory, config, crashedAt(0))).hasMessageContaining("overlaps");
+        assertThatThrownBy(() -> LogSurvey.of(directory, 0, config, crashedAt(0)))
+                .hasMessageContaining("overlaps");
         assertThatThrownBy(() -> load(crashedAt(0))).hasMessageContaining("overlaps");
     }
 
@@ -283,7 +287,7 @@ class LogLoaderTest extends WrittenLogFixture {
         write("0-2 2-6 4-5");
         writeEpochs("0 0", "1 3");
 
-        assertThat(LogSurvey.of(directory, config, crashedAt(2)).endOffset()).isEqualTo(3);
+        assertThat(LogSurvey.of(directory, 0, config, crashedAt(2)).endOffset()).isEqualTo(3);
         assertThat(load(crashedAt(2)).logEnd().offset()).isEqualTo(3);
     }
 
@@ -292,7 +296,7 @@ class LogLoaderTest extends WrittenLogFixture {
         write("2-3");
         Files.move(segment(2), segment(0));
 
-        LogSurvey survey = LogSurvey.of(directory, config, crashedAt(0));
+        LogSurvey survey = LogSurvey.of(directory, 0, config, crashedAt(0));
         PartitionLog log = load(crashedAt(0));
 
         assertThat(List.of(survey.sizeBytes(), log.sizeBytes())).containsOnly(0L);
@@ -352,7 +356,9 @@ class LogLoaderTest extends WrittenLogFixture {
         writeTimeIndex(2, timestampMs);
         Checkpoints checkpoints = new Checkpoints(5, 0, true, true, true);
 
-        assertThat(LogSurvey.of(directory, config, checkpoints).firstMissing().orElse(-1))
+        assertThat(LogSurvey.of(directory, 0, config, checkpoints)
+                        .firstMissing()
+                        .orElse(-1))
                 .isEqualTo(missing);
         assertThat(load(checkpoints).firstMissing().orElse(-1)).isEqualTo(missing);
     }

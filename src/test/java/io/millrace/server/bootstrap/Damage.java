@@ -1,5 +1,6 @@
 package io.millrace.server.bootstrap;
 
+import io.millrace.log.file.LogFiles;
 import io.millrace.testkit.Rounds;
 import io.millrace.testkit.Seeds;
 import java.io.IOException;
@@ -26,6 +27,9 @@ import java.util.stream.Stream;
  * @param other what a {@link Kind#SWAPPED} path changes places with, or where a {@link Kind#MOVED} path or a listed copy goes
  */
 record Damage(Kind kind, Path path, Optional<Path> other) {
+    private static final Map<Kind, Kind> WITH_INDEXES = Map.of(
+            Kind.REMOVED, Kind.SEGMENT_REMOVED, Kind.OLDER, Kind.SEGMENT_OLDER, Kind.SWAPPED, Kind.SEGMENT_SWAPPED);
+
     enum Kind {
         REMOVED,
         /** A directory is removed. */
@@ -33,6 +37,11 @@ record Damage(Kind kind, Path path, Optional<Path> other) {
         EMPTIED,
         OLDER,
         SWAPPED,
+
+        /** As the kinds above, for a sealed segment together with its indexes. */
+        SEGMENT_REMOVED,
+        SEGMENT_OLDER,
+        SEGMENT_SWAPPED,
         /** A partition directory is in another log directory. */
         MOVED,
         /** The files were copied over an older copy, so those that the broker has deleted since are still there. */
@@ -82,7 +91,24 @@ record Damage(Kind kind, Path path, Optional<Path> other) {
                 }
             }
         }
+        List<Damage> ofSegments = new ArrayList<>();
+        for (Damage damage : damages) {
+            Kind kind = WITH_INDEXES.get(damage.kind);
+            if (kind != null && isSealedSegment(installation.resolve(damage.path))) {
+                ofSegments.add(new Damage(kind, damage.path, damage.other));
+            }
+        }
+        damages.addAll(ofSegments);
         return damages;
+    }
+
+    static boolean isSealedSegment(Path file) throws IOException {
+        if (!file.toString().endsWith(LogFiles.RECORDS) || Files.notExists(file)) {
+            return false;
+        }
+        try (Stream<Path> siblings = Files.list(file.getParent())) {
+            return siblings.anyMatch(other -> other.toString().endsWith(LogFiles.RECORDS) && other.compareTo(file) > 0);
+        }
     }
 
     /** Returns {@link #allOf} and the mistakes of moving data, for a directory that holds log directories. */
@@ -187,6 +213,9 @@ record Damage(Kind kind, Path path, Optional<Path> other) {
                 swap(file, second, installation.resolve("spare"));
                 yield () -> swap(file, second, installation.resolve("spare"));
             }
+            case SEGMENT_REMOVED -> applyToSegment(Kind.REMOVED, installation, older);
+            case SEGMENT_OLDER -> applyToSegment(Kind.OLDER, installation, older);
+            case SEGMENT_SWAPPED -> applyToSegment(Kind.SWAPPED, installation, older);
             case MOVED -> {
                 Files.move(file, second);
                 yield () -> moveBack(second, file);
@@ -197,6 +226,27 @@ record Damage(Kind kind, Path path, Optional<Path> other) {
                 yield () -> SmallInstallation.delete(second);
             }
         };
+    }
+
+    private Undo applyToSegment(Kind each, Path installation, Path older) throws IOException {
+        List<Undo> undos = new ArrayList<>();
+        for (String suffix : LogFiles.SEGMENT_SUFFIXES) {
+            Path file = withSuffix(path, suffix);
+            if (Files.exists(installation.resolve(file))) {
+                Kind possible = each == Kind.OLDER && Files.notExists(older.resolve(file)) ? Kind.REMOVED : each;
+                undos.add(new Damage(possible, file, other.map(second -> withSuffix(second, suffix)))
+                        .applyTo(installation, older));
+            }
+        }
+        return () -> {
+            for (Undo undo : undos) {
+                undo.run();
+            }
+        };
+    }
+
+    private static Path withSuffix(Path segment, String suffix) {
+        return segment.resolveSibling(segment.getFileName().toString().replace(LogFiles.RECORDS, suffix));
     }
 
     private Undo replace(Path file, Path older, Path spare) throws IOException {

@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Pattern;
 import org.slf4j.LoggerFactory;
 
 /** Damages a copy of an installation, starts it, undoes the damage, and starts it again. Owned by one thread, and used once. */
@@ -182,6 +183,7 @@ final class DamageTrial {
                         && damages.get(0).kind() == Kind.OLDER
                         && damages.get(0).path().getNameCount() == 1;
                 provable.addAll(history.checkpointed(looksKilled ? Moment.KILLED : end));
+                provable.addAll(listedInManifest(damages.get(0).path()));
             }
             checkMetadata(duty);
             for (TopicPartition partition : PARTITIONS) {
@@ -199,6 +201,14 @@ final class DamageTrial {
         stored.removeAll(valuesIn(home, AWAITING_DELETION));
         stored.removeAll(keptWithDeletedTopic());
         require(stored.isEmpty(), "destroyed " + summary(stored));
+    }
+
+    /** Returns the records that need no checkpoint to be missed, because a manifest lists their file. */
+    private Set<String> listedInManifest(Path damaged) throws IOException {
+        Path file = history.at(end).resolve(damaged);
+        return damaged.toString().matches(WAL_FILE) || Damage.isSealedSegment(file)
+                ? valuesIn(history.at(end), "(?!" + Pattern.quote(damaged.toString()) + "$).*")
+                : Set.of();
     }
 
     /** An older metadata log revives a deleted topic, and the undo deletes it again, with the records that the trial has added. */

@@ -16,6 +16,7 @@ import io.millrace.log.directory.DirectoryContents;
 import io.millrace.log.directory.DirectoryHistory;
 import io.millrace.log.directory.LogManager;
 import io.millrace.log.file.CheckpointFile;
+import io.millrace.log.file.LogFiles;
 import io.millrace.log.producer.AppendOrigin;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
@@ -114,6 +115,7 @@ class IncompleteReplicasTest {
     void aSegmentThatEndsEarlyAfterTheRecoveryPointNeedsNoOperator() throws IOException {
         crash();
         Files.delete(home.resolve("b").resolve(CheckpointFile.RECOVERY_POINT));
+        Files.delete(home.resolve("b/t-1").resolve(LogFiles.SEGMENT_MANIFEST)); // It lists no unflushed segment.
         Files.write(home.resolve("b/t-1/00000000000000000010.log"), new byte[0]);
 
         assertLosses(NONE, UNFLUSHED);

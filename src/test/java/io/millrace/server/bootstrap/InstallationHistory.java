@@ -7,6 +7,8 @@ import io.millrace.testkit.Await;
 import io.millrace.testkit.Clients;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
@@ -53,6 +55,7 @@ final class InstallationHistory {
 
     static final String WAL_FILE = ".*millrace-wal\\.\\d+";
 
+    private static final String WAL_MANIFEST = "millrace-wal.manifest";
     private static final Pattern VALUE = Pattern.compile("<record \\d+>");
 
     final Path home;
@@ -87,7 +90,7 @@ final class InstallationHistory {
         return new TreeMap<>(live);
     }
 
-    /** After a kill, nothing on disk shows that the records after the last checkpoint existed. */
+    /** After a kill, only the manifests show that records after the last checkpoint existed. */
     Set<String> checkpointed(Moment end) {
         return Set.copyOf(end == Moment.KILLED ? beforeEarlierStop : live.keySet());
     }
@@ -133,6 +136,7 @@ final class InstallationHistory {
             }
             writeSome(List.of(ORDERS, RECREATED, COMPACTED, COMPACTED));
             SmallInstallation.copyAtOnce(home, at(Moment.EARLIER_RUN));
+            awaitWalManifests();
 
             create(admin, LATE, Map.of());
             if (random.nextBoolean()) {
@@ -149,6 +153,28 @@ final class InstallationHistory {
             SmallInstallation.copyAtOnce(home, at(Moment.KILLED));
             return isOnlyInWal(last.get(0)) && isOnlyInWal(last.get(1));
         });
+    }
+
+    /** Waits until the manifests are ahead of the last copy. The first change may still describe the files as they were copied. */
+    private void awaitWalManifests() {
+        for (int change = 0; change < 2; change++) {
+            List<String> before = walManifests();
+            BUSY.forEach(this::write);
+            Await.until("both WAL manifests have changed", () -> {
+                List<String> now = walManifests();
+                return !now.get(0).equals(before.get(0)) && !now.get(1).equals(before.get(1));
+            });
+        }
+    }
+
+    private List<String> walManifests() {
+        try {
+            return List.of(
+                    Files.readString(broker.a.resolve(WAL_MANIFEST), StandardCharsets.ISO_8859_1),
+                    Files.readString(broker.b.resolve(WAL_MANIFEST), StandardCharsets.ISO_8859_1));
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
     }
 
     private boolean isOnlyInWal(String value) {

@@ -1,10 +1,8 @@
-package io.millrace.log.recovery;
+package io.millrace.log.segment;
 
 import io.millrace.common.file.FileReplacement;
 import io.millrace.log.file.FileOpener;
 import io.millrace.log.file.LogFiles;
-import io.millrace.log.segment.BatchCursor;
-import io.millrace.log.segment.SegmentFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -20,35 +18,40 @@ import java.util.OptionalLong;
  * @param lastEpoch -1 if there is no batch
  * @param intact whether the file ends with that batch
  */
-record SegmentEnd(long baseOffset, long endOffset, int lastEpoch, boolean intact) {
+public record SegmentEnd(
+        long baseOffset, long endOffset, int lastEpoch, int lastPosition, int lastCrc, boolean intact) {
     private static final int INDEX_ENTRY_BYTES = 8;
 
     /** Leaves no file open. */
-    static SegmentEnd read(FileOpener opener, Path file, int sizeBytes, ByteBuffer window) throws IOException {
+    public static SegmentEnd read(FileOpener opener, Path file, int sizeBytes, ByteBuffer window) throws IOException {
         long base = LogFiles.offsetOf(file.getFileName().toString()).orElseThrow();
         Path index = LogFiles.of(FileReplacement.directoryOf(file), base, LogFiles.OFFSET_INDEX);
         SegmentFile records = new SegmentFile(opener, file, sizeBytes);
         try {
             long end = base;
             int epoch = -1;
+            int position = 0;
+            int crc = 0;
             BatchCursor cursor = new BatchCursor(records, lastIndexedPosition(index, sizeBytes), sizeBytes, window);
             while (cursor.next()) {
                 end = cursor.batch().nextOffset();
                 epoch = cursor.batch().leaderEpoch();
+                position = cursor.position();
+                crc = cursor.batch().crc();
             }
-            return new SegmentEnd(base, end, epoch, cursor.corruption() == null);
+            return new SegmentEnd(base, end, epoch, position, crc, cursor.corruption() == null);
         } finally {
             records.release();
         }
     }
 
     /** Returns whether the last batch, if there is one, is between this segment's base offset and that of the next. */
-    boolean fitsBefore(long nextBaseOffset) {
+    public boolean fitsBefore(long nextBaseOffset) {
         return lastEpoch < 0 || (endOffset > baseOffset && endOffset <= nextBaseOffset);
     }
 
     /** Returns the first missing offset if the next segment starts at this offset; empty if the two are contiguous. */
-    OptionalLong firstMissingBefore(long nextBaseOffset) {
+    public OptionalLong firstMissingBefore(long nextBaseOffset) {
         if (!intact || !fitsBefore(nextBaseOffset)) {
             return OptionalLong.of(baseOffset);
         }
