@@ -6,14 +6,17 @@ import io.millrace.server.ThreeHttpNodes;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.Clients;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -27,6 +30,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Damages the log directory of one stopped broker of three in one way at a time, and starts it. Once it leads, it must serve every record. Only a broker that cannot open the log may
@@ -57,6 +62,8 @@ class DamagedReplicaTest {
                 "4096",
                 "log.wal.bytes",
                 "1048576",
+                "transaction.state.log.num.partitions",
+                "1",
                 "num.network.threads",
                 "1",
                 "partition.instances",
@@ -93,6 +100,44 @@ class DamagedReplicaTest {
             awaitLeader(damage.toString());
             assertThat(read(damage)).as("%s", damage).isEqualTo(acknowledged);
             nodes.stop(DAMAGED);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"REMOVED, .txnindex", "SEGMENT_REMOVED, .log"})
+    void hidesAbortedRecordsAfterTheLossOfTheirMarker(Damage.Kind kind, String suffix) throws Exception {
+        admin.createTopics(List.of(new NewTopic(ORDERS.topic(), Map.of(0, List.of(DAMAGED, 1, 2)))))
+                .all()
+                .get();
+        try (KafkaProducer<String, String> producer =
+                Clients.producer(nodes.bootstrap(), Map.of("transactional.id", "billing"))) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>(ORDERS.topic(), "<aborted>")).get();
+            produce();
+            producer.abortTransaction();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>(ORDERS.topic(), "<committed>")).get();
+            producer.commitTransaction();
+            acknowledged.add("<committed>");
+        }
+        produce();
+        nodes.stop(DAMAGED);
+        Damage damage =
+                new Damage(kind, Path.of(transactionIndex().toString().replace(".txnindex", suffix)), Optional.empty());
+        damage.applyTo(disk, older);
+
+        nodes.start(DAMAGED);
+
+        awaitLeader(damage.toString());
+        assertThat(read(damage)).isEqualTo(acknowledged);
+    }
+
+    private Path transactionIndex() throws IOException {
+        try (Stream<Path> files = Files.list(disk.resolve(ORDERS.toString()))) {
+            return files.filter(file -> file.toString().endsWith(".txnindex"))
+                    .findFirst()
+                    .orElseThrow();
         }
     }
 
@@ -140,14 +185,14 @@ class DamagedReplicaTest {
     }
 
     private List<String> read(Damage damage) {
-        try (KafkaConsumer<String, String> consumer =
-                Clients.consumer(nodes.bootstrap(), Map.of("fetch.max.wait.ms", "10"))) {
+        try (KafkaConsumer<String, String> consumer = Clients.consumer(
+                nodes.bootstrap(), Map.of("fetch.max.wait.ms", "10", "isolation.level", "read_committed"))) {
             consumer.assign(List.of(ORDERS));
             consumer.seek(ORDERS, 0);
             List<String> values = new ArrayList<>();
             Await.until("all offsets are read after " + damage, () -> {
                 consumer.poll(Duration.ofMillis(100)).forEach(record -> values.add(record.value()));
-                return consumer.position(ORDERS) >= acknowledged.size();
+                return values.contains(acknowledged.get(acknowledged.size() - 1));
             });
             return values;
         }
