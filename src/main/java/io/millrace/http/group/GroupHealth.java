@@ -8,9 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The health of a group or of one of its partitions. */
 public record GroupHealth(
-        @Doc("Null if the coordinator runs an older version")
         @OneOf({"keeping_up", "unknown", "catching_up", "falling_behind", "stopped", "stalled", "losing_records"})
-        @Nullable
         String health,
 
         @Doc("Estimated time until there is no lag, while catching up") @Nullable
