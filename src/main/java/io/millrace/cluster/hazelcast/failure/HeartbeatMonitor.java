@@ -39,6 +39,7 @@ public final class HeartbeatMonitor {
     private final FailureDetectionConfig config;
     private final Clock clock;
     private final FailureDetector detector;
+    private final SuspectHeartbeats suspectHeartbeats;
     private volatile long term;
     private volatile int factor = 1;
     private volatile Set<Integer> silent = Set.of();
@@ -60,6 +61,7 @@ public final class HeartbeatMonitor {
         this.nodeIds = nodeIds;
         this.clock = clock;
         this.config = config;
+        this.suspectHeartbeats = new SuspectHeartbeats(node);
         this.detector = new FailureDetector(config, clock.monotonicMs());
     }
 
@@ -131,8 +133,9 @@ public final class HeartbeatMonitor {
             }
         }
         List<UUID> suspects = detector.check(heartbeats, term, clock.monotonicMs());
-        silent = nodeIdsOf(others, detector::isSilent);
-        suspected = nodeIdsOf(others, detector::isSuspected);
+        List<Member> suspectedMembers = select(others, detector::isSuspected);
+        silent = nodeIdsOf(select(others, detector::isSilent));
+        suspected = nodeIdsOf(suspectedMembers);
         publishFactor();
         for (UUID suspect : suspects) {
             Member member = Objects.requireNonNull(others.get(suspect));
@@ -140,12 +143,19 @@ public final class HeartbeatMonitor {
             log.warn("Suspecting that the broker at {} has failed: {}", member.getAddress(), reason);
             cluster.suspectMember(member, reason, true);
         }
+        suspectHeartbeats.maybeSend(suspectedMembers, clock.monotonicMs());
     }
 
-    private Set<Integer> nodeIdsOf(Map<UUID, Member> members, Predicate<UUID> matches) {
+    private static List<Member> select(Map<UUID, Member> members, Predicate<UUID> matches) {
         return members.entrySet().stream()
                 .filter(member -> matches.test(member.getKey()))
-                .flatMap(member -> nodeIds.apply(member.getValue()).stream())
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    private Set<Integer> nodeIdsOf(List<Member> members) {
+        return members.stream()
+                .flatMap(member -> nodeIds.apply(member).stream())
                 .collect(Collectors.toUnmodifiableSet());
     }
 
