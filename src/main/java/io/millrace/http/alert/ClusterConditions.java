@@ -194,7 +194,7 @@ final class ClusterConditions {
                 node + " has not finished its first start. If it is gone, remove it with 'millrace broker remove'.";
             case STARTING -> node + " is starting and does not lead any partitions yet.";
             case STOPPING -> node + " is shutting down and no longer leads any partitions.";
-            default -> node + " is down and does not lead any partitions.";
+            default -> node + " is down or cut off, and does not lead any partitions.";
         };
     }
 

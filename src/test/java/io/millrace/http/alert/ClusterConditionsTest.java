@@ -87,7 +87,7 @@ class ClusterConditionsTest {
                 .extracting(alert -> alert.getString("message"))
                 .containsExactly(
                         "1 partition is under-replicated: orders-0.",
-                        "Broker 2 is down and does not lead any partitions.");
+                        "Broker 2 is down or cut off, and does not lead any partitions.");
         assertThat(standing()).allSatisfy(alert -> {
             assertThat(alert.getLong("since_ms")).isEqualTo(nowMs - 61_000);
             assertThat(alert.getLong("raised_ms")).isEqualTo(nowMs - 1_000);
