@@ -31,22 +31,21 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Every inter-broker message against bytes that the hand-written codecs of version 0.4 produce. A change to a record that is part of a
- * message fails here, because it would break a rolling upgrade. Later messages have the bytes of their first release.
+ * Every inter-broker message against the bytes of the previous release, or of this one if the message is new. A change to a record
+ * that is part of a message fails here, because it would break a rolling upgrade.
  *
  * <p>The core and each feature have a peer-messages.txt. A line has the request's name, "request" or "response", the bytes, and the value.
- * A "+" after the bytes means that this version appends an extension.
  */
 class PeerCompatibilityTest {
     private static final String SAMPLES = "peer-messages.txt";
     private static final HexFormat HEX = HexFormat.of();
     private static final Map<String, PeerRequest<?, ?>> KINDS = new TreeMap<>();
 
-    private record Sample(String name, boolean isRequest, String hex, boolean extended, String value) {
+    private record Sample(String name, boolean isRequest, String hex, String value) {
         static Sample parse(String line) {
             String[] words = line.split(" ", 4);
             return new Sample(
-                    words[0], words[1].equals("request"), words[2].replace("+", ""), words[2].endsWith("+"), words[3]);
+                    words[0], words[1].equals("request"), words[2], words[3]);
         }
 
         Buffer bytes() {
@@ -131,7 +130,7 @@ class PeerCompatibilityTest {
             assertThat(describe(sample.decode(sample.bytes())))
                     .as(sample.name())
                     .isEqualTo(sample.value());
-            assertThat(sample.extended() ? written.substring(0, sample.hex().length()) : written)
+            assertThat(written)
                     .as(sample.name())
                     .isEqualTo(sample.hex());
         }
