@@ -13,7 +13,6 @@ import io.millrace.http.group.GroupPage;
 import io.millrace.http.group.GroupStatus;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -109,8 +108,7 @@ final class GroupHealthCommand implements Callable<Integer> {
     }
 
     private void printPartitions(GroupStatus group) {
-        console.println(Objects.requireNonNullElse(
-                group.healthMessage(), "The group's coordinator runs a version that does not report health."));
+        console.println(group.healthMessage());
         Table table = new Table("topic", "partition", "health", "next offset", "lag", "time lag", "time left", "owner");
         for (GroupStatus.Partition partition : group.partitions()) {
             table.row(

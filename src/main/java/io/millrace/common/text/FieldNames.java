@@ -79,10 +79,6 @@ public record FieldNames(List<Field> masked, List<Field> exceptions) {
                 .filter(field -> !field.optional() && !field.steps().isEmpty())
                 .toList();
     }
-    /** Returns whether the list uses {@code except} or {@code ?}. */
-    public boolean hasModifiers() {
-        return !exceptions.isEmpty() || masked.stream().anyMatch(Field::optional);
-    }
 
     /** Returns whether this list masks everything that another does. The two can differ only from a listed field on. */
     public boolean covers(FieldNames other) {

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * Aggregates alerts from all brokers, each of which reports on its groups and disks. A condition that a restart could
- * explain is pending ("pending") and not raised yet. Thread-safe because its state is.
+ * explain is pending and not raised yet. Thread-safe because its state is.
  */
 public final class AlertAggregator {
     static final String NO_QUORUM = "no_quorum";

@@ -30,7 +30,7 @@ final class Alerts {
         return new JsonObject().put("alert", kind).put("severity", severity).put("message", message);
     }
 
-    /** Adds the timestamps. The alert is pending ("young") until it has lasted for {@code afterMs}. */
+    /** Adds the timestamps. The alert is pending until it has lasted for {@code afterMs}. */
     static JsonObject withTimestamps(JsonObject alert, long ageMs, long afterMs, long nowMs) {
         long sinceMs = nowMs - ageMs;
         alert.put("since_ms", sinceMs).put("raised_ms", sinceMs + afterMs);

@@ -26,8 +26,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * The group members of streams. Each is a hosted consumer that is never polled, because a stream reads the records itself. A
- * coordinator on another broker gets the calls under the names that every version serves. Thread-safe because it has no mutable state.
+ * The group members of streams. Each is a hosted consumer that is never polled, because a stream reads the records itself.
+ * Thread-safe because it has no mutable state.
  */
 public record StreamConsumers(
         ConsumerHub hub, ConsumeService consume, CoordinatorLookup coordinators, ForwardedRequests forwarded) {

@@ -24,8 +24,7 @@ public record GroupStatus(
         String type,
         @JsonUnwrapped GroupHealth verdict,
 
-        @Doc("Explanation of the health, and what to do") @Nullable
-        String healthMessage,
+        @Doc("Explanation of the health, and what to do") String healthMessage,
 
         @Nullable Long lag,
 

@@ -162,10 +162,7 @@ public final class LeaderState {
                 && maybeAdvanceHighWatermark(nowMs);
     }
 
-    /**
-     * Records a follower's durable log start offset, after its fetch has been recorded. It is -1 if the follower's
-     * version does not report one.
-     */
+    /** Records a follower's durable log start offset, after its fetch has been recorded. */
     public void onFollowerLogStart(int followerId, long brokerEpoch, long logStart) {
         isr.find(followerId).ifPresent(follower -> follower.onLogStart(brokerEpoch, logStart));
     }
@@ -179,8 +176,7 @@ public final class LeaderState {
     }
 
     /**
-     * Returns the lowest log start offset among the replicas that could become leader. Followers whose version does not
-     * report one are ignored.
+     * Returns the lowest log start offset among the replicas that could become leader.
      *
      * @param logStart the leader's durable log start offset
      */

@@ -44,8 +44,7 @@ class PeerCompatibilityTest {
     private record Sample(String name, boolean isRequest, String hex, String value) {
         static Sample parse(String line) {
             String[] words = line.split(" ", 4);
-            return new Sample(
-                    words[0], words[1].equals("request"), words[2], words[3]);
+            return new Sample(words[0], words[1].equals("request"), words[2], words[3]);
         }
 
         Buffer bytes() {
@@ -130,9 +129,7 @@ class PeerCompatibilityTest {
             assertThat(describe(sample.decode(sample.bytes())))
                     .as(sample.name())
                     .isEqualTo(sample.value());
-            assertThat(written)
-                    .as(sample.name())
-                    .isEqualTo(sample.hex());
+            assertThat(written).as(sample.name()).isEqualTo(sample.hex());
         }
     }
 

@@ -34,7 +34,7 @@ public enum HealthStatus {
         return label;
     }
 
-    /** Returns the status with a label, or {@link #UNKNOWN} for a broker of another version that reports none of them. */
+    /** Returns the status with a label, or {@link #UNKNOWN} if none has it. */
     public static HealthStatus ofLabel(@Nullable String label) {
         return Arrays.stream(values())
                 .filter(status -> status.label.equals(label))

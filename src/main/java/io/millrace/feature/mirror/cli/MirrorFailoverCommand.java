@@ -11,7 +11,6 @@ import io.millrace.feature.mirror.compare.Difference.Check;
 import io.millrace.feature.mirror.compare.Difference.Severity;
 import io.millrace.feature.mirror.http.LinkStatus;
 import io.millrace.feature.mirror.http.LinkStatus.Topic;
-import io.millrace.feature.mirror.http.LinkVerification;
 import io.millrace.feature.mirror.http.PromotedTopics;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -70,17 +69,12 @@ final class MirrorFailoverCommand implements Callable<Integer> {
                     "No topic was changed, because the topics were promoted or deleted in the meantime.");
         }
         console.printErr("Now writable: " + DisplayFormat.names(promoted) + ".");
-        LinkVerification report = done.verification();
-        if (report == null) {
-            reportUnknown(link, "this broker's version does not verify a failover");
+        Verification before = Verification.parse(done.verification(), skipped);
+        print("Before the failover:", before);
+        if (Boolean.TRUE.equals(done.sourceReachable())) {
+            reportUnmirrored(linkClient, link, promoted, before);
         } else {
-            Verification before = Verification.parse(report, skipped);
-            print("Before the failover:", before);
-            if (Boolean.TRUE.equals(done.sourceReachable())) {
-                reportUnmirrored(linkClient, link, promoted, before);
-            } else {
-                reportUnknown(link, "the source is unreachable");
-            }
+            reportUnknown(link, "the source is unreachable");
         }
         return ExitCode.OK;
     }

@@ -51,8 +51,7 @@ final class NodeReports {
                     ? all
                     : all.plus(Difference.unknown(
                             Check.RECORDS,
-                            ("Brokers %s did not respond in time. They may be down, or run a version that cannot verify"
-                                            + " mirrors.")
+                            "Brokers %s did not respond in time. They may be down."
                                     .formatted(responses.unresponsive())));
         });
     }

@@ -48,7 +48,7 @@ final class DeadLetterOptions {
     }
 
     /**
-     * Builds the request with the field names that brokers of every version accept.
+     * Builds the request.
      *
      * @param processed the number of records that earlier requests have used of {@code --max}
      */

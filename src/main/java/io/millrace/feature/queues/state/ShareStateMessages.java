@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** The inter-broker share state request. Version 0.4 has no due times and totals, so they follow its fields as an extension. Stateless. */
+/** The inter-broker share state request. In its records, {@code reserved} is a byte that is always 1. Stateless. */
 final class ShareStateMessages {
     static final PeerRequest<ShareCommand, ShareState> COMMAND = new PeerRequest<>(
             "share-state",
@@ -37,10 +37,10 @@ final class ShareStateMessages {
                     .toList();
         }
 
-        /** @param dueMs one for each run, or none */
+        /** @param dueMs one for each run */
         static List<StoredRun> restore(List<Run> runs, List<Long> dueMs) {
             return IntStream.range(0, runs.size())
-                    .mapToObj(index -> runs.get(index).restore(dueMs.isEmpty() ? 0 : dueMs.get(index)))
+                    .mapToObj(index -> runs.get(index).restore(dueMs.get(index)))
                     .toList();
         }
 
@@ -60,9 +60,9 @@ final class ShareStateMessages {
             long startOffset,
             long completedCount,
             List<Run> changes,
-            Optional<WriteExtension> extension) {
-        record WriteExtension(Optional<ShareTotals> totals, List<Long> dueMs) {}
-
+            boolean reserved,
+            Optional<ShareTotals> totals,
+            List<Long> dueMs) {
         static Write of(ShareCommand.Write write) {
             return new Write(
                     write.key(),
@@ -71,20 +71,14 @@ final class ShareStateMessages {
                     write.startOffset(),
                     write.completedCount(),
                     Run.of(write.changes()),
-                    Optional.of(new WriteExtension(write.totals(), dueTimes(write.changes()))));
+                    true,
+                    write.totals(),
+                    dueTimes(write.changes()));
         }
 
         ShareCommand.Write restore() {
-            List<StoredRun> runs =
-                    Run.restore(changes, extension.map(WriteExtension::dueMs).orElse(List.of()));
             return new ShareCommand.Write(
-                    key,
-                    stateEpoch,
-                    leaderEpoch,
-                    startOffset,
-                    completedCount,
-                    runs,
-                    extension.flatMap(WriteExtension::totals));
+                    key, stateEpoch, leaderEpoch, startOffset, completedCount, Run.restore(changes, dueMs), totals);
         }
     }
 
@@ -94,33 +88,35 @@ final class ShareStateMessages {
             long startOffset,
             long settledCount,
             List<Run> runs,
-            Optional<StateExtension> extension) {
-        record StateExtension(ShareTotals totals, List<Long> dueMs, long unlistedOffset, long delayedCount) {}
-
+            boolean reserved,
+            ShareTotals totals,
+            List<Long> dueMs,
+            long unlistedOffset,
+            long delayedCount) {
         static State of(ShareState state) {
-            StateExtension extension = new StateExtension(
-                    state.totals(), dueTimes(state.runs()), state.unlistedOffset(), state.delayedCount());
             return new State(
                     state.stateEpoch(),
                     state.leaderEpoch(),
                     state.startOffset(),
                     state.settledCount(),
                     Run.of(state.runs()),
-                    Optional.of(extension));
+                    true,
+                    state.totals(),
+                    dueTimes(state.runs()),
+                    state.unlistedOffset(),
+                    state.delayedCount());
         }
 
         ShareState restore() {
-            StateExtension more =
-                    extension.orElse(new StateExtension(ShareTotals.ZERO, List.of(), ShareState.ALL_LISTED, 0));
             return new ShareState(
                     stateEpoch,
                     leaderEpoch,
                     startOffset,
                     settledCount,
-                    Run.restore(runs, more.dueMs()),
-                    more.totals(),
-                    more.unlistedOffset(),
-                    more.delayedCount());
+                    Run.restore(runs, dueMs),
+                    totals,
+                    unlistedOffset,
+                    delayedCount);
         }
     }
 }

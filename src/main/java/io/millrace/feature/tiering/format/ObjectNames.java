@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  *   PREFIX CLUSTER/t/TOPIC ID/PARTITION/EPOCH-SEQUENCE-RANDOM.manifest   the partition's segments; the newest sorts last
  *   PREFIX CLUSTER/d/NODE/SEQUENCE-RANDOM.bundle                         backed-up batches of many compacted logs
  *   PREFIX CLUSTER/i/NODE/SEQUENCE-RANDOM.index                          index of a broker's bundles; the newest sorts last
- *   PREFIX CLUSTER/b/TOPIC ID/PARTITION/EPOCH-FIRST OFFSET-RANDOM.piece  part of a compacted log, until all brokers support bundles
+ *   PREFIX CLUSTER/b/TOPIC ID/PARTITION/EPOCH-FIRST OFFSET-RANDOM.piece  part of a compacted log, as version 0.1 wrote it
  *   PREFIX CLUSTER/b/TOPIC ID/PARTITION/EPOCH-SEQUENCE-RANDOM.list       manifest of those parts
  *   PREFIX CLUSTER/c/VERSION-RANDOM.metadata                             backup of the cluster metadata
  *   PREFIX CLUSTER/p/NODE/RANDOM                                         heartbeat of a process that uses the bucket

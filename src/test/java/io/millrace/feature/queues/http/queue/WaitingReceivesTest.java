@@ -32,7 +32,7 @@ class WaitingReceivesTest {
 
     private final Vertx vertx = Vertx.vertx();
 
-    /** Ends every watch at once, as happens with a partition that is offline or has a leader of version 0.4. */
+    /** Ends every watch at once, as happens with a partition that is offline. */
     @SuppressWarnings("NullAway") // Fetches do not reach the wrapped service.
     private final RoutedShares shares = new RoutedShares(
             new ReadOnlyShareService(null), ClusterState.empty(1)::image, new NoPeers(), 1, new LargeRecordPermit());
