@@ -8,7 +8,6 @@ import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.coordinator.group.service.LogViews;
 import io.millrace.coordinator.group.service.RaisedAlerts;
 import io.millrace.coordinator.runtime.CoordinatorLookup;
-import io.millrace.coordinator.transaction.restore.RestoredTransactions;
 import io.millrace.coordinator.transaction.service.ProducerIdService;
 import io.millrace.coordinator.transaction.service.TransactionOwners;
 import io.millrace.coordinator.transaction.service.TransactionService;
@@ -34,6 +33,7 @@ import io.millrace.security.access.AccessPolicy;
 import io.millrace.security.access.AclAuthorizer;
 import io.millrace.security.audit.AuditLog;
 import io.millrace.security.quota.QuotaMeters;
+import io.millrace.service.DeletionDrain;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -70,7 +70,7 @@ public record BrokerServices(
         DiskSpaceMonitor disks,
         TopicSpace topicSpace,
         KeptLogReports keptLogs,
-        RestoredTransactions restoredTransactions,
+        DeletionDrain drain,
         AuditLog auditLog,
         RoutedAppends internalAppends,
         Supplier<Optional<OperationError>> staleAclError) {
@@ -140,7 +140,7 @@ public record BrokerServices(
                 disks,
                 topicSpace,
                 keptLogs,
-                restoredTransactions,
+                drain,
                 auditLog,
                 internalAppends,
                 staleAclError);

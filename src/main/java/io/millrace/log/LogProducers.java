@@ -1,7 +1,6 @@
 package io.millrace.log;
 
 import io.millrace.common.ActiveProducer;
-import io.millrace.common.EpochEnd;
 import io.millrace.log.producer.ProducerStateManager;
 import io.millrace.log.producer.RestorePoint;
 import java.io.IOException;
@@ -21,24 +20,18 @@ public final class LogProducers {
         return state().inTransaction(producerId, producerEpoch);
     }
 
-    /**
-     * Limits how far the producer state from before a restore decides about new batches.
-     *
-     * @param deletedEpoch the leader epoch in which the partition was last deleted, or -1
-     */
-    public void restoredAfter(int deletedEpoch, boolean renamed) {
-        long offset = offsetAfter(deletedEpoch);
-        // The leader epochs of deleted records are not kept.
-        boolean exact = offset > log.logStartOffset();
-        state().restorePoint(new RestorePoint(offset, exact, renamed, new StoredRecords(log)));
+    /** Applies to later appends. */
+    public void restorePoint(RestorePoint point) {
+        state().restorePoint(point);
     }
 
-    private long offsetAfter(int leaderEpoch) {
-        return leaderEpoch < 0
-                ? 0
-                : log.endOffsetForEpoch(leaderEpoch)
-                        .map(EpochEnd::endOffsetExclusive)
-                        .orElse(log.logEnd().offset());
+    /** Returns the producers that have an open transaction. */
+    public List<ActiveProducer> openTransactions() {
+        return log.firstUnstable().isEmpty()
+                ? List.of()
+                : activeProducers().stream()
+                        .filter(producer -> producer.transactionFirstOffset() >= 0)
+                        .toList();
     }
 
     /** Returns whether this log knows which sequence number a producer must send next. */

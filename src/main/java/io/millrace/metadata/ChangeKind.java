@@ -85,7 +85,9 @@ public enum ChangeKind {
     /** A purged topic together with its name. */
     PURGED_NAME(161, "Purges of all topics with a name"),
     /** A mirror topic together with the configs that its source had at the last sync. */
-    MIRROR_SOURCE_CONFIGS(162, "The source configs of mirror topics");
+    MIRROR_SOURCE_CONFIGS(162, "The source configs of mirror topics"),
+    /** See {@link RestoreState}. */
+    RESTORE_STATE(180, "A restore under another name");
 
     /** The highest feature level that this version supports. */
     public static final int HIGHEST = values()[values().length - 1].number;

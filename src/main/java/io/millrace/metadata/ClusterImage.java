@@ -111,6 +111,16 @@ public record ClusterImage(
                 .orElse(controllerId);
     }
 
+    /** Returns the ID by which clients know a topic. It differs from its storage ID after a restore under another name. */
+    public TopicId publicId(TopicId storageId) {
+        return deletions.states().swap(storageId);
+    }
+
+    /** The inverse of {@link #publicId}. Every topic ID from a client must be converted, because all other code uses storage IDs. */
+    public TopicId storageId(TopicId publicId) {
+        return deletions.states().swap(publicId);
+    }
+
     /** Returns this image without the topics that the caller is not authorized to see. */
     public ClusterImage visibleTo(Access access) {
         return access == Access.ALLOW_ALL
@@ -128,7 +138,7 @@ public record ClusterImage(
                         tiers,
                         MoveImage.NONE,
                         views.visibleTo(access),
-                        DeletionImage.NONE,
+                        deletions.onlyIds(),
                         featureLevel);
     }
 

@@ -129,6 +129,8 @@ final class ClusterStateBuilder {
             deletions = deletions.withHolders(forgotten.topicId(), Optional.empty());
         } else if (change instanceof TopicPurged purged) {
             deletions = deletions.withPurged(purged);
+        } else if (change instanceof MetadataChange.RestoreStateChanged restore) {
+            deletions = deletions.withState(restore.topicId(), restore.state());
         } else if (change instanceof MarkersSkipped skipped) {
             deletions = deletions.withSkipped(skipped);
         } else if (change instanceof BrokerConfigChanged config) {

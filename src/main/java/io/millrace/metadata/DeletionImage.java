@@ -7,9 +7,9 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What the metadata records about deleted topics. A broker destroys a topic's records only if it finds the topic here, never because
@@ -20,23 +20,25 @@ import java.util.Set;
  * @param restorable the deleted topics that can be restored
  * @param purged the topics that were most recently deleted permanently. Their backups in remote storage may be deleted.
  * @param restored the existing topics that were restored with their logs, as they were at their last deletion
- * @param skipped the markers that the restorable and the restored topics have missed, if the coordinators record them
+ * @param skipped the transaction outcomes that 1.0.0-rc1 has recorded for the restorable and the restored topics
  */
 public record DeletionImage(
         Map<TopicId, Set<Integer>> holders,
         Map<TopicId, SoftDeletedTopic> restorable,
         Map<TopicId, MetadataChange.TopicPurged> purged,
         Map<TopicId, SoftDeletedTopic> restored,
-        Map<TopicId, SkippedMarkers> skipped) {
-    public static final DeletionImage NONE = new DeletionImage(Map.of(), Map.of(), Map.of(), Map.of(), Map.of());
+        Map<TopicId, SkippedMarkers> skipped,
+        RestoreStates states) {
+    public static final DeletionImage NONE =
+            new DeletionImage(Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), RestoreStates.NONE);
 
     /** The number of purged topics that are remembered at least. The oldest are forgotten in batches. */
     static final int PURGED_KEPT = 10_000;
 
     private static final int PURGED_BATCH = 1_000;
 
-    /** Replaces the partition epoch in {@code restored}, which has no other use there. See {@link #transactionsResolved}. */
-    private static final int RESOLVED = -1;
+    /** In place of a partition epoch in {@code restored}, it stands for {@link RestoredPartition#transactionsContinue}. */
+    private static final int TRANSACTIONS_CONTINUE = -1;
 
     public DeletionImage {
         holders = PersistentMap.copyOf(holders);
@@ -46,48 +48,58 @@ public record DeletionImage(
         skipped = PersistentMap.copyOf(skipped);
     }
 
-    /** Returns the leader epoch in which a restored partition was deleted; -1 if it was never restored. */
-    public int epochBeforeRestore(TopicId id, int partition) {
-        return beforeRestore(id, partition)
-                .map(PartitionRegistration::leaderEpoch)
-                .orElse(-1);
-    }
-
-    /** Returns whether every transaction that is still open in a restored partition is known to be running at its coordinator. */
-    public boolean transactionsResolved(TopicId id, int partition) {
-        return beforeRestore(id, partition)
-                .filter(before -> before.partitionEpoch() == RESOLVED)
-                .isPresent();
-    }
-
-    /** Returns the changes that record {@link #transactionsResolved} for partitions of a restored topic. */
-    public List<MetadataChange> resolveTransactions(TopicId id, Set<Integer> partitions) {
-        SoftDeletedTopic deleted = Objects.requireNonNull(restored.get(id));
-        TopicRegistration topic = deleted.topic();
-        List<PartitionRegistration> marked = topic.partitions().stream()
-                .map(old -> partitions.contains(old.partition())
-                        ? new PartitionRegistration(
-                                old.partition(), old.leader(), old.leaderEpoch(), RESOLVED, old.replicas(), old.isr())
-                        : old)
-                .toList();
-        return restoreOf(deleted.withTopic(new TopicRegistration(id, topic.name(), topic.overrides(), marked)));
-    }
-
-    /** Returns whether the outcome of every transaction that has ended without this topic is recorded. */
-    public boolean hasAllOutcomes(TopicId id) {
-        SkippedMarkers markers = skipped.get(id);
-        return markers != null && !markers.isFull();
-    }
-
-    private Optional<PartitionRegistration> beforeRestore(TopicId id, int partition) {
+    /** Returns empty unless a partition was restored with its log. */
+    public Optional<RestoredPartition> restoredPartition(TopicId id, PartitionRegistration now) {
+        int index = now.partition();
         return Optional.ofNullable(restored.get(id))
-                .flatMap(deleted -> deleted.topic().partition(partition));
+                .flatMap(deleted -> deleted.topic().partition(index))
+                .map(before -> {
+                    RestoreState state = states.of(id);
+                    return new RestoredPartition(
+                            before.leaderEpoch(),
+                            index < state.endOffsets().size()
+                                    ? state.endOffsets().get(index)
+                                    : Long.MAX_VALUE,
+                            index < state.renameOffsets().size()
+                                    ? state.renameOffsets().get(index)
+                                    : 0,
+                            before.partitionEpoch() == TRANSACTIONS_CONTINUE,
+                            outcomes(id, before, now));
+                });
     }
 
-    /** Returns whether the latest restore of a topic changed its name. */
-    public boolean isRenamed(TopicRegistration topic) {
-        SoftDeletedTopic deleted = restored.get(topic.id());
-        return deleted != null && !deleted.topic().name().equals(topic.name());
+    /** Returns the recorded outcomes that apply to a partition. One that has lost records may lack the markers of earlier transactions. */
+    public SkippedMarkers outcomes(TopicId id, PartitionRegistration deleted, PartitionRegistration now) {
+        return now.uncleanEpoch() > deleted.leaderEpoch()
+                ? SkippedMarkers.NONE
+                : skipped.getOrDefault(id, SkippedMarkers.NONE);
+    }
+
+    /** Returns a restorable topic, followed by its views as clients saw them; empty if it cannot be restored. */
+    public Stream<TopicRegistration> restorableWithViews(TopicId id) {
+        return Stream.ofNullable(restorable.get(id))
+                .map(SoftDeletedTopic::topic)
+                .flatMap(topic -> Stream.concat(
+                        Stream.of(topic), states.of(id).views().stream().map(view -> view.over(topic))));
+    }
+
+    /** Returns the restorable topic or view with an ID. */
+    public Optional<TopicRegistration> findRestorable(TopicId id) {
+        return Stream.concat(Stream.of(id), states.byTopic().keySet().stream())
+                .flatMap(this::restorableWithViews)
+                .filter(found -> found.id().equals(id))
+                .findFirst();
+    }
+
+    /** Returns this image with only what the conversion of topic IDs needs. */
+    DeletionImage onlyIds() {
+        return new DeletionImage(
+                Map.of(),
+                Map.of(),
+                Map.of(),
+                Map.of(),
+                Map.of(),
+                new RestoreStates(PersistentMap.empty(), states.swappedIds()));
     }
 
     /** Returns the changes that rebuild all but the holders, once the topics exist. Restores are repeated, which every version can read. */
@@ -96,6 +108,7 @@ public record DeletionImage(
         restored.values().forEach(topic -> changes.addAll(restoreOf(topic)));
         restorable.forEach((id, topic) -> changes.add(new MetadataChange.TopicSoftDeleted(id, Optional.of(topic))));
         skipped.forEach((id, markers) -> changes.add(new MetadataChange.MarkersSkipped(id, markers.all())));
+        states.byTopic().forEach((id, state) -> changes.add(new MetadataChange.RestoreStateChanged(id, state)));
         return changes;
     }
 
@@ -117,13 +130,6 @@ public record DeletionImage(
     public Set<TopicId> restorableChangedSince(DeletionImage before) {
         Set<TopicId> changed = new HashSet<>();
         PersistentMap.copyOf(restorable).forEachKeyChangedSince(PersistentMap.copyOf(before.restorable), changed::add);
-        return changed;
-    }
-
-    /** As {@link #restorableChangedSince}, and the topics that have been restored or, after that, deleted. */
-    public Set<TopicId> changedSince(DeletionImage before) {
-        Set<TopicId> changed = restorableChangedSince(before);
-        PersistentMap.copyOf(restored).forEachKeyChangedSince(PersistentMap.copyOf(before.restored), changed::add);
         return changed;
     }
 
@@ -159,7 +165,7 @@ public record DeletionImage(
 
     /** Forgets a topic if {@code brokers} is empty. */
     DeletionImage withHolders(TopicId id, Optional<Set<Integer>> brokers) {
-        return new DeletionImage(with(holders, id, brokers), restorable, purged, restored, skipped);
+        return new DeletionImage(with(holders, id, brokers), restorable, purged, restored, skipped, states);
     }
 
     /** Removes a holder of a deleted topic, and forgets the topic after the last one. */
@@ -170,7 +176,7 @@ public record DeletionImage(
     }
 
     DeletionImage withRestorable(TopicId id, Optional<SoftDeletedTopic> topic) {
-        return new DeletionImage(holders, with(restorable, id, topic), purged, restored, skipped);
+        return new DeletionImage(holders, with(restorable, id, topic), purged, restored, skipped, states);
     }
 
     /** Records that a restorable topic exists again. */
@@ -178,7 +184,7 @@ public record DeletionImage(
         Optional<SoftDeletedTopic> before =
                 Optional.ofNullable(restorable.get(id)).filter(SoftDeletedTopic::logsKept);
         return new DeletionImage(
-                holders, with(restorable, id, Optional.empty()), purged, with(restored, id, before), skipped);
+                holders, with(restorable, id, Optional.empty()), purged, with(restored, id, before), skipped, states);
     }
 
     DeletionImage withDeleted(TopicId id, Set<Integer> brokers) {
@@ -187,7 +193,8 @@ public record DeletionImage(
                 restorable,
                 purged,
                 with(restored, id, Optional.empty()),
-                skipped);
+                skipped,
+                states);
     }
 
     DeletionImage withPurged(MetadataChange.TopicPurged purge) {
@@ -203,20 +210,30 @@ public record DeletionImage(
                 next = next.without(old.topicId());
             }
         }
-        return new DeletionImage(holders, restorable, next, restored, with(skipped, purge.topicId(), Optional.empty()));
+        return new DeletionImage(
+                holders,
+                restorable,
+                next,
+                restored,
+                with(skipped, purge.topicId(), Optional.empty()),
+                states.without(purge.topicId()));
     }
 
     DeletionImage withSkipped(MetadataChange.MarkersSkipped change) {
         SkippedMarkers all =
                 skipped.getOrDefault(change.topicId(), SkippedMarkers.NONE).with(change.markers());
         return new DeletionImage(
-                holders, restorable, purged, restored, with(skipped, change.topicId(), Optional.of(all)));
+                holders, restorable, purged, restored, with(skipped, change.topicId(), Optional.of(all)), states);
+    }
+
+    DeletionImage withState(TopicId id, RestoreState state) {
+        return new DeletionImage(holders, restorable, purged, restored, skipped, states.with(id, state));
     }
 
     /** A mirror or an adopted log can bring a purged ID back. */
     DeletionImage withCreated(TopicId id) {
         return purged.containsKey(id)
-                ? new DeletionImage(holders, restorable, with(purged, id, Optional.empty()), restored, skipped)
+                ? new DeletionImage(holders, restorable, with(purged, id, Optional.empty()), restored, skipped, states)
                 : this;
     }
 

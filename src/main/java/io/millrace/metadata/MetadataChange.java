@@ -94,7 +94,15 @@ public sealed interface MetadataChange {
         }
     }
 
-    /** Adds to the {@link SkippedMarkers} of a topic. The deletion itself adds none, which asks the coordinators to record them. */
+    /** Replaces the {@link RestoreState} of a topic. */
+    record RestoreStateChanged(TopicId topicId, RestoreState state) implements MetadataChange {
+        @Override
+        public ChangeKind kind() {
+            return ChangeKind.RESTORE_STATE;
+        }
+    }
+
+    /** Adds to the {@link SkippedMarkers} of a topic. */
     record MarkersSkipped(TopicId topicId, List<SkippedMarkers.Marker> markers) implements MetadataChange {
         public MarkersSkipped {
             markers = List.copyOf(markers);

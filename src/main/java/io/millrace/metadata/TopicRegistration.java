@@ -12,6 +12,7 @@ import java.util.Optional;
 /**
  * The metadata of one topic. Immutable.
  *
+ * @param id the storage ID, which never changes. Clients see the {@link ClusterImage#publicId}.
  * @param overrides the topic-level config overrides, by Kafka config name
  * @param partitions ordered by partition index
  */

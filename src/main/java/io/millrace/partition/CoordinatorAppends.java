@@ -1,11 +1,9 @@
 package io.millrace.partition;
 
-import io.millrace.common.OperationError;
 import io.millrace.log.AppendOutcome;
 import io.millrace.log.producer.AppendOrigin;
 import io.millrace.partition.dispatch.QueueBudget;
 import io.millrace.partition.replica.LeaderState;
-import io.millrace.partition.transaction.RestoreGate;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.nio.ByteBuffer;
@@ -40,39 +38,6 @@ public final class CoordinatorAppends {
     public Future<AppendOutcome> appendMarker(Context caller, ByteBuffer marker, boolean bumped, long deadlineNanos) {
         AppendOrigin origin = bumped ? AppendOrigin.BUMPED_MARKER : AppendOrigin.COORDINATOR;
         return append(caller, marker, origin, QueuedAppend.ANY_EPOCH, deadlineNanos);
-    }
-
-    /** Appends the marker of a transaction that keeps a gate closed. It is rejected if the transaction has ended in the meantime. */
-    public Future<AppendOutcome> appendMarkerIfUnresolved(
-            Context caller, ByteBuffer marker, RestoreGate gate, long producerId, long deadlineNanos) {
-        int sizeBytes = marker.remaining();
-        AppendBatch batch = new AppendBatch(caller, 1, LeaderState.ACKS_ALL, deadlineNanos);
-        return partition
-                .call(caller, writer -> {
-                    boolean unresolved = gate.isUnresolved(producerId);
-                    if (unresolved) {
-                        budget.charge(sizeBytes);
-                        new QueuedAppend(
-                                        batch,
-                                        0,
-                                        marker,
-                                        sizeBytes,
-                                        budget,
-                                        AppendOrigin.COORDINATOR,
-                                        gate.leaderEpoch())
-                                .run(writer);
-                    }
-                    return unresolved;
-                })
-                .compose(appended -> {
-                    if (!appended) {
-                        batch.reject(
-                                0,
-                                new OperationError(
-                                        OperationError.Reason.INVALID_TXN_STATE, "The transaction has been aborted."));
-                    }
-                    return batch.outcomes().map(outcomes -> outcomes.get(0));
-                });
     }
 
     private Future<AppendOutcome> append(

@@ -21,7 +21,7 @@ import io.millrace.partition.role.LeaderFetchResult;
 import io.millrace.partition.role.PartitionLeadership;
 import io.millrace.partition.role.ReplicaRole;
 import io.millrace.partition.role.ReplicaState;
-import io.millrace.partition.transaction.RestoreGate;
+import io.millrace.partition.transaction.Unsettled;
 import io.millrace.partition.transaction.VerificationRequest;
 import io.millrace.partition.waiting.ChangeFeed;
 import io.millrace.partition.waiting.PartitionSnapshot;
@@ -76,7 +76,6 @@ public final class HostedPartition {
     private volatile Runnable changeListener = () -> {};
     private volatile PartitionSnapshot snapshot;
     private volatile FollowerPosition followerPosition = FollowerPosition.NONE;
-    private volatile RestoreGate restoreGate = RestoreGate.OPEN;
 
     HostedPartition(
             PartitionLog log,
@@ -95,7 +94,6 @@ public final class HostedPartition {
         PartitionWriter writer = new PartitionWriter(this, state, health);
         this.inbox = new PartitionInbox(writer, owner);
         this.snapshot = writer.initialSnapshot();
-        resetRestoreGate(partitionLeadership);
     }
 
     public TopicPartition topicPartition() {
@@ -199,17 +197,16 @@ public final class HostedPartition {
         remoteRange = now;
     }
 
-    /** Returns the gate of the current leader epoch. It is open on a follower. */
-    public RestoreGate restoreGate() {
-        return restoreGate;
+    /**
+     * Rejects the records of producers until {@link #reopen} is called with the same token. Completes on {@code caller}, with what a
+     * deletion has yet to wait for.
+     */
+    public Future<Unsettled> closeForDeletion(Context caller, Object token) {
+        return call(caller, writer -> writer.appends().closeForDeletion(token));
     }
 
-    /** Called at the start of a leader epoch. A mirror gets its markers from its source. */
-    void resetRestoreGate(PartitionLeadership leadership) {
-        log.producers().restoredAfter(leadership.epochBeforeRestore(), leadership.renamed());
-        restoreGate = leadership.isLeader() && !leadership.followsSource() && !leadership.transactionsResolved()
-                ? RestoreGate.of(log, leadership.leaderEpoch(), leadership.epochBeforeRestore())
-                : RestoreGate.OPEN;
+    public void reopen(Object token) {
+        command(writer -> writer.restore().reopen(token));
     }
 
     /** Returns the holds that keep retention from deleting segments. */

@@ -1,5 +1,6 @@
 package io.millrace.partition;
 
+import io.millrace.common.ActiveProducer;
 import io.millrace.common.OperationError;
 import io.millrace.common.metrics.Traffic;
 import io.millrace.log.AppendOutcome;
@@ -13,7 +14,7 @@ import io.millrace.partition.flush.StorageHealth;
 import io.millrace.partition.replica.LeaderState;
 import io.millrace.partition.role.LeaderFetchResult;
 import io.millrace.partition.role.ReplicaState;
-import io.millrace.partition.transaction.RestoreGate;
+import io.millrace.partition.transaction.Unsettled;
 import io.millrace.partition.transaction.VerificationRequest;
 import java.io.IOException;
 import java.util.Optional;
@@ -31,13 +32,13 @@ final class LeaderAppends {
     /** The time after a failed write by which all batches that were then in flight have arrived. */
     private static final long GAP_MS = 30_000;
 
-    private final HostedPartition partition;
     private final PartitionLog log;
     private final Traffic traffic;
     private final ReplicaState state;
     private final OwnerAssignment assignment;
     private final FlushState flush;
     private final StorageHealth health;
+    private final RestoreRules restore;
     private final Function<Throwable, OperationError> goOffline;
     private final TransactionVerificationQueue verificationQueue;
     private final RejectedBatchTracker rejectedBatchTracker;
@@ -51,8 +52,8 @@ final class LeaderAppends {
             OwnerAssignment assignment,
             FlushState flush,
             StorageHealth health,
+            RestoreRules restore,
             Function<Throwable, OperationError> goOffline) {
-        this.partition = partition;
         this.log = partition.log();
         this.traffic = partition.traffic();
         this.verificationQueue = new TransactionVerificationQueue(partition);
@@ -61,6 +62,7 @@ final class LeaderAppends {
         this.assignment = assignment;
         this.flush = flush;
         this.health = health;
+        this.restore = restore;
         this.goOffline = goOffline;
     }
 
@@ -133,9 +135,16 @@ final class LeaderAppends {
             park(append, duplicate.lastOffset() + 1, outcome);
         } else if (outcome instanceof AppendOutcome.OldDuplicate forgotten) {
             park(append, forgotten.beforeOffset(), outcome);
+        } else if (stopsProducer(outcome)) {
+            park(append, log.logEnd().offset(), outcome); // Until every later leader has the marker.
         } else {
             complete(append, outcome);
         }
+    }
+
+    private static boolean stopsProducer(AppendOutcome outcome) {
+        return outcome instanceof AppendOutcome.Rejected rejected
+                && rejected.error().reason() == OperationError.Reason.PRODUCER_FENCED;
     }
 
     /** During a handover, acks=1 waits too, because the next leader would truncate a record that it has not fetched. */
@@ -161,20 +170,42 @@ final class LeaderAppends {
         if (readOnly.isPresent()) {
             return readOnly;
         }
-        RestoreGate gate = partition.restoreGate();
-        if (!gate.isOpen()
-                && (append.origin().isFromProducer()
-                        || (append.isCoordinatorMarker() && gate.blocksMarker(append.records(), append.start())))) {
+        Optional<OperationError> unsettled = endOldTransactions();
+        if (unsettled.isPresent()) {
+            return unsettled;
+        }
+        if (restore.isClosed() && append.origin().isFromProducer()) {
             // All clients retry after this error.
-            return Optional.of(
-                    new OperationError(
-                            OperationError.Reason.NOT_ENOUGH_REPLICAS,
-                            log.topicPartition()
-                                    + " was restored, and accepts writes once the transactions from before its deletion"
-                                    + " have ended. Retry. If this persists, check that all transaction coordinators are available."));
+            return Optional.of(new OperationError(
+                    OperationError.Reason.NOT_ENOUGH_REPLICAS,
+                    log.topicPartition() + " accepts no records, because its topic is being deleted"));
         }
         Optional<OperationError> separated = acks == LeaderState.ACKS_ALL ? isolationError() : Optional.empty();
         return separated.isPresent() ? separated : state.leader().checkAppend(acks);
+    }
+
+    /** See {@link RestoreRules#endOldTransactions}. After an error, the next append tries again. */
+    Optional<OperationError> endOldTransactions() {
+        try {
+            restore.endOldTransactions();
+            return Optional.empty();
+        } catch (IOException failure) {
+            return Optional.of(health.writeFailed(failure));
+        }
+    }
+
+    /** A replica that cannot become the leader, or mirrors another cluster, has nothing to wait for. */
+    Unsettled closeForDeletion(Object token) {
+        restore.close(token);
+        return state.down()
+                        || !state.leadership().isEligible()
+                        || state.leadership().readOnlyError().isPresent()
+                ? Unsettled.NOTHING
+                : new Unsettled(
+                        hasPending(),
+                        log.producers().openTransactions().stream()
+                                .map(ActiveProducer::producerId)
+                                .toList());
     }
 
     /** Returns an error if the required replicas can neither respond nor be removed from the ISR at present. */
@@ -194,9 +225,11 @@ final class LeaderAppends {
                 flush.onAppended(append.sizeBytes());
                 health.onWriteSuccess();
                 verificationQueue.onAppended(append);
-                resolveRestoredTransaction(append);
                 traffic.appended(appended.end().offset() - appended.baseOffset(), append.sizeBytes());
             } else if (outcome instanceof AppendOutcome.Rejected refused) {
+                if (stopsProducer(refused)) {
+                    restore.stop(new RecordBatch().wrap(append.records(), append.start()));
+                }
                 traffic.appendRejected(refused.error().reason());
                 rejectedBatchTracker.onRejected(append.records(), append.start(), refused.error());
                 return handleSequenceGap(refused, earlier);
@@ -220,16 +253,6 @@ final class LeaderAppends {
         } catch (RuntimeException | Error broken) {
             return rejected(
                     goOffline.apply(broken)); // Also on OutOfMemoryError, or the queued appends would never complete.
-        }
-    }
-
-    private void resolveRestoredTransaction(QueuedAppend appended) {
-        RestoreGate gate = partition.restoreGate();
-        if (!gate.isOpen()) {
-            RecordBatch batch = new RecordBatch().wrap(appended.records(), appended.start());
-            if (batch.isControl()) {
-                gate.resolve(batch.producerId());
-            }
         }
     }
 

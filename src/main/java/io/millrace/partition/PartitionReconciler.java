@@ -193,12 +193,7 @@ public final class PartitionReconciler implements ImageListener {
                 continue;
             }
             PartitionLeadership leadership = new PartitionLeadership(
-                    nodeId,
-                    registration,
-                    readOnlyError,
-                    image.deletions().epochBeforeRestore(topic.id(), registration.partition()),
-                    image.deletions().isRenamed(topic),
-                    image.deletions().transactionsResolved(topic.id(), registration.partition()));
+                    nodeId, registration, readOnlyError, image.deletions().restoredPartition(topic.id(), registration));
             if (hosted.isPresent() && !configChanged) {
                 changes.commands()
                         .add(hosted.get().call(control, writer -> writer.roles().apply(leadership)));

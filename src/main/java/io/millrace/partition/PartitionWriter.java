@@ -43,6 +43,7 @@ final class PartitionWriter implements FlushMember {
     private final StorageHealth health;
     private final IsrWithdrawal withdrawal;
     private final LogCleanup cleanup;
+    private final RestoreRules restore;
     private final LeaderAppends appends;
     private final RecordDeletions deletions;
     private final FollowerTracking followers;
@@ -61,15 +62,16 @@ final class PartitionWriter implements FlushMember {
         this.health = health;
         this.withdrawal = new IsrWithdrawal(partition, state, health);
         this.cleanup = new LogCleanup(partition, state, health);
-        this.appends = new LeaderAppends(partition, state, assignment, flushState, health, this::goOffline);
+        this.restore = new RestoreRules(partitionLog, state, flushState);
+        this.appends = new LeaderAppends(partition, state, assignment, flushState, health, restore, this::goOffline);
         this.deletions = new RecordDeletions(partitionLog, state, assignment, cleanup);
         this.followers = new FollowerTracking(partition, state, assignment, appends);
         this.followerWriter = new FollowerWriter(partitionLog, flushState, health);
         this.sourceAppends = new SourceAppends(partition, state, followerWriter);
         this.repair = new CorruptReplicaRepair(partitionLog, state, withdrawal, followerWriter);
         this.publisher = new ProgressPublisher(partition, state, assignment, followerWriter);
-        this.roles =
-                new RoleChanges(partition, state, assignment, health, appends, deletions, followers, repair, publisher);
+        this.roles = new RoleChanges(
+                partition, state, assignment, health, appends, restore, deletions, followers, repair, publisher);
     }
 
     PartitionSnapshot initialSnapshot() throws IOException {
@@ -98,6 +100,10 @@ final class PartitionWriter implements FlushMember {
         return appends;
     }
 
+    RestoreRules restore() {
+        return restore;
+    }
+
     FollowerTracking followers() {
         return followers;
     }
@@ -113,6 +119,7 @@ final class PartitionWriter implements FlushMember {
     /** Called by each new owner. */
     void onAttached() {
         partitionLog.corruption().onSuspected(partition::activate);
+        appends.endOldTransactions();
     }
 
     // ---- commands that concern several parts

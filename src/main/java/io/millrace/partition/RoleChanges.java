@@ -25,6 +25,7 @@ final class RoleChanges {
     private final OwnerAssignment assignment;
     private final StorageHealth health;
     private final LeaderAppends appends;
+    private final RestoreRules restore;
     private final RecordDeletions deletions;
     private final FollowerTracking followers;
     private final CorruptReplicaRepair repair;
@@ -39,6 +40,7 @@ final class RoleChanges {
             OwnerAssignment assignment,
             StorageHealth health,
             LeaderAppends appends,
+            RestoreRules restore,
             RecordDeletions deletions,
             FollowerTracking followers,
             CorruptReplicaRepair repair,
@@ -48,6 +50,7 @@ final class RoleChanges {
         this.assignment = assignment;
         this.health = health;
         this.appends = appends;
+        this.restore = restore;
         this.deletions = deletions;
         this.followers = followers;
         this.repair = repair;
@@ -87,9 +90,10 @@ final class RoleChanges {
                 partition.log().logEnd().offset(),
                 state.highWatermark());
         state.beginEpoch(leadership, assignment.owner().nowMs());
-        partition.resetRestoreGate(leadership);
+        restore.onLeaderEpoch();
         if (leadership.isLeader()) {
             repair.onBecomeLeader();
+            appends.endOldTransactions();
         }
         state.clientError().ifPresent(reason -> {
             appends.failRetriable(reason);

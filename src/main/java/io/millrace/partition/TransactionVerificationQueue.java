@@ -100,30 +100,18 @@ final class TransactionVerificationQueue {
                 Objects.requireNonNull(verified.batch().transaction()).addsPartitions();
         boolean later =
                 startsAtZero ? batch.baseSequence() > 0 : first != null && batch.baseSequence() > first.sequence();
-        return later && !isKnown(batch, startsAtZero);
+        return later && !isKnown(batch);
     }
 
     /** A producer whose state cannot be read is treated as new, which admits less; its append then reports the storage error. */
-    private boolean isKnown(RecordBatch batch, boolean startsAtZero) {
+    private boolean isKnown(RecordBatch batch) {
         long producerId = batch.producerId();
         try {
-            return log.producers().hasProducer(producerId) || (startsAtZero && continuesTransaction(batch));
+            return log.producers().hasProducer(producerId);
         } catch (IOException unreadable) {
             LOG.debug("{}: cannot read the state of producer {}", log.topicPartition(), producerId, unreadable);
             return false;
         }
-    }
-
-    /**
-     * Each such transaction has its own epoch. A batch that follows a stored one therefore continues a transaction whose records are
-     * deleted, and it does not matter whether they are from before a restore.
-     */
-    private boolean continuesTransaction(RecordBatch batch) throws IOException {
-        return log.producers()
-                .findProducer(batch.producerId())
-                .filter(stored -> stored.producerEpoch() == batch.producerEpoch()
-                        && RecordBatch.addSequence(stored.lastSequence(), 1) == batch.baseSequence())
-                .isPresent();
     }
 
     private void requestVerification(Producer producer, Queue queue) {

@@ -66,6 +66,7 @@ import io.millrace.partition.service.ReadSource;
 import io.millrace.security.access.AclAuthorizer;
 import io.millrace.server.port.UnauthenticatedPorts;
 import io.millrace.service.OffsetResetService;
+import io.millrace.service.RestoredProducers;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -255,6 +256,10 @@ final class AdminRouteWiring {
         HotPartitionAlerts hotPartitions = startHotPartitionAlerts(vertx, allBrokers);
         List<AlertSource> sources = new ArrayList<>(alertSources);
         sources.add(hotPartitions);
+        sources.add(new StoppedProducerAlert(
+                new RestoredProducers(vertx, diagnostics.clients(), services.cluster(), services.peers()),
+                clock,
+                config.groups().alerts().checkIntervalMs()));
         sources.add(() -> services.internalTopicRepair().recentReports().stream()
                 .map(report ->
                         LocalAlert.warning("internal_topic_corrected", report.message(), "topic", report.topic()))

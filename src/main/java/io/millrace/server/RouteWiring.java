@@ -58,6 +58,7 @@ import io.millrace.partition.service.ScheduleValidator;
 import io.millrace.partition.service.ThrottledProduceService;
 import io.millrace.partition.service.TopicValidators;
 import io.millrace.service.RemoteRecordsCheck;
+import io.millrace.service.RestoredProducers;
 import io.millrace.service.TopicRestoreService;
 import io.millrace.service.consume.ConsumeService;
 import io.millrace.service.consume.Resets;
@@ -175,12 +176,15 @@ final class RouteWiring {
                 scanWorkers);
         features.forEach(feature -> feature.addRoutes(routes, http));
         tokens.addTo(routes);
+        RestoredProducers producers = new RestoredProducers(vertx, diagnostics.clients(), services.cluster(), peers);
+        producers.serve();
         TopicRestoreService restores = new TopicRestoreService(
                 services.cluster(),
                 mutatingServices.topics(),
                 services.dryRun().topics(),
                 services.keptLogs(),
-                services.restoredTransactions(),
+                services.drain(),
+                producers,
                 extensions.find(RemoteRecordsCheck.class).orElse(RemoteRecordsCheck.UNAVAILABLE));
         new DeletedTopicResource(
                         services.config(),

@@ -63,6 +63,7 @@ import io.millrace.partition.service.ViewReader;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.security.audit.AuditLog;
 import io.millrace.security.quota.QuotaMeters;
+import io.millrace.service.DeletionDrain;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.util.List;
@@ -118,7 +119,11 @@ final class ServiceWiring {
         MetadataCommands commands = new ClusterWideMetadata(broker.nodeId(), cluster, cluster, peers);
         TimedWait.await("the metadata request handler to start", ClusterWideMetadata.serve(peers, cluster));
         ViewValidator views = extensions.find(ViewValidator.class).orElse(ViewValidator.UNAVAILABLE);
-        TopicService topics = new TopicService(commands, decisions, views);
+        DeletionDrain drain = new DeletionDrain(broker.vertx(), broker.clock(), cluster, peers);
+        TimedWait.await(
+                "the drain of deleted topics to start",
+                drain.serve(hosted, coordinators.transactions().service()));
+        TopicService topics = new TopicService(commands, decisions, views, drain);
         InternalTopicService internalTopics = new InternalTopicService(cluster, topics);
         FetchService logs = fetches();
         Optional<ViewReader> viewReader =
@@ -176,7 +181,7 @@ final class ServiceWiring {
                 disks,
                 topicSpace,
                 keptLogs,
-                coordinators.transactions().restored(),
+                drain,
                 auditLog,
                 internalAppends,
                 partitions.staleAclError());

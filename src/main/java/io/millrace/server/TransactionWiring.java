@@ -15,10 +15,6 @@ import io.millrace.coordinator.transaction.TransactionEvent;
 import io.millrace.coordinator.transaction.TransactionEventCodec;
 import io.millrace.coordinator.transaction.TransactionSettings;
 import io.millrace.coordinator.transaction.TransactionSpill;
-import io.millrace.coordinator.transaction.restore.DeletionTimes;
-import io.millrace.coordinator.transaction.restore.RestoredTransactions;
-import io.millrace.coordinator.transaction.restore.SkippedMarkerRecorder;
-import io.millrace.coordinator.transaction.restore.TransactionResolver;
 import io.millrace.coordinator.transaction.service.HostedTransactionService;
 import io.millrace.coordinator.transaction.service.ProducerIdService;
 import io.millrace.coordinator.transaction.service.RoutedTransactionMarkers;
@@ -56,10 +52,6 @@ final class TransactionWiring {
     private final ScratchPages spillPages;
     private final PeerCalls peers;
     private final HostedTransactionMarkers logMarkers;
-    private final RestoredTransactions restored;
-    private final DeletionTimes deletions;
-    private final SkippedMarkerRecorder skipped;
-    private final TransactionResolver resolver;
     private final TransactionVerification verification;
     private final CoordinatorHosting<TransactionEvent> hosting;
     private final TransactionService service;
@@ -75,7 +67,6 @@ final class TransactionWiring {
         this.config = broker.config().transactions();
         this.peers = peers;
         this.logMarkers = new HostedTransactionMarkers(vertx, clock, hosts.partitions(), cluster, COMMIT_TIMEOUT_MS);
-        this.restored = new RestoredTransactions(vertx, cluster, cluster, peers, hosts.partitions(), logMarkers);
         this.verification = new RoutedTransactionVerification(cluster, peers);
         TransactionSettings settings = new TransactionSettings(
                 this.config.maxTimeoutMs(),
@@ -88,25 +79,21 @@ final class TransactionWiring {
                 new TransactionSpill(spillPages, broker.random().nextLong());
         HeapAccount account = broker.heap().account(HeapUse.TRANSACTIONS);
         CoordinatorHeap heap = new CoordinatorHeap(account, TransactionCoordinator.RESERVED_PERCENT, broker.clock());
-        this.deletions = new DeletionTimes(clock);
-        this.skipped = new SkippedMarkerRecorder(cluster, cluster, deletions);
         CoordinatorKind<TransactionEvent> kind = new CoordinatorKind<>(
                 InternalTopics.TRANSACTION_STATE,
                 () -> new TransactionCoordinator(settings, heap, spill),
                 new TransactionEventCodec(),
-                new TransactionEffects(
-                        vertx, cluster, new RoutedTransactionMarkers(cluster, peers), skipped, producerIds),
+                new TransactionEffects(vertx, cluster, new RoutedTransactionMarkers(cluster, peers), producerIds),
                 COMMIT_TIMEOUT_MS,
                 this.config.loadBufferBytes());
         this.hosting = hosts.of(kind);
         hosting.reserveForFailover(heap);
         this.service = new HostedTransactionService(hosting.directory(), cluster, producerIds, account.limitBytes());
-        this.resolver = new TransactionResolver(broker.nodeId(), cluster, service, hosting.directory(), deletions);
     }
 
     /** Returns the image listeners, to be registered after partition hosting. */
     List<ImageListener> listeners() {
-        return List.of(deletions, hosting);
+        return List.of(hosting);
     }
 
     /**
@@ -115,14 +102,13 @@ final class TransactionWiring {
      * @param markers writes markers to all partitions that this broker leads
      */
     Future<Void> start(TransactionMarkers markers) {
-        return RoutedTransactionMarkers.serve(peers, skipped.recording(markers))
+        return RoutedTransactionMarkers.serve(peers, markers)
                 .compose(served -> RoutedTransactionVerification.serve(peers, service))
-                .compose(served -> restored.start(resolver))
                 .compose(served -> hosting.start(config.coordinatorInstances()));
     }
 
     Future<Void> stop() {
-        restored.stop();
+
         return hosting.stop().eventually(this::closeSpill);
     }
 
@@ -147,9 +133,5 @@ final class TransactionWiring {
     /** Returns a writer that appends markers to the logs that this broker leads, without notifying other components. */
     TransactionMarkers logMarkers() {
         return logMarkers;
-    }
-
-    RestoredTransactions restored() {
-        return restored;
     }
 }

@@ -8,7 +8,6 @@ import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
 import io.millrace.common.text.Amounts;
 import io.millrace.common.text.EmbeddedMessage;
-import io.millrace.coordinator.transaction.restore.RestoredTransactions;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.SoftDeletedTopic;
@@ -30,18 +29,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Restores a deleted topic: checks its records, commits the restore, ends its open transactions and verifies the result. Immutable. */
+/** Restores a deleted topic: checks its records, commits the restore and verifies the result. Immutable. */
 public record TopicRestoreService(
         ClusterView cluster,
         TopicService topics,
         TopicService dryRunTopics,
         KeptLogReports keptLogs,
-        RestoredTransactions transactions,
+        DeletionDrain drain,
+        RestoredProducers producers,
         RemoteRecordsCheck remote) {
     private static final int MAX_NAMED = 3;
+    private static final long ABORT_TIMEOUT_MS = 5_000;
 
     /** The state of a topic's records before its restore. */
-    private record Checked(Map<Integer, List<KeptLog>> logs, TopicRestorePlan plan, List<String> missingRemotely) {}
+    private record Checked(
+            Map<Integer, List<KeptLog>> logs, TopicRestorePlan plan, List<Long> undrained, List<String> missing) {}
 
     /** Without an ID, it selects the most recently deleted topic with the name. */
     public record Restore(
@@ -59,34 +61,45 @@ public record TopicRestoreService(
         return SoftDeleteDecisions.find(cluster.image(), restore.topic(), restore.id())
                 .fold(
                         found -> check(found.get(0), restore.newName())
-                                .compose(
-                                        RequestScope.carry(ifDone(checked -> restore(found.get(0), restore, checked)))),
+                                .compose(RequestScope.carry(ifDone(checked -> restore(found.get(0), restore, checked))))
+                                .compose(ifDone(result ->
+                                        withProducers(restore.topic(), result).map(Outcome::done))),
                         Steps::rejected);
     }
 
     private Future<Outcome<Result>> restore(SoftDeletedTopic deleted, Restore restore, Checked checked) {
-        List<String> remotely = checked.missingRemotely();
         if (restore.dryRun()) {
-            return Future.succeededFuture(
-                    Outcome.done(result(checked.plan(), remotely, describeTransactions(checked.plan()))));
+            return Future.succeededFuture(Outcome.done(result(checked.plan(), checked.missing(), List.of())));
         }
-        List<String> missing = concat(checked.plan().missing(), remotely);
+        List<String> missing = concat(checked.plan().missing(), checked.missing());
         if (!missing.isEmpty() && !restore.allowMissing()) {
             return Steps.rejected(incompleteError(missing));
         }
         TopicRegistration topic = deleted.topic();
-        return topics.restore(new RestoreTopic(
-                        topic.name(),
-                        Optional.of(topic.id()),
-                        restore.newName(),
-                        checked.logs(),
-                        restore.allowMissing()))
+        RestoreTopic command = new RestoreTopic(
+                topic.name(), publicId(topic), restore.newName(), checked.logs(), restore.allowMissing());
+        // A transaction that is still ongoing must not commit without the records that the restore aborts.
+        return drain.abortOngoing(List.of(topic), checked.undrained(), ABORT_TIMEOUT_MS)
+                .compose(RequestScope.carry(aborted -> topics.restore(command)))
                 .compose(ifDone(done -> deleted.logsKept()
-                        ? transactions
-                                .end(done)
-                                .compose(ended -> verify(done, remotely, ended))
-                                .map(Outcome::done)
-                        : Future.succeededFuture(Outcome.done(result(done, remotely, List.of())))));
+                        ? verify(done, checked.missing()).map(Outcome::done)
+                        : Future.succeededFuture(Outcome.done(result(done, checked.missing(), List.of())))));
+    }
+
+    /** Under another name, no producer is affected. */
+    private Future<Result> withProducers(String deletedName, Result result) {
+        return result.plan().topic().name().equals(deletedName)
+                ? producers
+                        .warning(deletedName)
+                        .map(warning -> new Result(
+                                result.plan(),
+                                result.missing(),
+                                concat(result.warnings(), warning.stream().toList())))
+                : Future.succeededFuture(result);
+    }
+
+    private Optional<TopicId> publicId(TopicRegistration topic) {
+        return Optional.of(cluster.image().publicId(topic.id()));
     }
 
     private Future<Outcome<Checked>> check(SoftDeletedTopic deleted, Optional<String> newName) {
@@ -94,18 +107,11 @@ public record TopicRestoreService(
         Future<Map<Integer, List<KeptLog>>> reports =
                 deleted.logsKept() ? keptLogs.check(topic.id()) : Future.succeededFuture(Map.of());
         return reports.compose(logs -> dryRunTopics
-                .restore(new RestoreTopic(topic.name(), Optional.of(topic.id()), newName, logs, true))
-                .compose(ifDone(plan -> missingRemotely(plan.topic())
-                        .map(remotely -> Outcome.done(new Checked(logs, plan, remotely))))));
-    }
-
-    private static List<String> describeTransactions(TopicRestorePlan plan) {
-        return plan.withOpenTransactions().stream()
-                .map(
-                        log -> plan.topic().name() + "-" + log.partition().partition()
-                                + ": the transaction from offset " + log.openTransactionOffset()
-                                + " was open at the deletion. It will be aborted, unless it is ongoing or known to have committed.")
-                .toList();
+                .restore(new RestoreTopic(topic.name(), publicId(topic), newName, logs, true))
+                .compose(ifDone(plan -> UndrainedTransactions.find(cluster.image(), keptLogs, topic, plan)
+                        .compose(open -> missingRemotely(plan.topic())
+                                .map(remotely -> Outcome.done(new Checked(
+                                        logs, plan, open.producers(), concat(open.missing(), remotely))))))));
     }
 
     /** Records that cannot be checked count as missing. */
@@ -131,7 +137,7 @@ public record TopicRestoreService(
     }
 
     /** Compares the logs that the leaders have opened with the plan. */
-    private Future<Result> verify(TopicRestorePlan plan, List<String> missingRemotely, List<String> warnings) {
+    private Future<Result> verify(TopicRestorePlan plan, List<String> knownMissing) {
         return keptLogs.opened(plan.topic().id()).map(opened -> {
             Map<Integer, KeptLog> led = new HashMap<>();
             opened.forEach((node, logs) -> logs.stream()
@@ -140,7 +146,7 @@ public record TopicRestoreService(
                             .filter(partition -> partition.leader() == node)
                             .isPresent())
                     .forEach(log -> led.put(log.partition().partition(), log)));
-            List<String> missing = new ArrayList<>(missingRemotely);
+            List<String> missing = new ArrayList<>(knownMissing);
             List<String> unconfirmed = new ArrayList<>();
             for (TopicRestorePlan.Offsets planned : plan.offsets()) {
                 String partition = plan.topic().name() + "-" + planned.partition();
@@ -153,7 +159,7 @@ public record TopicRestoreService(
                             + log.endOffset());
                 }
             }
-            List<String> all = new ArrayList<>(warnings);
+            List<String> all = new ArrayList<>();
             if (!unconfirmed.isEmpty()) {
                 all.add("The leaders of " + Amounts.count(unconfirmed.size(), "partition") + ", such as "
                         + unconfirmed.get(0)

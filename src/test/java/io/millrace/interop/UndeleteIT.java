@@ -30,7 +30,6 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -184,161 +183,6 @@ class UndeleteIT {
     }
 
     @Test
-    void endsTheTransactionsThatMissedTheirMarkers() throws Exception {
-        try (FatJarNode node = new FatJarNode(home, Map.of("transaction.state.log.num.partitions", "2"))) {
-            node.start();
-            try (Admin admin = Clients.admin(node.bootstrap())) {
-                create(admin, "orders", Map.of());
-                try (KafkaProducer<String, String> aborted = begin(node.bootstrap(), "aborted");
-                        KafkaProducer<String, String> committed = begin(node.bootstrap(), "committed");
-                        KafkaProducer<String, String> ongoing = begin(node.bootstrap(), "ongoing")) {
-                    admin.deleteTopics(List.of("orders")).all().get();
-                    aborted.abortTransaction();
-                    committed.commitTransaction();
-                    Await.until(
-                            "two transactions are complete",
-                            () -> admin.listTransactions().all().get().stream()
-                                            .filter(listed ->
-                                                    listed.state().name().startsWith("COMPLETE"))
-                                            .count()
-                                    == 2);
-
-                    String restored = command(node, "restore", "orders");
-
-                    assertThat(restored).contains("has been aborted", "has been committed", "still ongoing");
-                    ongoing.commitTransaction();
-                    Await.untilAsserted(
-                            "no transaction is open",
-                            () -> assertThat(read(node.bootstrap(), ORDERS))
-                                    .containsExactly("1=committed", "2=ongoing"));
-                }
-            }
-        }
-    }
-
-    @Test
-    void theNextTransactionOfAnOldProducerDoesNotCommitItsAbortedRecords() throws Exception {
-        try (FatJarNode node = new FatJarNode(home, Map.of("transaction.state.log.num.partitions", "2"))) {
-            node.start();
-            try (Admin admin = Clients.admin(node.bootstrap())) {
-                create(admin, "orders", Map.of());
-                OldProtocolProducer retrying = new OldProtocolProducer(node, "retrying", "orders").send("aborted");
-                OldProtocolProducer committed = new OldProtocolProducer(node, "committed", "orders").send("committed");
-                OldProtocolProducer ongoing = new OldProtocolProducer(node, "ongoing", "orders").send("ongoing");
-                String id = admin.describeTopics(List.of("orders"))
-                        .allTopicNames()
-                        .get()
-                        .get("orders")
-                        .topicId()
-                        .toString();
-                admin.deleteTopics(List.of("orders")).all().get();
-                assertThat(List.of(retrying.end(false), committed.end(true))).containsOnly(Errors.NONE);
-                create(admin, "orders", Map.of());
-                retrying.addPartition();
-                admin.deleteTopics(List.of("orders")).all().get();
-
-                command(node, "restore", "orders", "--id=" + id);
-
-                assertThat(List.of(retrying.send("next").end(true), ongoing.end(true)))
-                        .containsOnly(Errors.NONE);
-                awaitValues(node, "committed", "ongoing", "next");
-            }
-        }
-    }
-
-    @Test
-    void transactionsKeepTheirOutcomesWhenTheirProducersMoveOnAndTheCoordinatorRestarts() throws Exception {
-        try (FatJarNode node = new FatJarNode(home, Map.of("transaction.state.log.num.partitions", "2"))) {
-            node.start();
-            OldProtocolProducer late;
-            OldProtocolProducer ongoing;
-            try (Admin admin = Clients.admin(node.bootstrap())) {
-                create(admin, "orders", Map.of());
-                OldProtocolProducer committed = new OldProtocolProducer(node, "committed", "orders").send("committed");
-                OldProtocolProducer aborted = new OldProtocolProducer(node, "aborted", "orders").send("aborted");
-                late = new OldProtocolProducer(node, "late", "orders").send("late");
-                ongoing = new OldProtocolProducer(node, "ongoing", "orders").send("ongoing");
-                try (KafkaProducer<String, String> replaced = begin(node.bootstrap(), "replaced")) {
-                    admin.deleteTopics(List.of("orders")).all().get();
-                    replaced.commitTransaction();
-                }
-                admin.fenceProducers(List.of("replaced")).all().get();
-                assertThat(List.of(committed.end(true), aborted.end(false))).containsOnly(Errors.NONE);
-            }
-            node.kill();
-            node.start();
-            assertThat(late.end(true)).isEqualTo(Errors.NONE);
-
-            command(node, "restore", "orders");
-
-            assertThat(ongoing.end(true)).isEqualTo(Errors.NONE);
-            awaitValues(node, "committed", "late", "ongoing", "replaced");
-        }
-    }
-
-    @Test
-    void underANewNameOnlyTheFirstOutcomeCountsAndAnOngoingTransactionCannotCommit() throws Exception {
-        try (FatJarNode node = new FatJarNode(home, Map.of("transaction.state.log.num.partitions", "2"))) {
-            node.start();
-            try (Admin admin = Clients.admin(node.bootstrap())) {
-                create(admin, "orders", Map.of());
-                OldProtocolProducer aborted = new OldProtocolProducer(node, "aborted", "orders").send("aborted");
-                OldProtocolProducer committed = new OldProtocolProducer(node, "committed", "orders").send("committed");
-                OldProtocolProducer ongoing = new OldProtocolProducer(node, "ongoing", "orders").send("ongoing");
-                admin.deleteTopics(List.of("orders")).all().get();
-                create(admin, "orders", Map.of());
-                assertThat(List.of(aborted.end(false), committed.end(true))).containsOnly(Errors.NONE);
-                aborted.addPartition();
-                committed.addPartition();
-                assertThat(List.of(aborted.end(true), committed.end(false))).containsOnly(Errors.NONE);
-
-                command(node, "restore", "orders", "--as=" + BEFORE.topic());
-
-                Await.untilAsserted(
-                        "no transaction is open",
-                        () -> assertThat(read(node.bootstrap(), BEFORE)).containsExactly("1=committed"));
-                assertThat(ongoing.end(true)).isEqualTo(Errors.PRODUCER_FENCED);
-            }
-        }
-    }
-
-    @Test
-    void anOldProducerCommitsAfterARestoreAndARestart() throws Exception {
-        try (FatJarNode node = new FatJarNode(home, Map.of("transaction.state.log.num.partitions", "2"))) {
-            node.start();
-            try (Admin admin = Clients.admin(node.bootstrap())) {
-                create(admin, "orders", Map.of());
-                OldProtocolProducer ongoing = new OldProtocolProducer(node, "ongoing", "orders").send("ongoing");
-                admin.deleteTopics(List.of("orders")).all().get();
-                assertThat(command(node, "restore", "orders")).contains("still ongoing");
-
-                node.kill();
-                node.start();
-
-                assertThat(ongoing.end(true)).isEqualTo(Errors.NONE);
-                awaitValues(node, "ongoing");
-            }
-        }
-    }
-
-    private static void awaitValues(FatJarNode node, String... values) {
-        Await.untilAsserted(
-                "no transaction is open",
-                () -> assertThat(read(node.bootstrap(), ORDERS))
-                        .map(record -> record.substring(record.indexOf('=') + 1))
-                        .containsExactly(values));
-    }
-
-    private static KafkaProducer<String, String> begin(String bootstrap, String id) throws Exception {
-        KafkaProducer<String, String> producer =
-                Clients.producer(bootstrap, Map.of("transactional.id", id, "transaction.timeout.ms", "600000"));
-        producer.initTransactions();
-        producer.beginTransaction();
-        producer.send(new ProducerRecord<>(ORDERS.topic(), id)).get();
-        return producer;
-    }
-
-    @Test
     void brokersThatMissTheDeletionOrTheRestoreCatchUp() throws Exception {
         try (FatJarCluster cluster = new FatJarCluster(home, 3, Map.of("transaction.state.log.num.partitions", "3"))) {
             cluster.start(1, 2, 3);
@@ -394,7 +238,7 @@ class UndeleteIT {
                 assertThat(directories(cluster.node(node))).containsExactly("orders-0");
             }
 
-            // The transaction cannot reach the topic under its new name. Each broker serves one restore.
+            // The deletion aborts the transaction, wherever its coordinator is. Each broker serves one restore.
             for (int node = 1; node <= 3; node++) {
                 KafkaProducer<String, String> open = begin(first, "open-" + node);
                 open.close(Duration.ZERO);
@@ -402,7 +246,7 @@ class UndeleteIT {
                 assertThat(new HttpProbe(cluster.node(node).http())
                                 .post(DELETED + "/orders/restore?as=orders-before", "{}")
                                 .body())
-                        .contains("has been aborted");
+                        .contains("\"missing\":[]");
                 http.delete("/admin/topics/orders-before");
                 http.post(DELETED + "/orders-before/restore?as=orders", "{}");
             }
@@ -420,6 +264,15 @@ class UndeleteIT {
             assertThat(process.awaitExit(Await.PATIENCE)).as(process.story()).isZero();
             return process.story();
         }
+    }
+
+    private static KafkaProducer<String, String> begin(String bootstrap, String id) throws Exception {
+        KafkaProducer<String, String> producer =
+                Clients.producer(bootstrap, Map.of("transactional.id", id, "transaction.timeout.ms", "600000"));
+        producer.initTransactions();
+        producer.beginTransaction();
+        producer.send(new ProducerRecord<>(ORDERS.topic(), id)).get();
+        return producer;
     }
 
     private static void awaitPurged(FatJarNode node) {

@@ -99,9 +99,7 @@ class SourceAppendsTest {
                         1,
                         new PartitionRegistration(0, 1, LEADER_EPOCH, 0, List.of(1), List.of(1)),
                         MIRRORS.readOnlyError(ORDERS),
-                        -1,
-                        false,
-                        false),
+                        Optional.empty()),
                 List.of());
     }
 
@@ -221,7 +219,7 @@ class SourceAppendsTest {
         PartitionRegistration next = new PartitionRegistration(0, 1, LEADER_EPOCH + 1, 1, List.of(1), List.of(1));
 
         long highWatermark = await(hosted.call(context, writer -> {
-            writer.roles().apply(new PartitionLeadership(1, next, Optional.empty(), -1, false, false));
+            writer.roles().apply(new PartitionLeadership(1, next, Optional.empty(), Optional.empty()));
             return hosted.snapshot().highWatermark().offset();
         }));
 

@@ -1,6 +1,5 @@
 package io.millrace.simulation;
 
-import io.millrace.common.ActiveProducer;
 import io.millrace.common.Clock;
 import io.millrace.common.Outcome;
 import io.millrace.common.PartitionId;
@@ -20,7 +19,6 @@ import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchIsolation;
 import io.millrace.partition.service.FetchedPartition;
 import io.millrace.partition.service.TransactionScope;
-import io.millrace.partition.transaction.RestoreGate;
 import io.millrace.simulation.check.Coverage;
 import io.millrace.simulation.check.Payload;
 import io.millrace.simulation.cluster.SimulatedBroker;
@@ -32,7 +30,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -62,9 +59,6 @@ final class Clients {
 
     /** The idempotent producer of each partition, unless it has a batch in flight. */
     private final Map<PartitionId, Sequence> idleProducers = new HashMap<>();
-
-    /** What the coordinators would know: each transaction, by its producer ID. */
-    private final Map<Long, Batch> transactions = new HashMap<>();
 
     private final Set<PartitionId> writable = new HashSet<>();
     private long lastId;
@@ -235,7 +229,7 @@ final class Clients {
     private void send(
             SimulatedBroker broker, HostedPartition replica, Batch batch, AtomicLong timestampMs, Promise<Void> done) {
         timestampMs.compareAndSet(RecordBatch.NO_TIMESTAMP, broker.clock.nowMs());
-        endRestoredTransactions(broker, replica);
+
         RecordBatchBuilder builder = RecordBatchBuilder.uncompressed(256);
         if (batch.hasProducerId()) {
             builder.producer(
@@ -243,7 +237,6 @@ final class Clients {
         }
         if (batch.isTransactional()) {
             builder.transactional();
-            transactions.put(batch.sequence().producerId(), batch);
         }
         batch.payloads().forEach(payload -> builder.append(timestampMs.get(), payload.key(), payload.value()));
         boolean acksAll = stopped || batch.hasProducerId() || context.random().nextBoolean();
@@ -273,21 +266,6 @@ final class Clients {
                         done.tryComplete();
                     }
                 });
-    }
-
-    /** Stands in for the leader's requests to the coordinators, without which a restored partition accepts no write. */
-    private void endRestoredTransactions(SimulatedBroker broker, HostedPartition replica) {
-        RestoreGate gate = replica.restoreGate();
-        for (ActiveProducer open : gate.unresolved()) {
-            replica.coordinatorAppends()
-                    .appendMarkerIfUnresolved(
-                            broker.process.contextOn("main"),
-                            marker(broker, Objects.requireNonNull(transactions.get(open.producerId()))),
-                            gate,
-                            open.producerId(),
-                            broker.clock.nowNanos() + TIMEOUT_MS * Clock.NANOS_PER_MS)
-                    .onFailure(broker.process::reportBug);
-        }
     }
 
     private static ByteBuffer marker(SimulatedBroker broker, Batch batch) {

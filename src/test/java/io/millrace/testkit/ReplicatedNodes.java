@@ -336,7 +336,13 @@ public final class ReplicatedNodes implements AutoCloseable {
                 MoveImage.NONE,
                 ViewImage.NONE,
                 topics.isEmpty() && topicId != null
-                        ? new DeletionImage(Map.of(topicId, Set.of()), Map.of(), Map.of(), Map.of(), Map.of())
+                        ? new DeletionImage(
+                                Map.of(topicId, Set.of()),
+                                Map.of(),
+                                Map.of(),
+                                Map.of(),
+                                Map.of(),
+                                DeletionImage.NONE.states())
                         : DeletionImage.NONE,
                 0);
     }

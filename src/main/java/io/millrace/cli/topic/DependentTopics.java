@@ -75,7 +75,7 @@ final class DependentTopics {
             }
         });
         if (!plan.isEmpty()) {
-            plan.add(0, "These views and their committed offsets will be permanently deleted:");
+            plan.add(0, "These views and their committed offsets will be deleted:");
         }
         return plan;
     }

@@ -15,8 +15,7 @@ public record WriteMarkers(
         ProducerIdentity producer,
         boolean commit,
         int transactionVersion,
-        List<TopicPartition> partitions,
-        long startedMs)
+        List<TopicPartition> partitions)
         implements Effect {
     /** Creates the effect for a prepared transaction. */
     static WriteMarkers of(String transactionalId, Transaction prepared) {
@@ -25,7 +24,6 @@ public record WriteMarkers(
                 prepared.producer(),
                 prepared.state() == TransactionState.PREPARE_COMMIT,
                 prepared.clientVersion(),
-                List.copyOf(prepared.partitions()),
-                prepared.startedMs());
+                List.copyOf(prepared.partitions()));
     }
 }

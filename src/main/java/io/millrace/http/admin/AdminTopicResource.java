@@ -244,7 +244,7 @@ public final class AdminTopicResource {
     }
 
     /** Without a quorum the metadata is stale, and the health of the partitions is unknown. */
-    private static TopicSummary summary(TopicRegistration topic, boolean stale) {
+    private TopicSummary summary(TopicRegistration topic, boolean stale) {
         long underReplicated = topic.partitions().stream()
                 .filter(PartitionState::isUnderReplicated)
                 .count();
@@ -253,7 +253,7 @@ public final class AdminTopicResource {
                 .count();
         return new TopicSummary(
                 topic.name(),
-                topic.id().toString(),
+                cluster.image().publicId(topic.id()).toString(),
                 InternalTopics.contains(topic.name()),
                 topic.partitions().get(0).targetReplicas().size(),
                 stale ? null : underReplicated,
@@ -329,7 +329,7 @@ public final class AdminTopicResource {
         List<String> earlier = cluster.image().deletions().restorable().values().stream()
                 .map(SoftDeletedTopic::topic)
                 .filter(deleted -> purge && !topic.isView() && deleted.name().equals(topic.name()))
-                .map(deleted -> deleted.id().toString())
+                .map(deleted -> cluster.image().publicId(deleted.id()).toString())
                 .sorted()
                 .toList();
         Future<Optional<Restorable>> restorable = purge ? Future.succeededFuture(Optional.empty()) : restorable(topic);
@@ -362,7 +362,8 @@ public final class AdminTopicResource {
         return dependents
                 .of(List.of(topic), request.permissions())
                 .compose(found -> restorable(topic)
-                        .map(kept -> new TopicDependentList(topic.id().toString(), found, kept.orElse(null))));
+                        .map(kept -> new TopicDependentList(
+                                cluster.image().publicId(topic.id()).toString(), found, kept.orElse(null))));
     }
 
     private Future<Optional<Restorable>> restorable(TopicRegistration topic) {

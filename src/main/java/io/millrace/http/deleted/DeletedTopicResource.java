@@ -151,7 +151,7 @@ public final class DeletedTopicResource {
                 : deleted.restorableUntilMs();
         return new DeletedTopics.Topic(
                 topic.name(),
-                topic.id().toString(),
+                image.publicId(topic.id()).toString(),
                 topic.partitions().size(),
                 plan.records(),
                 plan.offsets(),
@@ -181,7 +181,7 @@ public final class DeletedTopicResource {
                     TopicRegistration topic = result.plan().topic();
                     return new RestoredTopic(
                             topic.name(),
-                            topic.id().toString(),
+                            cluster.image().publicId(topic.id()).toString(),
                             topic.partitions().size(),
                             result.plan().records(),
                             result.plan().offsets(),

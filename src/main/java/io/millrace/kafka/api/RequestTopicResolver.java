@@ -35,7 +35,7 @@ public record RequestTopicResolver(ClusterImage image, RequestContext context) {
 
     /** Resolves a topic by ID and authorizes the operation. */
     public Outcome<TopicRegistration> resolveById(Operation operation, Uuid id) {
-        Optional<TopicRegistration> topic = image.topic(TopicIds.of(id));
+        Optional<TopicRegistration> topic = image.topic(TopicIds.storageId(image, id));
         if (topic.isEmpty()
                 || !context.isAuthorized(DESCRIBE, TOPIC, topic.get().name())) {
             return UNKNOWN_ID;
@@ -45,7 +45,7 @@ public record RequestTopicResolver(ClusterImage image, RequestContext context) {
 
     /** Returns whether an ID belongs to a topic that the caller may not describe. */
     public boolean isHidden(Uuid id) {
-        return image.topic(TopicIds.of(id))
+        return image.topic(TopicIds.storageId(image, id))
                 .filter(topic -> !context.isAuthorized(DESCRIBE, TOPIC, topic.name()))
                 .isPresent();
     }
@@ -67,7 +67,7 @@ public record RequestTopicResolver(ClusterImage image, RequestContext context) {
     /** Returns the topic ID for a response; zero if the topic does not exist or is hidden from the caller. */
     public Uuid idOf(String authorizeName) {
         return resolveByName(DESCRIBE, authorizeName) instanceof Outcome.Done<TopicRegistration> known
-                ? TopicIds.toUuid(known.value().id())
+                ? TopicIds.publicId(image, known.value().id())
                 : Uuid.ZERO_UUID;
     }
 

@@ -247,13 +247,10 @@ public final class KeptLogs {
     }
 
     private static long openTransactionOffset(PartitionLog log) {
-        return log.firstUnstable().isEmpty()
-                ? -1
-                : log.producers().activeProducers().stream()
-                        .mapToLong(ActiveProducer::transactionFirstOffset)
-                        .filter(offset -> offset >= 0)
-                        .min()
-                        .orElse(-1);
+        return log.producers().openTransactions().stream()
+                .mapToLong(ActiveProducer::transactionFirstOffset)
+                .min()
+                .orElse(-1);
     }
 
     /** Opens a kept log under the name of its restored topic. If that fails, the log is still kept. */

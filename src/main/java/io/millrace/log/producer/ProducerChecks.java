@@ -6,8 +6,6 @@ import io.millrace.common.TopicPartition;
 import io.millrace.log.record.ControlRecord;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.RecordBatch;
-import io.millrace.log.record.RequestProducerIds;
-import java.io.IOException;
 import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +27,7 @@ final class ProducerChecks {
      */
     ProducerVerdict validate(
             RecordBatch batch, @Nullable ProducerState state, AppendOrigin origin, RestorePoint restore)
-            throws CorruptRecordException, IOException {
+            throws CorruptRecordException {
         if (batch.isControl()) {
             return state == null ? ProducerVerdict.ACCEPTED : validateMarker(batch, state, origin);
         }
@@ -48,23 +46,26 @@ final class ProducerChecks {
     }
 
     private ProducerVerdict validateRecords(
-            RecordBatch batch, ProducerState state, AppendOrigin origin, RestorePoint restore) throws IOException {
-        if (origin.isFromProducer()) {
-            int slot = state.duplicateOf(batch, restore);
-            if (slot >= 0) {
-                return restore.isAmbiguous(state, slot) ? ambiguous(batch) : state.duplicate(slot);
-            }
-            if (restore.mayBeRenumbered(state, batch)) {
-                return ambiguous(batch);
-            }
+            RecordBatch batch, ProducerState state, AppendOrigin origin, RestorePoint restore) {
+        boolean sequenced = origin.isFromProducer() && !restore.voidsSequence(state);
+        int slot = sequenced ? state.duplicateOf(batch, restore.renameOffset()) : -1;
+        if (slot >= 0) {
+            return restore.isInDoubt(batch, state.lastOffset(slot)) ? stopped(batch) : state.duplicate(slot);
         }
         if (batch.producerEpoch() < state.producerEpoch()) {
-            return fenced(state, batch);
+            return state.producerEpoch() == RestorePoint.STOPPED_EPOCH && !batch.isTransactional()
+                    ? stopped(batch)
+                    : fenced(state, batch);
         }
-        if (origin.isFromProducer() && !isInSequence(state, batch) && !restore.restartsSequence(state, batch)) {
-            return restore.allowsOldDuplicates() && state.isOldDuplicate(batch)
-                    ? state.oldDuplicate()
-                    : outOfOrder(state, batch);
+        if (sequenced && !isInSequence(state, batch)) {
+            if (!state.isOldDuplicate(batch)) {
+                return outOfOrder(state, batch);
+            }
+            // Its offset is unknown. Only a producer that has continued its sequence since the restore is known to
+            // retry.
+            return restore.isInDoubt(batch, batch.baseSequence() == 0 ? 0 : state.lastOffset(0))
+                    ? stopped(batch)
+                    : state.oldDuplicate();
         }
         return state.inTransaction() ? validateTransactional(batch, state) : ProducerVerdict.ACCEPTED;
     }
@@ -121,16 +122,14 @@ final class ProducerChecks {
         return repeated ? ProducerVerdict.REPEATED_MARKER : ProducerVerdict.ACCEPTED;
     }
 
-    /** Clients report this error to the application, and neither send the batch again nor stop. */
-    private ProducerVerdict ambiguous(RecordBatch batch) {
+    private ProducerVerdict stopped(RecordBatch batch) {
         return rejected(
-                OperationError.Reason.INVALID_RECORD,
-                "%s was restored, and this batch matches one that producer %d wrote before the deletion. The broker"
-                        + " cannot tell whether it is a retry, and has not written it again. If the records are new,"
-                        + " send them with a new %s.",
+                OperationError.Reason.PRODUCER_FENCED,
+                "%s was deleted and restored, and producer %d has repeated sequence numbers from before the deletion. The broker"
+                        + " cannot tell a retry from new records, so it has stopped this producer. Restart the producer, and check"
+                        + " whether its failed records are in the topic before you send them again.",
                 partition,
-                batch.producerId(),
-                RequestProducerIds.isRequest(batch) ? "Idempotency-Key" : "producer");
+                batch.producerId());
     }
 
     private ProducerVerdict outOfOrder(ProducerState state, RecordBatch batch) {

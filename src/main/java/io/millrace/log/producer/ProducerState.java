@@ -2,7 +2,6 @@ package io.millrace.log.producer;
 
 import io.millrace.common.ActiveProducer;
 import io.millrace.log.record.RecordBatch;
-import java.io.IOException;
 import java.util.Arrays;
 
 /**
@@ -136,8 +135,8 @@ final class ProducerState {
         return batches[slot].timestampMs;
     }
 
-    /** Returns the slot of the retained batch of which {@code batch} is a retry, or -1. */
-    int duplicateOf(RecordBatch batch, RestorePoint restore) throws IOException {
+    /** Returns the slot of the latest retained batch from an offset on that has the sequence numbers of {@code batch}, or -1. */
+    int duplicateOf(RecordBatch batch, long fromOffset) {
         if (batch.producerEpoch() != producerEpoch) {
             return -1;
         }
@@ -146,24 +145,12 @@ final class ProducerState {
             return -1; // A sequence that has started again may reach the numbers of an older batch.
         }
         int last = batch.lastSequence();
-        for (int slot = sequenceStart(); slot < batchCount; slot++) {
-            if (batches[slot].lastSequence == last
-                    && batches[slot].firstSequence() == first
-                    && restore.mayBeRetry(this, slot, batch)) {
+        for (int slot = batchCount - 1; slot >= 0 && batches[slot].lastOffset >= fromOffset; slot--) {
+            if (batches[slot].lastSequence == last && batches[slot].firstSequence() == first) {
                 return slot;
             }
         }
         return -1;
-    }
-
-    /** Returns the slot of the batch with which the producer last started its sequence at 0, or the oldest slot if that is not retained. */
-    int sequenceStart() {
-        for (int slot = batchCount - 1; slot > 0; slot--) {
-            if (batches[slot].firstSequence() == 0 && lastSequence(slot - 1) != Integer.MAX_VALUE) {
-                return slot;
-            }
-        }
-        return 0;
     }
 
     /** Returns whether a batch duplicates one that was written before the retained batches. */

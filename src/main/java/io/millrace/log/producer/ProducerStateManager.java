@@ -71,10 +71,10 @@ public final class ProducerStateManager {
         restorePoint = point;
     }
 
-    /** Returns whether {@link #check} detects every gap in a producer's sequence, which may start again after a restore. */
+    /** Returns whether {@link #check} detects every gap in a producer's sequence. */
     public boolean knowsSequence(long producerId) throws IOException {
         ProducerState state = producers.find(producerId);
-        return state != null && !restorePoint.precedes(state);
+        return state != null && !restorePoint.voidsSequence(state);
     }
 
     /** Checks a batch before it is written. Changes no state, and allocates nothing if it accepts a producer that is on the heap. */
@@ -170,7 +170,13 @@ public final class ProducerStateManager {
 
     /** Returns the state of a producer, if there is any. */
     public Optional<ActiveProducer> findProducer(long producerId) throws IOException {
-        return Optional.ofNullable(producers.find(producerId)).map(ProducerState::describe);
+        return Optional.ofNullable(producers.find(producerId))
+                .filter(this::isCurrent)
+                .map(ProducerState::describe);
+    }
+
+    private boolean isCurrent(ProducerState state) {
+        return state.inTransaction() || !restorePoint.voidsSequence(state);
     }
 
     /**
@@ -186,6 +192,7 @@ public final class ProducerStateManager {
             states = producers.onHeap();
         }
         return states.stream()
+                .filter(this::isCurrent)
                 .filter(state -> state.inTransaction() || !RequestProducerIds.contains(state.producerId()))
                 .map(ProducerState::describe)
                 .toList();

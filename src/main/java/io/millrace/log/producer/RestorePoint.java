@@ -2,96 +2,32 @@ package io.millrace.log.producer;
 
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RequestProducerIds;
-import java.io.IOException;
-import java.time.Duration;
-import java.util.Optional;
 
 /**
- * Where a log continued after its topic was restored. Clients count sequence numbers per topic name, and some start again at 0 after a
- * deletion without a new epoch. A batch that matches one from before that offset, even in its records, may therefore be a retry or
- * new. Immutable.
+ * Where a log continued after its topic was restored. Immutable.
  *
- * @param offset the first offset after the latest restore, or the log start offset if that is higher
- * @param exact false if the log starts at that offset, so that the batches below it may also be from after the restore
- * @param renamed whether that restore changed the topic's name
+ * <p>Some clients start their sequence again at 0 after a deletion, without a new epoch. A batch with the sequence numbers of one from
+ * before the deletion may therefore be a retry or new records, and nothing in it tells which.
+ *
+ * @param endOffset the first offset after the latest restore
+ * @param renameOffset the batches below this offset were sent to another topic name, so their sequence numbers mean nothing here
  */
-public record RestorePoint(long offset, boolean exact, boolean renamed, StoredBatches stored) {
-    /** Compares a batch with the log's content. */
-    @FunctionalInterface
-    public interface StoredBatches {
-        /** Returns whether the batch that ends at this offset has the same records; empty if it was compacted or is no longer local. */
-        Optional<Boolean> hasRecordsOf(long lastOffset, RecordBatch batch) throws IOException;
-    }
-
-    private static final long MAX_CLOCK_SKEW_MS = Duration.ofHours(1).toMillis();
-
+public record RestorePoint(long endOffset, long renameOffset) {
     /** For a log that was never restored. */
-    public static final RestorePoint NONE = new RestorePoint(0, true, false, (lastOffset, batch) -> Optional.empty());
+    public static final RestorePoint NONE = new RestorePoint(0, 0);
 
-    /** Returns whether a batch begins a sequence that is independent of the stored one. */
-    boolean restartsSequence(ProducerState state, RecordBatch batch) {
-        return precedes(state) && (renamed || batch.baseSequence() == 0);
+    /** The epoch of the marker that stops a producer for good. Clients take a new producer ID before they would reach it. */
+    public static final short STOPPED_EPOCH = Short.MAX_VALUE;
+
+    /** Returns whether a producer has written only under another topic name. */
+    boolean voidsSequence(ProducerState state) {
+        return state.batchCount() > 0 && state.lastOffset() < renameOffset;
     }
 
-    /** Returns whether a producer has not written since the restore, so that it may or may not continue its sequence. */
-    boolean precedes(ProducerState state) {
-        return state.batchCount() > 0 && state.lastOffset() < offset;
-    }
-
-    /** Returns whether a batch may be a retry of the retained one in a slot, which has its sequence numbers. */
-    boolean mayBeRetry(ProducerState state, int slot, RecordBatch batch) throws IOException {
-        if (state.lastOffset(slot) >= offset) {
-            return true;
-        }
-        // A request with an idempotency key gets new timestamps, but its producer ID identifies it.
-        return !separatesNames()
-                && (RequestProducerIds.contains(batch.producerId()) || mayHaveRecordsOf(state, slot, batch));
-    }
-
-    /** Returns whether every batch below the offset was sent to another topic name, so that none of them can be retried here. */
-    private boolean separatesNames() {
-        return renamed && exact;
-    }
-
-    /** Returns whether a match with the retained batch in a slot may also be new records that equal the stored ones. */
-    boolean isAmbiguous(ProducerState state, int slot) {
-        // An idempotency key identifies a request only under one topic name.
-        return state.lastOffset(slot) < offset && (renamed || !RequestProducerIds.contains(state.producerId()));
-    }
-
-    /** When an ambiguous batch fails, clients send each of those behind it as the first of a new epoch, so they are in doubt too. */
-    boolean mayBeRenumbered(ProducerState state, RecordBatch batch) throws IOException {
-        if (separatesNames()
-                || batch.baseSequence() != 0
-                || batch.producerEpoch() <= state.producerEpoch()
-                || batch.isTransactional()
-                || state.batchCount() == 0
-                || !isAmbiguous(state, state.sequenceStart())) {
-            return false;
-        }
-        for (int slot = state.sequenceStart() + 1; slot < state.batchCount(); slot++) {
-            if (mayHaveRecordsOf(state, slot, batch)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private boolean mayHaveRecordsOf(ProducerState state, int slot, RecordBatch batch) throws IOException {
-        return state.lastOffsetDelta(slot) == batch.lastOffsetDelta()
-                && stored.hasRecordsOf(state.lastOffset(slot), batch)
-                        .orElse(fitsTimestamp(batch, state.timestampMs(slot)));
-    }
-
-    /** A client resends the same timestamps. Of an append time, it is only known that they precede it, by another clock. */
-    private static boolean fitsTimestamp(RecordBatch batch, long storedTimestampMs) {
-        return batch.isLogAppendTime()
-                ? batch.baseTimestampMs() <= storedTimestampMs + MAX_CLOCK_SKEW_MS
-                : batch.maxTimestampMs() == storedTimestampMs;
-    }
-
-    /** A batch that is older than the retained ones has no known offset, so it may be from before the restore. */
-    boolean allowsOldDuplicates() {
-        return offset == 0;
+    /** Returns whether a batch that duplicates the one at an offset may be new records. An idempotency key leaves no doubt. */
+    boolean isInDoubt(RecordBatch batch, long duplicatedOffset) {
+        return duplicatedOffset < endOffset
+                && endOffset > renameOffset
+                && !RequestProducerIds.contains(batch.producerId());
     }
 }

@@ -56,6 +56,7 @@ public final class Controller {
     private final ReplicaLoad replicaLoad = new ReplicaLoad();
     private final TopicNameIndex topicNames = new TopicNameIndex();
     private final TopicDecisions topics;
+    private final RestoreDecisions restores;
     private final ConfigDecisions configs;
     private final ReassignmentDecisions reassignments;
 
@@ -70,6 +71,7 @@ public final class Controller {
         this.startup = startup;
         this.reassignments = new ReassignmentDecisions(startup);
         this.topics = new TopicDecisions(startup, random, topicNames);
+        this.restores = new RestoreDecisions(topicNames, random);
         this.configs = new ConfigDecisions(startup);
     }
 
@@ -183,13 +185,12 @@ public final class Controller {
     /** Returns what would remain restorable if a topic were deleted now. Callable from any thread. */
     public Optional<SoftDeleteDecisions.Restorable> restorable(ClusterView cluster, TopicRegistration topic) {
         ClusterImage image = cluster.image();
-        return SoftDeleteDecisions.restorable(
-                EffectiveConfigs.ofBroker(startup, image), image, cluster.controllerEpoch() == 0, topic);
+        return SoftDeleteDecisions.restorable(EffectiveConfigs.ofBroker(startup, image), image, topic);
     }
 
     /** Restores a deleted topic. */
     public Decision<Outcome<TopicRestorePlan>> restoreTopic(ClusterState state, RestoreTopic command) {
-        Decision<Outcome<TopicRestorePlan>> decision = SoftDeleteDecisions.restore(state, topicNames, command);
+        Decision<Outcome<TopicRestorePlan>> decision = restores.restore(state, command);
         Outcome<TopicRestorePlan> outcome =
                 admission(state).admit(state.image(), decision.reply(), plan -> decision.changes());
         return outcome instanceof Outcome.Done<TopicRestorePlan> ? decision : new Decision<>(List.of(), outcome);

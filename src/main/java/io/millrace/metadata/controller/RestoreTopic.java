@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * A command to restore a soft-deleted topic. Immutable.
  *
- * @param id selects among deleted topics with the same name; if empty, the most recently deleted one
+ * @param id the public ID, which selects among deleted topics with the same name; if empty, the most recently deleted one
  * @param newName the name to restore it under, if different
  * @param reports the kept logs of the topic on each broker that has responded
  * @param allowMissing whether to restore it even if no broker has the complete log of a partition

@@ -82,6 +82,8 @@ final class FeatureChangeCodec {
             if (purged.name().isPresent()) {
                 out.writeUTF(purged.name().get());
             }
+        } else if (change instanceof MetadataChange.RestoreStateChanged restore) {
+            RestoreFields.write(out, restore);
         } else if (change instanceof MarkersSkipped skipped) {
             Fields.writeTopicId(out, skipped.topicId());
             Fields.writeList(out, skipped.markers(), FeatureChangeCodec::writeMarker);
@@ -142,6 +144,7 @@ final class FeatureChangeCodec {
             case BALANCER_MOVE -> new MoveChanged(MoveFields.read(in));
             case SCHEMA_IDS -> new SchemaIdsAssigned(in.readUTF(), in.readInt());
             case VIEW -> ViewFields.read(in);
+            case RESTORE_STATE -> RestoreFields.read(in);
             case PURGED_TOPIC -> new TopicPurged(Fields.readTopicId(in), in.readLong(), in.readBoolean());
             case SKIPPED_MARKERS ->
                 new MarkersSkipped(Fields.readTopicId(in), Fields.readList(in, FeatureChangeCodec::readMarker));

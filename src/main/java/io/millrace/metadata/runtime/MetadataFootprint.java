@@ -24,7 +24,6 @@ final class MetadataFootprint {
     private static final int ACL_BYTES = 64;
     private static final int CREDENTIAL_BYTES = 280;
     private static final int QUOTA_BYTES = 120;
-    private static final int SKIPPED_MARKER_BYTES = ENTRY_BYTES + 50;
 
     /** A view that is being read, with its metrics and its compiled filter, which grows with the expression. */
     private static final int VIEW_BYTES = 6 << 10;
@@ -95,8 +94,10 @@ final class MetadataFootprint {
                 + growth(
                         before,
                         after,
-                        image -> image.deletions().skipped(),
-                        (id, skipped) -> (long) SKIPPED_MARKER_BYTES * skipped.writers())
+                        image -> image.deletions().states().byTopic(),
+                        (id, state) -> state.views().stream()
+                                .mapToLong(MetadataFootprint::view)
+                                .sum())
                 + growth(before, after, image -> image.views().byId(), (id, view) -> view(view))
                 + growth(
                         before,

@@ -54,6 +54,16 @@ public final class RequestScope {
         return scope == null ? step : input -> scope.call(() -> step.apply(input));
     }
 
+    /** Returns how long the request that this thread is handling may take in all; {@link Long#MAX_VALUE} if there is no limit. */
+    public static long allowedMs() {
+        RequestScope scope = CURRENT.get();
+        return scope == null || scope.timeoutMs <= NO_TIMEOUT ? Long.MAX_VALUE : scope.limitMs();
+    }
+
+    private long limitMs() {
+        return Math.max(MIN_WAIT_MS, timeoutMs - RESPONSE_MARGIN_MS);
+    }
+
     /** Makes a command expire with the request that this thread is handling, if there is one. */
     static void attach(Vertx vertx, PendingCommand<?> command, Future<?> result, Supplier<String> whyWaiting) {
         RequestScope scope = CURRENT.get();
@@ -64,7 +74,7 @@ public final class RequestScope {
 
     private void watch(Vertx vertx, Future<?> result, Runnable expire) {
         long ageMs = SystemClock.INSTANCE.monotonicMs() - startMs;
-        long leftMs = Math.max(MIN_WAIT_MS, timeoutMs - RESPONSE_MARGIN_MS) - ageMs;
+        long leftMs = limitMs() - ageMs;
         if ((timeoutMs > NO_TIMEOUT && leftMs <= 0) || (ageMs >= MIN_WAIT_MS && disconnected.getAsBoolean())) {
             expire.run();
             return;

@@ -3,21 +3,25 @@ package io.millrace.metadata.service;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
 import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.PartitionsAdded;
 import io.millrace.metadata.SoftDeletedTopic;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.AddPartitions;
 import io.millrace.metadata.controller.Controller;
 import io.millrace.metadata.controller.CreateTopic;
+import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.controller.RestoreTopic;
 import io.millrace.metadata.controller.SoftDeleteDecisions;
 import io.millrace.metadata.controller.TopicSelector;
 import io.millrace.metadata.controller.placement.TopicRestorePlan;
 import io.millrace.metadata.runtime.MetadataCommands;
+import io.millrace.metadata.runtime.RequestScope;
 import io.vertx.core.Future;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Creates and deletes topics and adds partitions. The topics of a request fail independently, and outcomes are in
@@ -27,21 +31,23 @@ public final class TopicService {
     private final MetadataCommands metadata;
     private final Controller controller;
     private final ViewValidator views;
+    private final TopicDrain drain;
 
     /** Creates a service that rejects views. */
     public TopicService(MetadataCommands metadata, Controller controller) {
-        this(metadata, controller, ViewValidator.UNAVAILABLE);
+        this(metadata, controller, ViewValidator.UNAVAILABLE, TopicDrain.NONE);
     }
 
-    public TopicService(MetadataCommands metadata, Controller controller, ViewValidator views) {
+    public TopicService(MetadataCommands metadata, Controller controller, ViewValidator views, TopicDrain drain) {
         this.metadata = metadata;
         this.controller = controller;
         this.views = views;
+        this.drain = drain;
     }
 
-    /** Returns this service with another destination for its commands. */
+    /** Returns this service with a destination that does not commit its commands. It drains no topic. */
     public TopicService with(MetadataCommands other) {
-        return new TopicService(other, controller, views);
+        return new TopicService(other, controller, views, TopicDrain.NONE);
     }
 
     /** Creates topics. A topic's creation completes when it can be produced to. */
@@ -70,8 +76,25 @@ public final class TopicService {
 
     /** As {@link #delete(List)}. With {@code purge}, the topics are erased at once and cannot be restored. */
     public Future<List<Outcome<TopicRegistration>>> delete(List<TopicSelector> topics, boolean purge) {
-        return metadata.submit(state -> controller.deleteTopics(state, topics, purge))
+        long maxDrainMs = RequestScope.allowedMs() / 2;
+        Future<Void> drained = drain == TopicDrain.NONE || purge
+                ? Future.succeededFuture()
+                : metadata.submit(state -> new Decision<>(List.of(), keptLogs(controller.deleteTopics(state, topics))))
+                        .compose(kept -> drain.drain(kept.fold(found -> found, error -> List.of()), maxDrainMs));
+        return drained.compose(RequestScope.carry(
+                        ready -> metadata.submit(state -> controller.deleteTopics(state, topics, purge))))
                 .map(outcome -> perItemOutcomes(outcome, topics.size()));
+    }
+
+    /** Returns the topics whose logs a deletion would keep. */
+    private static List<TopicRegistration> keptLogs(Decision<?> deletion) {
+        return deletion.changes().stream()
+                .flatMap(change -> change instanceof MetadataChange.TopicSoftDeleted kept
+                        ? kept.softDeleted().stream()
+                        : Stream.empty())
+                .filter(SoftDeletedTopic::logsKept)
+                .map(SoftDeletedTopic::topic)
+                .toList();
     }
 
     /** Returns what would remain restorable if a topic were deleted now. */

@@ -5,14 +5,18 @@ import io.millrace.cluster.rpc.PeerRequest;
 import io.millrace.cluster.rpc.WireFormat;
 import io.millrace.common.Clock;
 import io.millrace.common.KeptLog;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.common.PartitionId;
 import io.millrace.common.TopicId;
+import io.millrace.common.text.FileErrorMessages;
 import io.millrace.log.directory.KeptLogs;
+import io.millrace.log.directory.KeptTransactions;
 import io.millrace.log.directory.LogManager;
 import io.millrace.metadata.ClusterView;
 import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Future;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
@@ -22,6 +26,8 @@ import java.util.Map;
 public final class KeptLogReports {
     private static final PeerRequest<Request, List<KeptLog>> KIND =
             new PeerRequest<>("kept-logs", WireFormat.SHORT_STRINGS) {};
+    private static final PeerRequest<PartitionId, List<Long>> TRANSACTIONS = new PeerRequest<>("kept-transactions") {};
+
     private static final long TIMEOUT_MS = 10_000;
 
     /** How long after a check the restore that it was for may be committed. */
@@ -52,7 +58,24 @@ public final class KeptLogReports {
     }
 
     public Future<Void> serve() {
-        return peers.serve(KIND, request -> workers.run(() -> Outcome.done(respond(request))));
+        return peers.serve(KIND, request -> workers.run(() -> Outcome.done(respond(request))))
+                .compose(served ->
+                        peers.serve(TRANSACTIONS, partition -> workers.run(() -> readTransactions(partition))));
+    }
+
+    /** Returns the producer IDs of the transactions that are open in one broker's kept log. */
+    public Future<Outcome<List<Long>>> openTransactions(int nodeId, PartitionId partition) {
+        return peers.call(nodeId, TRANSACTIONS, partition, TIMEOUT_MS);
+    }
+
+    private Outcome<List<Long>> readTransactions(PartitionId partition) {
+        try {
+            KeptLogs.Entry entry =
+                    logs.disposal().kept().find(partition).orElseThrow(() -> new IOException("the log is gone"));
+            return Outcome.done(List.copyOf(KeptTransactions.openProducers(entry)));
+        } catch (IOException unreadable) {
+            return Outcome.refused(OperationError.Reason.STORAGE_ERROR, FileErrorMessages.describe(unreadable));
+        }
     }
 
     /** Returns the kept logs of all topics by broker, as their notes describe them. Brokers that do not respond are omitted. */

@@ -4,26 +4,23 @@ import io.millrace.common.OperationError;
 import io.millrace.common.TopicPartition;
 import io.millrace.metadata.MirrorTopic;
 import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.RestoredPartition;
 import java.util.Optional;
 
 /**
  * A partition's leadership metadata, from this broker's point of view. Immutable.
  *
  * @param readOnlyError the error for client writes if the records come from an {@link AppendSource}, or empty if producers write to the partition; changes only with the leader epoch
- * @param epochBeforeRestore the leader epoch in which the partition was deleted if it has been restored, or -1
- * @param renamed whether that restore changed the topic's name
- * @param transactionsResolved whether an earlier leader has decided about all transactions from before that restore
+ * @param restored present if the partition was deleted and restored
  */
 public record PartitionLeadership(
         int nodeId,
         PartitionRegistration registration,
         Optional<OperationError> readOnlyError,
-        int epochBeforeRestore,
-        boolean renamed,
-        boolean transactionsResolved) {
+        Optional<RestoredPartition> restored) {
     /** Creates the metadata of a partition that producers write to. */
     public PartitionLeadership(int nodeId, PartitionRegistration registration) {
-        this(nodeId, registration, Optional.empty(), -1, false, false);
+        this(nodeId, registration, Optional.empty(), Optional.empty());
     }
 
     public int leader() {

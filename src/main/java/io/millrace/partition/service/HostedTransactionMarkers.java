@@ -1,24 +1,18 @@
 package io.millrace.partition.service;
 
-import io.millrace.common.ActiveProducer;
 import io.millrace.common.Clock;
 import io.millrace.common.OperationError;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.log.AppendOutcome;
-import io.millrace.log.record.ControlRecord;
-import io.millrace.log.record.RecordBatch;
-import io.millrace.log.record.RecordBatchBuilder;
 import io.millrace.metadata.ClusterView;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
-import io.millrace.partition.transaction.RestoreGate;
 import io.millrace.partition.transaction.TransactionMarker;
 import io.millrace.partition.transaction.TransactionMarkers;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 
@@ -64,39 +58,8 @@ public final class HostedTransactionMarkers implements TransactionMarkers {
         boolean bumped = marker.transactionVersion() >= EPOCH_PER_TRANSACTION;
         return hosted.get()
                 .coordinatorAppends()
-                .appendMarker(caller, batch(marker), bumped, deadlineNanos)
+                .appendMarker(caller, marker.toBatch(clock.nowMs()), bumped, deadlineNanos)
                 .map(HostedTransactionMarkers::errorOf);
-    }
-
-    /** Ends a transaction that keeps a gate closed, in place of its coordinator. */
-    public Future<Optional<OperationError>> endIfUnresolved(
-            HostedPartition hosted, RestoreGate gate, ActiveProducer producer, boolean commit) {
-        TransactionMarker marker = new TransactionMarker(
-                producer.producerId(),
-                producer.producerEpoch(),
-                Math.max(0, producer.coordinatorEpoch()),
-                commit,
-                (short) 0,
-                List.of(hosted.topicPartition()));
-        return hosted.coordinatorAppends()
-                .appendMarkerIfUnresolved(
-                        vertx.getOrCreateContext(),
-                        batch(marker),
-                        gate,
-                        producer.producerId(),
-                        clock.nowNanos() + timeoutMs * 1_000_000L)
-                .map(HostedTransactionMarkers::errorOf);
-    }
-
-    private ByteBuffer batch(TransactionMarker marker) {
-        ControlRecord.Type type = marker.commit() ? ControlRecord.Type.COMMIT : ControlRecord.Type.ABORT;
-        return RecordBatchBuilder.uncompressed()
-                .baseOffset(0)
-                .producer(marker.producerId(), marker.producerEpoch(), RecordBatch.NO_SEQUENCE)
-                .transactional()
-                .control()
-                .append(clock.nowMs(), new ControlRecord(type, marker.coordinatorEpoch()))
-                .build();
     }
 
     private static Optional<OperationError> errorOf(AppendOutcome outcome) {

@@ -35,11 +35,22 @@ final class PartitionLookup {
      */
     Optional<HostedPartition> hosted(TopicId topicId, String topic, int partition) {
         if (!topicId.equals(TopicId.ZERO)) {
-            return hostedPartitions.find(topicId, partition);
+            return wasRenamed(topicId, topic) ? Optional.empty() : hostedPartitions.find(topicId, partition);
         }
         return cluster.image()
                 .topic(topic)
                 .flatMap(registration -> hostedPartitions.find(registration.id(), partition));
+    }
+
+    /** A caller within the broker may hold the name and the storage ID of a topic that has since been restored under another name. */
+    private boolean wasRenamed(TopicId topicId, String topic) {
+        ClusterImage image = cluster.image();
+        return !topic.isEmpty()
+                && !image.publicId(topicId).equals(topicId)
+                && image.topic(topic)
+                        .map(image::logIdOf)
+                        .filter(topicId::equals)
+                        .isEmpty();
     }
 
     /** Returns the error for a partition that {@link #hosted} did not find. */
@@ -47,7 +58,7 @@ final class PartitionLookup {
         boolean byId = !topicId.equals(TopicId.ZERO);
         Optional<TopicRegistration> registration =
                 byId ? cluster.image().topic(topicId) : cluster.image().topic(topic);
-        if (registration.isEmpty()) {
+        if (registration.isEmpty() || wasRenamed(topicId, topic)) {
             return byId && topic.isEmpty()
                     ? new OperationError(
                             OperationError.Reason.UNKNOWN_TOPIC_ID, "topic ID " + topicId + " does not exist")

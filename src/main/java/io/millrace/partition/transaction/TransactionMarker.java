@@ -1,6 +1,10 @@
 package io.millrace.partition.transaction;
 
 import io.millrace.common.TopicPartition;
+import io.millrace.log.record.ControlRecord;
+import io.millrace.log.record.RecordBatch;
+import io.millrace.log.record.RecordBatchBuilder;
+import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
@@ -25,5 +29,17 @@ public record TransactionMarker(
     /** Returns a copy with different partitions. */
     public TransactionMarker withPartitions(List<TopicPartition> others) {
         return new TransactionMarker(producerId, producerEpoch, coordinatorEpoch, commit, transactionVersion, others);
+    }
+
+    /** Returns the control batch for one partition. */
+    public ByteBuffer toBatch(long nowMs) {
+        ControlRecord.Type type = commit ? ControlRecord.Type.COMMIT : ControlRecord.Type.ABORT;
+        return RecordBatchBuilder.uncompressed()
+                .baseOffset(0)
+                .producer(producerId, producerEpoch, RecordBatch.NO_SEQUENCE)
+                .transactional()
+                .control()
+                .append(nowMs, new ControlRecord(type, coordinatorEpoch))
+                .build();
     }
 }

@@ -147,7 +147,8 @@ public record LocalLogs(
                         log.name().topic(),
                         log.name().partition(),
                         log.latestEpoch(),
-                        content.highestProducerId()));
+                        content.highestProducerId(),
+                        content.endOffset()));
             }
         }
         return found;

@@ -25,7 +25,6 @@ class TransactionCoordinatorTest {
     private static final int TIMEOUT_MS = 60_000;
 
     private final TransactionDriver driver = new TransactionDriver();
-    private final long startMs = driver.nowMs();
 
     private ProducerIdentity begun() {
         return driver.init(ID, TIMEOUT_MS).reply().producer();
@@ -201,7 +200,7 @@ class TransactionCoordinatorTest {
         driver.send(new MarkersWritten(ID, producer));
 
         assertThat(next).isEqualTo(producer);
-        assertThat(effects).containsExactly(new WriteMarkers(ID, producer, true, 0, List.of(A, B), startMs));
+        assertThat(effects).containsExactly(new WriteMarkers(ID, producer, true, 0, List.of(A, B)));
         assertThat(state()).isEqualTo(TransactionState.COMPLETE_COMMIT);
         assertThat(driver.add(ID, producer, V1, A).reply().errors()).hasSize(1);
     }
@@ -214,7 +213,7 @@ class TransactionCoordinatorTest {
         ProducerIdentity next = decided(driver.end(ID, producer, true, V2)).next();
 
         assertThat(next).isEqualTo(at(producer, 1));
-        assertThat(driver.takeEffects()).containsExactly(new WriteMarkers(ID, next, true, 2, List.of(A), startMs));
+        assertThat(driver.takeEffects()).containsExactly(new WriteMarkers(ID, next, true, 2, List.of(A)));
         assertThat(driver.add(ID, producer, V2, A).refusal()).isEqualTo(Reason.PRODUCER_FENCED);
     }
 
@@ -270,8 +269,7 @@ class TransactionCoordinatorTest {
 
         assertThat(wanted).isTrue();
         assertThat(decided.next()).isEqualTo(ProducerIdentity.first(77)).isEqualTo(repeated.next());
-        assertThat(effects)
-                .containsExactly(new WriteMarkers(ID, at(last, Short.MAX_VALUE), true, 2, List.of(A), startMs));
+        assertThat(effects).containsExactly(new WriteMarkers(ID, at(last, Short.MAX_VALUE), true, 2, List.of(A)));
         assertThat(early.reply().errors()).containsExactly(Optional.empty());
         assertThat(driver.describe(ID).previousProducerId()).isEqualTo(77);
     }
@@ -291,7 +289,7 @@ class TransactionCoordinatorTest {
 
         assertThat(before).isEqualTo(TransactionState.ONGOING);
         assertThat(driver.takeEffects())
-                .containsExactly(new WriteMarkers(ID, at(producer, 1), false, 2, List.of(A, B), startMs));
+                .containsExactly(new WriteMarkers(ID, at(producer, 1), false, 2, List.of(A, B)));
         assertThat(driver.end(ID, producer, true, V1).refusal()).isEqualTo(Reason.PRODUCER_FENCED);
     }
 
@@ -350,7 +348,7 @@ class TransactionCoordinatorTest {
         List<Effect> effects = driver.takeEffects();
         driver.send(new MarkersWritten(ID, at(producer, 1)));
 
-        assertThat(effects).containsExactly(new WriteMarkers(ID, at(producer, 1), true, 2, List.of(A), startMs));
+        assertThat(effects).containsExactly(new WriteMarkers(ID, at(producer, 1), true, 2, List.of(A)));
         assertThat(state()).isEqualTo(TransactionState.COMPLETE_COMMIT);
     }
 

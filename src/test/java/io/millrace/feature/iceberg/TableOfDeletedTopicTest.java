@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.HttpNode;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +33,28 @@ class TableOfDeletedTopicTest {
                                     .get("/iceberg/v1/namespaces/topics/tables/orders")
                                     .status()
                             == 200);
+        }
+    }
+
+    @Test
+    void isBuiltAgainUnderTheNewNameOfItsRestoredTopicAndFreesTheOldOne(@TempDir Path home) throws Exception {
+        try (HttpNode node = HttpNode.start(home)) {
+            makeTopic(node);
+            Await.until("there is a table", () -> list(node).contains("\"name\":\"orders\""));
+            node.http().delete("/admin/topics/orders");
+            makeTopic(node);
+
+            node.http().post("/admin/deleted-topics/orders/restore?as=orders-before", "{}");
+
+            for (String table : List.of("orders", "orders-before")) {
+                Await.untilAsserted(
+                        table + " has the rows of its own topic",
+                        () -> assertThat(node.http()
+                                        .get("/iceberg/v1/namespaces/topics/tables/" + table)
+                                        .body())
+                                .contains("\"total-records\":\"3\""));
+            }
+            assertThat(list(node)).doesNotContain("deleted");
         }
     }
 

@@ -7,6 +7,8 @@ import io.millrace.common.PartitionId;
 import io.millrace.common.TopicId;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.metadata.BrokerRegistration;
+import io.millrace.metadata.ChangeKind;
+import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.BrokerRegistered;
@@ -15,7 +17,9 @@ import io.millrace.metadata.MetadataChange.TierChanged;
 import io.millrace.metadata.MetadataChange.TopicCreated;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.RemoteLogRange;
+import io.millrace.metadata.RestoredPartition;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.ViewRegistration;
 import io.millrace.metadata.controller.placement.TopicRestorePlan;
 import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.Operation;
@@ -55,12 +59,16 @@ class SoftDeleteDecisionsTest {
         return STATE.apply(changes);
     }
 
+    private static final ClusterState FINALIZED =
+            STATE.apply(List.of(new MetadataChange.FeatureLevelRaised(ChangeKind.HIGHEST)));
+    private static final MetadataChange VIEW = new MetadataChange.ViewChanged(
+            new ViewRegistration(new TopicId(7, 7), "v", ID, Map.of(ViewRegistration.OF, "t")));
+
     @Test
     void aDeletedTopicComesBackWithItsIdAndSettingsInANewTerm() {
         ClusterState cleared = deleted().apply(List.of(new DeletedTopicCleared(ID, 1)));
 
-        Decision<Outcome<TopicRestorePlan>> restored =
-                SoftDeleteDecisions.restore(cleared, new TopicNameIndex(), BY_NAME);
+        Decision<Outcome<TopicRestorePlan>> restored = restore(cleared, BY_NAME);
 
         ClusterState after = cleared.apply(restored.changes());
         TopicRegistration topic = after.image().topic("t").orElseThrow();
@@ -76,8 +84,8 @@ class SoftDeleteDecisionsTest {
     void noTopicComesBackAsOneThatNodesKeepForThemselves(String name) {
         ClusterState cleared = deleted().apply(List.of(new DeletedTopicCleared(ID, 1)));
 
-        Decision<Outcome<TopicRestorePlan>> refused = SoftDeleteDecisions.restore(
-                cleared, new TopicNameIndex(), new RestoreTopic("t", Optional.empty(), Optional.of(name)));
+        Decision<Outcome<TopicRestorePlan>> refused =
+                restore(cleared, new RestoreTopic("t", Optional.empty(), Optional.of(name)));
 
         assertThat(refused.changes()).isEmpty();
         assertThat(refused.reply().toString()).contains("reserved for an internal topic");
@@ -89,6 +97,7 @@ class SoftDeleteDecisionsTest {
         TopicId again = new TopicId(2, 2);
         ClusterState both = deleted()
                 .apply(List.of(
+                        new MetadataChange.FeatureLevelRaised(ChangeKind.HIGHEST),
                         new DeletedTopicCleared(ID, 1),
                         new TopicCreated(new TopicRegistration(
                                 again,
@@ -97,14 +106,10 @@ class SoftDeleteDecisionsTest {
                                 List.of(new PartitionRegistration(0, 1, 1, 0, List.of(1), List.of(1)))))));
 
         RestoreTopic wanted = new RestoreTopic("t", Optional.of(ID), Optional.of("t-before"));
-        ClusterState after = both.apply(
-                SoftDeleteDecisions.restore(both, new TopicNameIndex(), wanted).changes());
+        ClusterState after = both.apply(restore(both, wanted).changes());
 
-        assertThat(SoftDeleteDecisions.restore(both, new TopicNameIndex(), BY_NAME)
-                        .reply())
-                .isInstanceOf(Outcome.Refused.class);
-        assertThat(SoftDeleteDecisions.restore(
-                                both, new TopicNameIndex(), new RestoreTopic("t", Optional.of(again), Optional.empty()))
+        assertThat(restore(both, BY_NAME).reply()).isInstanceOf(Outcome.Refused.class);
+        assertThat(restore(both, new RestoreTopic("t", Optional.of(again), Optional.empty()))
                         .reply())
                 .isInstanceOf(Outcome.Refused.class);
         assertThat(after.image().topic("t-before").orElseThrow().id()).isEqualTo(ID);
@@ -113,8 +118,7 @@ class SoftDeleteDecisionsTest {
 
     @Test
     void waitsUntilItsFilesAreGone() {
-        assertThat(SoftDeleteDecisions.restore(deleted(), new TopicNameIndex(), BY_NAME)
-                        .reply())
+        assertThat(restore(deleted(), BY_NAME).reply())
                 .isInstanceOfSatisfying(
                         Outcome.Refused.class,
                         refused ->
@@ -129,9 +133,7 @@ class SoftDeleteDecisionsTest {
         ClusterState over = expire(REMOTE_ONLY, early, 1_000 + DAY_MS);
 
         assertThat(SoftDeleteDecisions.purgedRanges(early)).isEmpty();
-        assertThat(SoftDeleteDecisions.restore(over, new TopicNameIndex(), BY_NAME)
-                        .reply())
-                .isInstanceOf(Outcome.Refused.class);
+        assertThat(restore(over, BY_NAME).reply()).isInstanceOf(Outcome.Refused.class);
         assertThat(SoftDeleteDecisions.purgedRanges(over)).containsExactly(new PartitionId(ID, 0));
     }
 
@@ -177,16 +179,54 @@ class SoftDeleteDecisionsTest {
     }
 
     @Test
-    void aClusterWithOlderBrokersIsSentNothingThatTheyCannotRead() {
-        ClusterState mixed = STATE.apply(
-                List.of(new MetadataChange.ControllerElected(1, 1), new MetadataChange.FeatureLevelRaised(110)));
+    void beforeAnUpgradeIsFinalizedOnlyARestoreUnderAnotherNameIsRejected() {
+        ClusterState unfinalized =
+                STATE.apply(List.of(new MetadataChange.FeatureLevelRaised(ChangeKind.LAST_AUTOMATIC), VIEW));
+        ClusterState kept = delete(unfinalized, "t");
 
-        ClusterState after = expire(BrokerConfig.defaults(), delete(mixed, "t"), 0);
+        ClusterState restored = kept.apply(restore(kept, "t").changes());
 
-        for (ClusterState state : List.of(after, expire(BrokerConfig.defaults(), after, DAY_MS))) {
-            assertThat(state.toChanges()).allMatch(change -> change.kind().number() <= 110);
+        assertThat(restored.image().topic(ID)).isPresent();
+        assertThat(restored.toChanges()).noneMatch(change -> change.kind().requiresFinalization());
+        assertThat(restore(kept, "t2").changes()).isEmpty();
+        assertThat(restore(kept, "t2").reply().error().message()).contains("millrace cluster finalize");
+    }
+
+    @Test
+    void everyNewNameHasANewPublicIdAndEarlierOnesFindNothing() {
+        ClusterState kept = delete(FINALIZED, "t");
+        ClusterState renamed = ClusterState.empty(1)
+                .apply(kept.apply(restore(kept, "t2").changes()).toChanges());
+        TopicId second = renamed.image().publicId(ID);
+        ClusterState keptAgain = delete(renamed, "t2");
+
+        ClusterImage sameName =
+                keptAgain.apply(restore(keptAgain, "t2", "t2").changes()).image();
+        ClusterImage firstName =
+                keptAgain.apply(restore(keptAgain, "t2", "t").changes()).image();
+
+        assertThat(sameName.publicId(ID)).isEqualTo(second).isNotEqualTo(ID);
+        assertThat(firstName.topic(firstName.storageId(firstName.publicId(ID)))).isPresent();
+        for (TopicId earlier : List.of(ID, second)) {
+            assertThat(firstName.topic(firstName.storageId(earlier))).isEmpty();
+            assertThat(firstName.publicId(firstName.storageId(earlier))).isEqualTo(earlier);
         }
-        assertThat(after.softDeleted()).containsOnlyKeys(ID);
+    }
+
+    @Test
+    void viewsFollowTheirTopicUnlessTheirNamesAreInUse() {
+        ClusterState kept = ClusterState.empty(1)
+                .apply(delete(FINALIZED.apply(List.of(VIEW)), "t").toChanges());
+
+        ClusterImage renamed = kept.apply(restore(kept, "t2").changes()).image();
+
+        assertThat(kept.image().topic("v")).isEmpty();
+        assertThat(renamed.views().of(ID))
+                .singleElement()
+                .extracting(ViewRegistration::topic)
+                .isEqualTo("t2");
+        assertThat(restore(kept, "v").reply().orElseThrow().warnings())
+                .containsExactly("The view v is not restored, because its name is in use.");
     }
 
     @Test
@@ -196,7 +236,17 @@ class SoftDeleteDecisionsTest {
 
         ClusterState reloaded = ClusterState.empty(1).apply(restored.toChanges());
 
-        assertThat(reloaded.image().deletions().epochBeforeRestore(ID, 0)).isEqualTo(5);
+        assertThat(reloaded.image()
+                        .deletions()
+                        .restoredPartition(
+                                ID,
+                                reloaded.image()
+                                        .topic(ID)
+                                        .orElseThrow()
+                                        .partitions()
+                                        .get(0)))
+                .map(RestoredPartition::deletedEpoch)
+                .contains(5);
         assertThat(reloaded.softDeleted()).isEmpty();
         assertThat(delete(reloaded, "t").image().deletions().restored()).isEmpty();
     }
@@ -204,26 +254,14 @@ class SoftDeleteDecisionsTest {
     @ParameterizedTest
     @CsvSource({"t, false", "t-before, false", "copy, false", "other, true"})
     void thePlanWarnsIfTheNewNameEscapesADenyAcl(String newName, boolean warns) {
-        ClusterState kept =
-                delete(STATE, "t").apply(List.of(deny("t", true, Operation.READ), deny("copy", false, Operation.ALL)));
+        ClusterState kept = delete(FINALIZED, "t")
+                .apply(List.of(deny("t", true, Operation.READ), deny("copy", false, Operation.ALL)));
 
         List<String> warnings = restore(kept, newName).reply().orElseThrow().warnings();
 
         assertThat(warnings)
-                .filteredOn(warning -> !warning.startsWith("Restart"))
                 .hasSize(warns ? 1 : 0)
                 .allSatisfy(warning -> assertThat(warning).contains("DENY", "User:eve", newName));
-    }
-
-    @Test
-    void thePlanAsksToRestartJavaClientsOnlyForANewName() {
-        ClusterState kept = delete(STATE, "t");
-
-        assertThat(restore(kept, "t").reply().orElseThrow().warnings()).isEmpty();
-        assertThat(restore(kept, "t2").reply().orElseThrow().warnings())
-                .singleElement()
-                .asString()
-                .startsWith("Restart the Java clients that have used t before they use t2.");
     }
 
     private static MetadataChange deny(String name, boolean prefixed, Operation operation) {
@@ -233,10 +271,17 @@ class SoftDeleteDecisionsTest {
     }
 
     private static Decision<Outcome<TopicRestorePlan>> restore(ClusterState state, String newName) {
-        return SoftDeleteDecisions.restore(
-                state,
-                new TopicNameIndex(),
-                new RestoreTopic("t", Optional.empty(), Optional.of(newName), Map.of(), true));
+        return restore(state, "t", newName);
+    }
+
+    private static Decision<Outcome<TopicRestorePlan>> restore(ClusterState state, String name, String newName) {
+        return restore(state, new RestoreTopic(name, Optional.empty(), Optional.of(newName), Map.of(), true));
+    }
+
+    private static Decision<Outcome<TopicRestorePlan>> restore(ClusterState state, RestoreTopic command) {
+        return new RestoreDecisions(
+                        new TopicNameIndex(), new Random(1000 + state.image().version()))
+                .restore(state, command);
     }
 
     private static ClusterState delete(ClusterState state, String name) {

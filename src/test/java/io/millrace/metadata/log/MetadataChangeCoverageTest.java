@@ -16,6 +16,7 @@ import io.millrace.metadata.MirrorTopic;
 import io.millrace.metadata.NameFilter;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.RemoteLogRange;
+import io.millrace.metadata.RestoreState;
 import io.millrace.metadata.SkippedMarkers;
 import io.millrace.metadata.SoftDeletedTopic;
 import io.millrace.metadata.TopicRegistration;
@@ -132,6 +133,13 @@ class MetadataChangeCoverageTest {
                             1,
                             true,
                             9))),
+            new MetadataChange.RestoreStateChanged(
+                    TOPIC,
+                    new RestoreState(
+                            new TopicId(8, 9),
+                            List.of(7L, 0L),
+                            List.of(3L),
+                            List.of(new ViewRegistration(new TopicId(8, 10), "kept", TOPIC, CONFIGS)))),
             new MetadataChange.MarkersSkipped(TOPIC, List.of()),
             new MetadataChange.MarkersSkipped(
                     TOPIC,

@@ -7,17 +7,14 @@ import io.millrace.model.cluster.Http;
 import io.millrace.model.cluster.Life;
 import io.millrace.model.write.TransactionSession;
 import io.millrace.testkit.FatJarCluster;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.FutureTask;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.message.MetadataResponseData;
 
 /**
- * Deletes the topic and restores it, which must change nothing for readers. Meanwhile, transactions may end, another topic may have the name, and old
- * producers may begin their next transaction.
+ * Deletes the topic and restores it, which must abort its open transactions and change nothing else for readers. Meanwhile, another topic may have the name.
  */
 public final class Restore implements Action {
     /** The states that the model can follow through a deletion. Views, tables, mirrors, schedules and share groups end or fail with their topic. */
@@ -45,36 +42,19 @@ public final class Restore implements Action {
             Life.expect(plan.getJsonArray("missing").isEmpty(), plan);
         });
 
-        List<TransactionSession> sessions = life.states().values().stream()
+        life.states().values().stream()
                 .filter(TransactionSession.class::isInstance)
                 .map(TransactionSession.class::cast)
-                .toList();
-        List<TransactionSession> resuming = new ArrayList<>();
-        for (TransactionSession session : sessions) {
-            if (!session.partitions().isEmpty() && random.nextInt(4) > 0) {
-                session.endWhileDeleted(random.nextInt(3) == 0);
-                if (!session.hasEpochPerTransaction() && random.nextInt(4) > 0) {
-                    resuming.add(session);
-                }
-            }
-        }
-        int partition = life.anyPartition(random);
+                .forEach(TransactionSession::onDeleted);
         if (random.nextInt(3) == 0) {
             life.log("another topic has the name");
             life.createTemporary(new NewTopic(life.topic(), life.model().partitionCount(), (short) 1));
-            resuming.forEach(session -> session.addPartition(partition));
+
             delete(life);
         }
 
-        FutureTask<String> restore =
-                new FutureTask<>(() -> http.post(path, Map.of()).body());
-        new Thread(restore, "restore").start();
-        for (TransactionSession session : resuming) {
-            session.resume(partition, random);
-        }
-        life.log("restored " + restore.get().replaceFirst(".*\"missing\":", ""));
+        life.log("restored " + http.post(path, Map.of()).body().replaceFirst(".*\"missing\":", ""));
         awaitOnAllBrokers(life, true);
-        sessions.forEach(TransactionSession::onRestored);
     }
 
     private static void delete(Life life) {

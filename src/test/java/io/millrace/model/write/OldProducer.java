@@ -70,8 +70,7 @@ final class OldProducer implements TransactionSession.Producer {
         // The first added partition begins the transaction.
     }
 
-    @Override
-    public void addPartition(int partition) {
+    private void addPartition(int partition) {
         var request = new AddPartitionsToTxnRequestData()
                 .setV3AndBelowTransactionalId(id)
                 .setV3AndBelowProducerId(identity.producerId())
@@ -177,11 +176,6 @@ final class OldProducer implements TransactionSession.Producer {
             sequences.clear();
         }
         return fenced;
-    }
-
-    @Override
-    public boolean hasEpochPerTransaction() {
-        return false;
     }
 
     private ApiMessage askCoordinator(ApiKeys key, ApiMessage request) {

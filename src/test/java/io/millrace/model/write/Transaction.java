@@ -31,11 +31,6 @@ public final class Transaction implements Action.Interruptible {
         }
 
         @Override
-        public void addPartition(int partition) {
-            // The broker adds it with the first write.
-        }
-
-        @Override
         public List<Message> write(int partition, Random random) throws Exception {
             return writer.write(writer.batch(partition, random), PartitionModel.Status.OPEN);
         }
@@ -52,11 +47,6 @@ public final class Transaction implements Action.Interruptible {
         @Override
         public boolean restartIfFenced() {
             return false;
-        }
-
-        @Override
-        public boolean hasEpochPerTransaction() {
-            return true;
         }
     }
 }

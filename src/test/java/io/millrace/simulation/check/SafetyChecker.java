@@ -1,6 +1,7 @@
 package io.millrace.simulation.check;
 
 import io.millrace.common.PartitionId;
+import io.millrace.log.PartitionLog;
 import io.millrace.log.record.RecordSlice;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
@@ -102,6 +103,17 @@ public final class SafetyChecker {
         }
     }
 
+    /** The simulation deletes topics without a drain. A restore's marker has the epoch of the records, and a client's has the next one. */
+    private static boolean isAbortedByRestore(HostedPartition replica, StoredRecord record) {
+        PartitionLog log = replica.log();
+        return record.payload().type() == Payload.Type.COMMITTED
+                && StoredRecord.read(log, record.offset(), log.logEnd().offset()).values().stream()
+                        .filter(later -> later.payload().equals(new Payload(Payload.Type.MARKER, record.producerId())))
+                        .findFirst()
+                        .filter(marker -> marker.producerEpoch() == record.producerEpoch())
+                        .isPresent();
+    }
+
     /** Checks that a response lets the consumer skip exactly the aborted records, and closes it. */
     public void onReadCommitted(HostedPartition replica, FetchedPartition fetched) {
         PartitionHistory history = history(idOf(replica));
@@ -112,7 +124,9 @@ public final class SafetyChecker {
                         .anyMatch(aborted -> aborted.producerId() == record.producerId()
                                 && aborted.firstOffset() <= record.offset());
                 coverage.countIf(skipped, Event.ABORTED_RECORD_SKIPPED);
-                if (type != Payload.Type.MARKER && skipped != (type == Payload.Type.ABORTED)) {
+                if (type != Payload.Type.MARKER
+                        && skipped != (type == Payload.Type.ABORTED)
+                        && !(skipped && isAbortedByRestore(replica, record))) {
                     history.fail(
                             Violation.Kind.WRONG_TRANSACTION_OUTCOME,
                             "a consumer " + (skipped ? "skipped " : "read ") + record);

@@ -18,7 +18,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /** A record as found in a log, a file or a fetch response. */
-public record StoredRecord(long offset, long producerId, Payload payload) {
+public record StoredRecord(long offset, long producerId, short producerEpoch, Payload payload) {
     /** Updates the offsets of the records that await a tombstone or a marker, by the payload that they await. */
     void trackIn(Map<Payload, Long> awaited) {
         switch (payload.type()) {
@@ -42,7 +42,7 @@ public record StoredRecord(long offset, long producerId, Payload payload) {
                     Payload payload = batch.isControl()
                             ? new Payload(Payload.Type.MARKER, batch.producerId())
                             : Payload.parse(Objects.requireNonNull(reader.key()), reader.value());
-                    records.add(new StoredRecord(reader.offset(), batch.producerId(), payload));
+                    records.add(new StoredRecord(reader.offset(), batch.producerId(), batch.producerEpoch(), payload));
                 }
             } catch (CorruptRecordException corrupt) {
                 throw new AssertionError(corrupt);

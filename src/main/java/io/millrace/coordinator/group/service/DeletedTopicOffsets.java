@@ -41,9 +41,8 @@ public final class DeletedTopicOffsets implements ImageListener {
         DeletionImage now = delta.current().deletions();
         submit(now.restorableChangedSince(before).stream()
                 .filter(id -> !now.restorable().containsKey(id))
-                .flatMap(id -> Stream.ofNullable(before.restorable().get(id)))
-                .flatMap(ended -> partitions(
-                        ended.topic(), ParkedOffsets.nameOf(ended.topic().id()))));
+                .flatMap(before::restorableWithViews)
+                .flatMap(ended -> partitions(ended, ParkedOffsets.nameOf(ended.id()))));
         return Future.succeededFuture();
     }
 

@@ -57,8 +57,7 @@ public final class ImageTopicCatalog implements TopicCatalog, ImageListener {
 
     @Override
     public Optional<Topic> restorable(TopicId id) {
-        return Optional.ofNullable(topics.image().deletions().restorable().get(id))
-                .map(deleted -> topic(deleted.topic()));
+        return topics.image().deletions().findRestorable(id).map(ImageTopicCatalog::topic);
     }
 
     @Override

@@ -18,7 +18,6 @@ import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.partition.transaction.TransactionMarker;
 import io.millrace.partition.transaction.TransactionMarkers;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,33 +35,19 @@ public final class TransactionEffects implements Effects {
     private static final Logger log = LoggerFactory.getLogger(TransactionEffects.class);
     private static final Backoff BACKOFF = new Backoff(20, 1_000);
 
-    /** Preserves the outcome of a transaction for the deleted topics that its markers cannot reach. */
-    @FunctionalInterface
-    public interface Outcomes {
-        /**
-         * Returns whether the transaction may complete. If not, the caller must retry.
-         *
-         * @param shard the coordinator's partition
-         */
-        Future<Boolean> record(ClusterImage image, TransactionMarker marker, long startedMs, TopicPartition shard);
-    }
-
     private final Vertx vertx;
     private final ClusterView cluster;
     private final TransactionMarkers markers;
-    private final Outcomes skipped;
+
     private final ProducerIdService producerIds;
 
     public TransactionEffects(
-            Vertx vertx,
-            ClusterView cluster,
-            TransactionMarkers markers,
-            Outcomes skipped,
-            ProducerIdService producerIds) {
+            Vertx vertx, ClusterView cluster, TransactionMarkers markers, ProducerIdService producerIds) {
+
         this.vertx = vertx;
         this.cluster = cluster;
         this.markers = markers;
-        this.skipped = skipped;
+
         this.producerIds = producerIds;
     }
 
@@ -88,7 +73,7 @@ public final class TransactionEffects implements Effects {
                 (short) wanted.transactionVersion(),
                 remainingPartitions);
         markers.write(marker)
-                .compose(errors -> finishRound(wanted, marker, errors, shard))
+                .map(errors -> finishRound(wanted, marker, errors, shard))
                 .onComplete(written -> {
                     List<TopicPartition> stillLeft = written.succeeded() ? written.result() : remainingPartitions;
                     if (written.failed()) {
@@ -108,8 +93,8 @@ public final class TransactionEffects implements Effects {
                 });
     }
 
-    /** Returns the partitions for the next round. One image decides both which markers are skipped and which are recorded. */
-    private Future<List<TopicPartition>> finishRound(
+    /** Returns the partitions for the next round. */
+    private List<TopicPartition> finishRound(
             WriteMarkers wanted,
             TransactionMarker marker,
             List<Optional<OperationError>> refusals,
@@ -125,9 +110,7 @@ public final class TransactionEffects implements Effects {
                 left.add(partition);
             }
         }
-        return skipped.record(
-                        image, marker.withPartitions(wanted.partitions()), wanted.startedMs(), shard.topicPartition())
-                .map(recorded -> recorded ? left : asked);
+        return left;
     }
 
     /** Returns whether a rejected marker is no longer needed. */

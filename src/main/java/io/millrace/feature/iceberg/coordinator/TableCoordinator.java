@@ -106,7 +106,15 @@ public final class TableCoordinator implements Coordinator<TableEvent> {
                             + " already exists and belongs to a deleted topic with the same name. Drop it first: millrace"
                             + " table drop " + createTable.name());
         }
-        if (!topics.containsKey(createTable.topic())) {
+        TableHead existing = topics.get(createTable.topic());
+        if (existing != null && !existing.name().equals(createTable.name())) {
+            return Outcome.refused(
+                    Reason.INVALID_REQUEST,
+                    "Topic " + createTable.name() + " still has the table " + existing.name()
+                            + " from before its restore. If that persists, drop it: millrace table drop "
+                            + existing.name());
+        }
+        if (existing == null) {
             if (topics.size() >= MAX_TABLES) {
                 return Outcome.refused(
                         Reason.INVALID_REQUEST,

@@ -86,9 +86,18 @@ public final class TableEndOffsetSync {
     private Future<Outcome<Response>> localEndOffsets() {
         return shards.tables().map(found -> {
             Map<TopicId, Map<Integer, Long>> offsets = new HashMap<>();
-            found.values().forEach(tables -> tables.forEach(table -> offsets.put(table.topic(), endOffsets(table))));
+            found.values()
+                    .forEach(tables -> tables.stream()
+                            .filter(this::isCurrent)
+                            .forEach(table -> offsets.put(table.topic(), endOffsets(table))));
             return Outcome.done(new Response(found.keySet(), offsets));
         });
+    }
+
+    /** A topic that was restored under another name may still have a table with the old one. */
+    private boolean isCurrent(TopicTable table) {
+        return cluster.image().topic(table.topic()).stream()
+                .allMatch(topic -> topic.name().equals(table.head().name()));
     }
 
     private static Map<Integer, Long> endOffsets(TopicTable table) {

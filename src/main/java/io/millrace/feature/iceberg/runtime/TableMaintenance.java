@@ -1,6 +1,7 @@
 package io.millrace.feature.iceberg.runtime;
 
 import io.millrace.common.Clock;
+import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
 import io.millrace.common.config.TopicConfig;
 import io.millrace.feature.iceberg.coordinator.SnapshotRetention;
@@ -156,6 +157,37 @@ public final class TableMaintenance {
 
     private Future<?> maintain(TopicTable table) {
         Optional<TopicRegistration> topic = cluster.image().topic(table.topic());
+        if (topic.isEmpty() || topic.get().name().equals(table.head().name())) {
+            return tidy(table, topic);
+        }
+        // The topic was restored under another name. Its table cannot be renamed, because the name is part of its
+        // files' locations.
+        return hasAllRecords(topic.get())
+                .compose(replaceable -> replaceable
+                        ? shards.submit(table.head().name(), new TableCommand.Drop(table.topic()))
+                                .map(Outcome::flatten)
+                                .map(TableUpdater::valueOrThrow)
+                                .onSuccess(dropped -> log.info(
+                                        "Dropped table {}, which is built again as {}",
+                                        table.head().name(),
+                                        topic.get().name()))
+                        : tidy(table, Optional.empty()).map(table));
+    }
+
+    /** Returns whether a new table of a topic is going to have every row of an earlier one. */
+    private Future<Boolean> hasAllRecords(TopicRegistration topic) {
+        TopicConfig config = configs.apply(topic);
+        return !config.table().enabled() || config.cleanupCompact()
+                ? Future.succeededFuture(false)
+                : Future.all(topic.partitions().stream()
+                                .map(partition -> ports.records()
+                                        .logStartOffset(topic, partition.partition())
+                                        .map(TableUpdater::valueOrThrow))
+                                .toList())
+                        .map(starts -> starts.<Long>list().stream().allMatch(start -> start == 0));
+    }
+
+    private Future<?> tidy(TopicTable table, Optional<TopicRegistration> topic) {
         long retentionMs =
                 topic.map(configs).map(config -> config.table().retentionMs()).orElse(-1L);
         return shards.submit(

@@ -3,6 +3,7 @@ package io.millrace.feature.queues.dlq;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.log.record.RecordHeader;
+import io.millrace.metadata.ClusterImage;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ import java.util.Optional;
  *  __dlq.errors.delivery.count               the delivery count   dlq.member      the last consumer
  *  __dlq.errors.message                      a readable reason    dlq.timestamp   the source timestamp, in ms
  *                                                                 dlq.redrives    the number of earlier redrives
- *                                                                 dlq.topic.id    the ID of the source topic
+ *                                                                 dlq.topic.id    the storage ID of the source topic
  * </pre>
  */
 public final class DeadLetterHeaders {
@@ -87,7 +88,27 @@ public final class DeadLetterHeaders {
             String error,
             String member,
             long timestampMs,
-            int redrives) {}
+            int redrives) {
+        /** Returns these headers with the present name of the source topic, which may have been restored under another one. */
+        public Parsed following(ClusterImage image) {
+            TopicPartition now = sourceId.flatMap(image::topic)
+                    .map(topic -> new TopicPartition(topic.name(), source.partition()))
+                    .orElse(source);
+            return new Parsed(
+                    originalHeaders,
+                    now,
+                    sourceId,
+                    offset,
+                    groupId,
+                    deliveries,
+                    message,
+                    reason,
+                    error,
+                    member,
+                    timestampMs,
+                    redrives);
+        }
+    }
 
     /**
      * Parses the headers, or returns empty if they are not those of a DLQ record. If the record was sent to a DLQ more

@@ -70,7 +70,9 @@ final class DeleteShareGroupOffsetsHandler
                 .setTopicName(name)
                 .setErrorCode(ErrorCodes.of(refusal).code())
                 .setErrorMessage(refusal.map(OperationError::message).orElse(null));
-        cluster.image().topic(name).ifPresent(known -> topic.setTopicId(TopicIds.toUuid(known.id())));
+        cluster.image()
+                .topic(name)
+                .ifPresent(known -> topic.setTopicId(TopicIds.publicId(cluster.image(), known.id())));
         return topic;
     }
 }

@@ -12,6 +12,7 @@ import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
 import io.millrace.kafka.api.TopicIds;
+import io.millrace.metadata.ClusterView;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -30,8 +31,10 @@ import org.apache.kafka.common.protocol.Errors;
 final class DescribeShareGroupOffsetsHandler
         implements ApiHandler<DescribeShareGroupOffsetsRequestData, DescribeShareGroupOffsetsResponseData> {
     private final ShareOffsets offsets;
+    private final ClusterView cluster;
 
-    DescribeShareGroupOffsetsHandler(ShareOffsets offsets) {
+    DescribeShareGroupOffsetsHandler(ShareOffsets offsets, ClusterView cluster) {
+        this.cluster = cluster;
         this.offsets = offsets;
     }
 
@@ -86,7 +89,7 @@ final class DescribeShareGroupOffsetsHandler
     }
 
     /** As in Kafka, a group that does not exist has no offsets. */
-    private static DescribeShareGroupOffsetsResponseGroup errorResponse(String groupId, OperationError operationError) {
+    private DescribeShareGroupOffsetsResponseGroup errorResponse(String groupId, OperationError operationError) {
         if (operationError.reason() == OperationError.Reason.GROUP_ID_NOT_FOUND) {
             return toResponse(groupId, List.of(), List.of());
         }
@@ -96,7 +99,7 @@ final class DescribeShareGroupOffsetsHandler
                 .setErrorMessage(operationError.message());
     }
 
-    private static DescribeShareGroupOffsetsResponseGroup toResponse(
+    private DescribeShareGroupOffsetsResponseGroup toResponse(
             String groupId, List<PartitionOffset> positions, List<DescribeShareGroupOffsetsResponseTopic> hidden) {
         Map<String, DescribeShareGroupOffsetsResponseTopic> topics = new LinkedHashMap<>();
         for (PartitionOffset position : positions) {
@@ -104,7 +107,7 @@ final class DescribeShareGroupOffsetsHandler
                             position.partition().topic(),
                             name -> new DescribeShareGroupOffsetsResponseTopic()
                                     .setTopicName(name)
-                                    .setTopicId(TopicIds.toUuid(position.topicId())))
+                                    .setTopicId(TopicIds.publicId(cluster.image(), position.topicId())))
                     .partitions()
                     .add(new DescribeShareGroupOffsetsResponsePartition()
                             .setPartitionIndex(position.partition().partition())

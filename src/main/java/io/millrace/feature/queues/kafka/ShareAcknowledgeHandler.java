@@ -61,14 +61,15 @@ final class ShareAcknowledgeHandler implements ApiHandler<ShareAcknowledgeReques
         });
     }
 
-    private static ShareRequest command(
+    private ShareRequest command(
             RequestContext context,
             ShareAcknowledgeRequestData request,
             Map<PartitionId, Optional<OperationError>> malformed) {
         Map<PartitionId, List<Acknowledgement>> acknowledgements = new LinkedHashMap<>();
         for (AcknowledgeTopic topic : request.topics()) {
             for (AcknowledgePartition partition : topic.partitions()) {
-                PartitionId place = new PartitionId(TopicIds.of(topic.topicId()), partition.partitionIndex());
+                PartitionId place = new PartitionId(
+                        TopicIds.storageId(cluster.image(), topic.topicId()), partition.partitionIndex());
                 AcknowledgementBatches batches =
                         new AcknowledgementBatches(context.apiVersion() >= RENEW_SINCE, request.isRenewAck());
                 partition
@@ -105,7 +106,7 @@ final class ShareAcknowledgeHandler implements ApiHandler<ShareAcknowledgeReques
         ShareAcknowledgeResponseData response = new ShareAcknowledgeResponseData().setAcquisitionLockTimeoutMs(lockMs);
         CurrentLeaders leaders = new CurrentLeaders(cluster.newestImage(), context);
         answers.forEach((place, refusal) -> {
-            Uuid topicId = TopicIds.toUuid(place.topicId());
+            Uuid topicId = TopicIds.publicId(cluster.image(), place.topicId());
             PartitionData partition = new PartitionData().setPartitionIndex(place.partition());
             refusal.ifPresent(why ->
                     partition.setErrorCode(ErrorCodes.of(why.reason()).code()).setErrorMessage(why.message()));

@@ -46,7 +46,7 @@ public final class ShareApis {
                         RequiredPermission.on(READ, GROUP, ShareGroupHeartbeatRequestData::groupId)
                                 .and(RequiredPermission.onEach(
                                         DESCRIBE, TOPIC, ShareGroupHeartbeatRequestData::subscribedTopicNames)),
-                        new ShareGroupHeartbeatHandler(groups))
+                        new ShareGroupHeartbeatHandler(groups, cluster))
                 .add(
                         ApiKeys.SHARE_GROUP_DESCRIBE,
                         1,
@@ -70,7 +70,7 @@ public final class ShareApis {
                         0,
                         1,
                         RequiredPermission.none(),
-                        new DescribeShareGroupOffsetsHandler(offsets))
+                        new DescribeShareGroupOffsetsHandler(offsets, cluster))
                 .add(
                         ApiKeys.ALTER_SHARE_GROUP_OFFSETS,
                         0,

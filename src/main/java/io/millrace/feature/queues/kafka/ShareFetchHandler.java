@@ -107,7 +107,7 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData, Share
                 : Optional.empty();
     }
 
-    private static ShareRequest command(
+    private ShareRequest command(
             RequestContext context,
             ShareFetchRequestData request,
             Map<PartitionId, Optional<OperationError>> malformed) {
@@ -115,7 +115,8 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData, Share
         Map<PartitionId, List<Acknowledgement>> acknowledgements = new LinkedHashMap<>();
         for (FetchTopic topic : request.topics()) {
             for (FetchPartition partition : topic.partitions()) {
-                PartitionId place = new PartitionId(TopicIds.of(topic.topicId()), partition.partitionIndex());
+                PartitionId place = new PartitionId(
+                        TopicIds.storageId(cluster.image(), topic.topicId()), partition.partitionIndex());
                 added.add(place);
                 AcknowledgementBatches batches =
                         new AcknowledgementBatches(context.apiVersion() >= RENEW_SINCE, request.isRenewAck());
@@ -134,7 +135,8 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData, Share
         }
         List<PartitionId> forgotten = request.forgottenTopicsData().stream()
                 .flatMap(topic -> topic.partitions().stream()
-                        .map(partition -> new PartitionId(TopicIds.of(topic.topicId()), partition)))
+                        .map(partition ->
+                                new PartitionId(TopicIds.storageId(cluster.image(), topic.topicId()), partition)))
                 .toList();
         return new ShareRequest(
                 request.groupId(),
@@ -171,7 +173,7 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData, Share
         ShareFetchResponseData response = new ShareFetchResponseData().setAcquisitionLockTimeoutMs(reply.lockMs());
         CurrentLeaders leaders = new CurrentLeaders(cluster.newestImage(), context);
         partitions.forEach((place, partition) -> {
-            Uuid topicId = TopicIds.toUuid(place.topicId());
+            Uuid topicId = TopicIds.publicId(cluster.image(), place.topicId());
             ShareFetchableTopicResponse topic = response.responses().find(topicId);
             if (topic == null) {
                 topic = new ShareFetchableTopicResponse().setTopicId(topicId);

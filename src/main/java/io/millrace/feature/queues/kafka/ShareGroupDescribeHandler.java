@@ -104,14 +104,15 @@ final class ShareGroupDescribeHandler
                 .setSubscribedTopicNames(member.subscribedTopicNames())
                 .setAssignment(new Assignment()
                         .setTopicPartitions(member.assignment().stream()
-                                .flatMap(topic ->
-                                        image.topic(topic.topicId()).stream().map(known -> named(topic, known.name())))
+                                .flatMap(topic -> image.topic(topic.topicId()).stream()
+                                        .map(known -> named(image, topic, known.name())))
                                 .toList()));
     }
 
-    private static ShareGroupDescribeResponseData.TopicPartitions named(TopicPartitions topic, String name) {
+    private static ShareGroupDescribeResponseData.TopicPartitions named(
+            ClusterImage image, TopicPartitions topic, String name) {
         return new ShareGroupDescribeResponseData.TopicPartitions()
-                .setTopicId(TopicIds.toUuid(topic.topicId()))
+                .setTopicId(TopicIds.publicId(image, topic.topicId()))
                 .setTopicName(name)
                 .setPartitions(topic.partitions());
     }

@@ -8,6 +8,7 @@ import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
 import io.millrace.kafka.api.TopicIds;
 import io.millrace.kafka.api.group.ClientIdentities;
+import io.millrace.metadata.ClusterView;
 import io.vertx.core.Future;
 import java.util.Optional;
 import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
@@ -22,8 +23,10 @@ import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData.TopicPart
 final class ShareGroupHeartbeatHandler
         implements ApiHandler<ShareGroupHeartbeatRequestData, ShareGroupHeartbeatResponseData> {
     private final GroupService groups;
+    private final ClusterView cluster;
 
-    ShareGroupHeartbeatHandler(GroupService groups) {
+    ShareGroupHeartbeatHandler(GroupService groups, ClusterView cluster) {
+        this.cluster = cluster;
         this.groups = groups;
     }
 
@@ -38,11 +41,10 @@ final class ShareGroupHeartbeatHandler
                 ClientIdentities.of(context),
                 Optional.ofNullable(request.subscribedTopicNames()));
         return groups.submit(request.groupId(), command)
-                .map(outcome -> outcome.fold(
-                        ShareGroupHeartbeatHandler::toResponse, ShareGroupHeartbeatHandler::errorResponse));
+                .map(outcome -> outcome.fold(this::toResponse, ShareGroupHeartbeatHandler::errorResponse));
     }
 
-    private static ShareGroupHeartbeatResponseData toResponse(ShareGroupHeartbeat.Reply reply) {
+    private ShareGroupHeartbeatResponseData toResponse(ShareGroupHeartbeat.Reply reply) {
         ShareGroupHeartbeatResponseData response = new ShareGroupHeartbeatResponseData()
                 .setMemberId(reply.memberId())
                 .setMemberEpoch(reply.memberEpoch())
@@ -51,7 +53,7 @@ final class ShareGroupHeartbeatHandler
                 .ifPresent(topics -> response.setAssignment(new Assignment()
                         .setTopicPartitions(topics.stream()
                                 .map(topic -> new TopicPartitions()
-                                        .setTopicId(TopicIds.toUuid(topic.topicId()))
+                                        .setTopicId(TopicIds.publicId(cluster.image(), topic.topicId()))
                                         .setPartitions(topic.partitions()))
                                 .toList())));
         return response;

@@ -1,19 +1,23 @@
 package io.millrace.feature.queues.partition;
 
 import io.millrace.common.PartitionId;
+import io.millrace.common.TopicId;
 import io.millrace.feature.queues.request.ShareRequest;
+import io.millrace.metadata.ClusterImage;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 
 /**
  * A share session: the partitions that a consumer fetches from this broker, so that requests can be incremental. Owned
  * by the group's {@link HostedShareGroup}.
  */
 final class ShareSession {
-    private final Set<PartitionId> partitions = new LinkedHashSet<>();
+    /** The public topic ID by which the consumer has added each partition. */
+    private final Map<PartitionId, TopicId> partitions = new LinkedHashMap<>();
+
     private final String connection;
     private int nextEpoch = 1;
 
@@ -26,9 +30,13 @@ final class ShareSession {
         return connection;
     }
 
-    /** Applies the partitions that a request adds and removes. */
-    void update(ShareRequest request) {
-        partitions.addAll(request.added());
+    /** Applies the partitions that a request adds and removes. A topic that was restored under another name leaves the session. */
+    void update(ShareRequest request, ClusterImage image) {
+        partitions
+                .entrySet()
+                .removeIf(known ->
+                        !known.getValue().equals(image.publicId(known.getKey().topicId())));
+        request.added().forEach(added -> partitions.put(added, image.publicId(added.topicId())));
         request.forgotten().forEach(partitions::remove);
     }
 
@@ -43,7 +51,7 @@ final class ShareSession {
 
     /** Returns the partitions, rotated on each request so that a busy partition cannot starve the others. */
     List<PartitionId> rotatedPartitions() {
-        List<PartitionId> order = new ArrayList<>(partitions);
+        List<PartitionId> order = new ArrayList<>(partitions.keySet());
         if (!order.isEmpty()) {
             Collections.rotate(order, -(nextEpoch % order.size()));
         }
@@ -55,6 +63,6 @@ final class ShareSession {
     }
 
     boolean contains(PartitionId place) {
-        return partitions.contains(place);
+        return partitions.containsKey(place);
     }
 }

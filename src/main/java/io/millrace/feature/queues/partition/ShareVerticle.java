@@ -231,7 +231,7 @@ final class ShareVerticle extends VerticleBase {
                         "Share session epoch " + request.sessionEpoch() + " is invalid for " + who
                                 + ". Open a new session.");
             }
-            session.get().update(request);
+            session.get().update(request, services.cluster().image());
         }
         return Optional.empty();
     }
@@ -256,7 +256,7 @@ final class ShareVerticle extends VerticleBase {
             }
         }
         ShareSession session = new ShareSession(request.connection());
-        session.update(request);
+        session.update(request, services.cluster().image());
         host.open(request.memberId(), request.client(), session);
         return Optional.empty();
     }

@@ -44,7 +44,9 @@ final class RequestNames {
     static String topic(ClusterImage image, @Nullable String name, Uuid id) {
         return name != null && !name.isEmpty()
                 ? name
-                : image.topic(TopicIds.of(id)).map(TopicRegistration::name).orElse("");
+                : image.topic(TopicIds.storageId(image, id))
+                        .map(TopicRegistration::name)
+                        .orElse("");
     }
 
     /** Returns null if requests of this API cannot be selected by topic. */

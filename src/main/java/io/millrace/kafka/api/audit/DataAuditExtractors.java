@@ -94,7 +94,7 @@ record DataAuditExtractors(ClusterView cluster) {
         return name != null && !name.isEmpty()
                 ? name
                 : cluster.image()
-                        .topic(TopicIds.of(id))
+                        .topic(TopicIds.storageId(cluster.image(), id))
                         .map(TopicRegistration::name)
                         .orElseGet(id::toString);
     }

@@ -32,7 +32,7 @@ public final class CurrentLeaders {
     /** Returns the partition's current registration and adds its leader to the endpoints. */
     public Optional<PartitionRegistration> of(Uuid topicId, String topic, int partition) {
         Optional<TopicRegistration> found =
-                topicId.equals(Uuid.ZERO_UUID) ? image.topic(topic) : image.topic(TopicIds.of(topicId));
+                topicId.equals(Uuid.ZERO_UUID) ? image.topic(topic) : image.topic(TopicIds.storageId(image, topicId));
         Optional<PartitionRegistration> registration = found.flatMap(known -> known.partition(partition));
         registration
                 .map(known -> image.brokers().get(known.leader()))

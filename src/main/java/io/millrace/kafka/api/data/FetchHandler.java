@@ -3,6 +3,7 @@ package io.millrace.kafka.api.data;
 import io.millrace.common.Outcome;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.RequestContext;
+import io.millrace.metadata.ClusterImage;
 import io.millrace.monitoring.clients.TopicActivity;
 import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
@@ -108,7 +109,9 @@ final class FetchHandler implements ApiHandler<FetchRequestData, FetchResponseDa
                 : FetchIsolation.HIGH_WATERMARK;
         int answerBytes = Math.min(Math.max(0, request.maxBytes()), maxBytes);
         List<PartitionRead> reads = new ArrayList<>(targets.size());
+        ClusterImage image = service.cluster().image();
         for (FetchTarget target : targets) {
+            target.resolve(image);
             reads.add(target.read());
         }
         FetchCommand command = new FetchCommand(

@@ -76,7 +76,7 @@ final class FetchResponseBuilder {
             PartitionData partition = partitions.get(i);
             boolean news = target.updateSentState(partition);
             if (news || all) {
-                topicFor(target.read(), topics).partitions().add(partition);
+                topicFor(target.key(), topics).partitions().add(partition);
             } else {
                 discard(partition);
             }
@@ -93,16 +93,16 @@ final class FetchResponseBuilder {
         }
     }
 
-    /** Returns the response's last topic if it matches the read, otherwise a new one. */
-    private static FetchableTopicResponse topicFor(PartitionRead read, List<FetchableTopicResponse> topics) {
+    /** Returns the response's last topic if it matches the key, otherwise a new one. */
+    private static FetchableTopicResponse topicFor(FetchTarget.Key key, List<FetchableTopicResponse> topics) {
         if (!topics.isEmpty()) {
             FetchableTopicResponse last = topics.get(topics.size() - 1);
-            if (last.topic().equals(read.topic()) && TopicIds.of(last.topicId()).equals(read.topicId())) {
+            if (last.topic().equals(key.topic()) && TopicIds.of(last.topicId()).equals(key.topicId())) {
                 return last;
             }
         }
         FetchableTopicResponse topic =
-                new FetchableTopicResponse().setTopic(read.topic()).setTopicId(TopicIds.toUuid(read.topicId()));
+                new FetchableTopicResponse().setTopic(key.topic()).setTopicId(TopicIds.toUuid(key.topicId()));
         topics.add(topic);
         return topic;
     }

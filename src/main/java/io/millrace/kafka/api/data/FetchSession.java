@@ -1,7 +1,6 @@
 package io.millrace.kafka.api.data;
 
 import io.millrace.kafka.api.TopicIds;
-import io.millrace.partition.service.FetchCommand.PartitionRead;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -90,7 +89,7 @@ final class FetchSession {
             targets.put(key, new FetchTarget(key, partition));
             heapBytes += TARGET_BYTES + key.topic().length();
         } else {
-            known.update(key, partition);
+            known.update(partition);
         }
     }
 
@@ -101,8 +100,7 @@ final class FetchSession {
 
     /** Moves a partition that returned data to the end, so that the others are served first next time. */
     void moveToEnd(FetchTarget target) {
-        PartitionRead read = target.read();
-        FetchTarget.Key key = new FetchTarget.Key(read.topicId(), read.topic(), read.partition());
+        FetchTarget.Key key = target.key();
         if (targets.remove(key, target)) {
             targets.put(key, target);
         }

@@ -1,6 +1,7 @@
 package io.millrace.kafka.api.data;
 
 import io.millrace.common.TopicId;
+import io.millrace.metadata.ClusterImage;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
@@ -14,18 +15,39 @@ import org.apache.kafka.common.record.internal.BaseRecords;
  * <p>The read is cached, so that unchanged partitions of a large session cost nothing per request.
  */
 final class FetchTarget {
-    /** Identifies a partition within a session: by topic ID if the request version has one, otherwise by name. */
+    /** Identifies a partition within a session: by public topic ID if the request version has one, otherwise by name. */
     record Key(TopicId topicId, String topic, int partition) {}
 
     private static final long NEVER_SENT = -1;
 
+    private final Key key;
     private PartitionRead read;
     private long sentHighWatermark = NEVER_SENT;
     private long sentLogStartOffset = NEVER_SENT;
     private boolean wasAuthorized;
 
     FetchTarget(Key key, FetchPartition wanted) {
+        this.key = key;
         this.read = read(key, wanted);
+    }
+
+    Key key() {
+        return key;
+    }
+
+    /** Gives the read its storage ID. Call for every fetch, because a session can outlive a restore under another name. */
+    void resolve(ClusterImage image) {
+        TopicId id = image.storageId(key.topicId());
+        if (!id.equals(read.topicId())) {
+            read = new PartitionRead(
+                    id,
+                    read.topic(),
+                    read.partition(),
+                    read.offset(),
+                    read.maxBytes(),
+                    read.currentLeaderEpoch(),
+                    read.lastFetchedEpoch());
+        }
     }
 
     PartitionRead read() {
@@ -38,7 +60,7 @@ final class FetchTarget {
     }
 
     /** Applies the client's new fetch parameters. */
-    void update(Key key, FetchPartition wanted) {
+    void update(FetchPartition wanted) {
         read = read(key, wanted);
     }
 

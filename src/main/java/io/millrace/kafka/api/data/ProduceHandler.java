@@ -86,8 +86,11 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
                         allowed ? rejection(context.apiVersion(), topic, records) : Optional.of(UNAUTHORIZED);
                 refusals.add(refusal);
                 if (refusal.isEmpty()) {
-                    commands.add(
-                            new AppendCommand(TopicIds.of(topic.topicId()), topic.name(), partition.index(), records));
+                    commands.add(new AppendCommand(
+                            TopicIds.storageId(cluster.image(), topic.topicId()),
+                            topic.name(),
+                            partition.index(),
+                            records));
                 }
             }
         }
@@ -112,7 +115,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
             return context.isAuthorized(WRITE, TOPIC, topic.name());
         }
         return cluster.image()
-                .topic(TopicIds.of(topic.topicId()))
+                .topic(TopicIds.storageId(cluster.image(), topic.topicId()))
                 .map(known -> context.isAuthorized(WRITE, TOPIC, known.name()))
                 .orElse(true);
     }
@@ -181,8 +184,8 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
                     default -> false;
                 };
         return fromLog
-                ? result.setLogStartOffset(
-                        service.logStartOffset(TopicIds.of(topic.topicId()), topic.name(), result.index()))
+                ? result.setLogStartOffset(service.logStartOffset(
+                        TopicIds.storageId(cluster.image(), topic.topicId()), topic.name(), result.index()))
                 : result;
     }
 

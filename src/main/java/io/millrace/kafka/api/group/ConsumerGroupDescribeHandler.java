@@ -16,7 +16,6 @@ import io.millrace.kafka.api.RequestDeniedException;
 import io.millrace.kafka.api.TopicIds;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -122,16 +121,17 @@ final class ConsumerGroupDescribeHandler
     private static Assignment assignment(List<TopicPartitions> topics, ClusterImage image) {
         return new Assignment()
                 .setTopicPartitions(topics.stream()
-                        .flatMap(topic -> named(topic, image.topic(topic.topicId())).stream())
+                        .flatMap(topic -> named(topic, image).stream())
                         .toList());
     }
 
     private static Optional<ConsumerGroupDescribeResponseData.TopicPartitions> named(
-            TopicPartitions topic, Optional<TopicRegistration> registration) {
-        return registration.map(known -> new ConsumerGroupDescribeResponseData.TopicPartitions()
-                .setTopicId(TopicIds.toUuid(topic.topicId()))
-                .setTopicName(known.name())
-                .setPartitions(topic.partitions()));
+            TopicPartitions topic, ClusterImage image) {
+        return image.topic(topic.topicId())
+                .map(known -> new ConsumerGroupDescribeResponseData.TopicPartitions()
+                        .setTopicId(TopicIds.publicId(image, topic.topicId()))
+                        .setTopicName(known.name())
+                        .setPartitions(topic.partitions()));
     }
 
     private static DescribedGroup failed(String groupId, OperationError operationError) {

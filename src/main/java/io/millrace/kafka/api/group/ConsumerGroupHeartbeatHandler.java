@@ -8,6 +8,7 @@ import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
 import io.millrace.kafka.api.TopicIds;
+import io.millrace.metadata.ClusterView;
 import io.millrace.security.access.Access;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
@@ -30,8 +31,10 @@ final class ConsumerGroupHeartbeatHandler
     private static final int OWN_MEMBER_ID_SINCE = 1;
 
     private final GroupService groups;
+    private final ClusterView cluster;
 
-    ConsumerGroupHeartbeatHandler(GroupService groups) {
+    ConsumerGroupHeartbeatHandler(GroupService groups, ClusterView cluster) {
+        this.cluster = cluster;
         this.groups = groups;
     }
 
@@ -39,11 +42,10 @@ final class ConsumerGroupHeartbeatHandler
     public Future<ConsumerGroupHeartbeatResponseData> handle(
             RequestContext context, ConsumerGroupHeartbeatRequestData request) {
         return groups.submit(request.groupId(), command(context, request))
-                .map(outcome -> outcome.fold(
-                        ConsumerGroupHeartbeatHandler::toResponse, ConsumerGroupHeartbeatHandler::errorResponse));
+                .map(outcome -> outcome.fold(this::toResponse, ConsumerGroupHeartbeatHandler::errorResponse));
     }
 
-    private static ConsumerGroupHeartbeat command(RequestContext context, ConsumerGroupHeartbeatRequestData request) {
+    private ConsumerGroupHeartbeat command(RequestContext context, ConsumerGroupHeartbeatRequestData request) {
         Access access = context.access();
         return new ConsumerGroupHeartbeat(
                 request.groupId(),
@@ -56,7 +58,7 @@ final class ConsumerGroupHeartbeatHandler
                 Optional.ofNullable(request.subscribedTopicNames()),
                 Optional.ofNullable(request.subscribedTopicRegex()),
                 Optional.ofNullable(request.serverAssignor()),
-                Optional.ofNullable(request.topicPartitions()).map(ConsumerGroupHeartbeatHandler::owned),
+                Optional.ofNullable(request.topicPartitions()).map(this::owned),
                 topic -> access.allows(Operation.DESCRIBE, ResourceKind.TOPIC, topic));
     }
 
@@ -68,28 +70,27 @@ final class ConsumerGroupHeartbeatHandler
         return needsOne ? Uuid.randomUuid().toString() : request.memberId();
     }
 
-    private static List<TopicPartitions> owned(List<ConsumerGroupHeartbeatRequestData.TopicPartitions> topics) {
+    private List<TopicPartitions> owned(List<ConsumerGroupHeartbeatRequestData.TopicPartitions> topics) {
         return topics.stream()
-                .map(topic -> new TopicPartitions(TopicIds.of(topic.topicId()), topic.partitions()))
+                .map(topic ->
+                        new TopicPartitions(TopicIds.storageId(cluster.image(), topic.topicId()), topic.partitions()))
                 .toList();
     }
 
-    private static ConsumerGroupHeartbeatResponseData toResponse(ConsumerGroupHeartbeat.Reply reply) {
+    private ConsumerGroupHeartbeatResponseData toResponse(ConsumerGroupHeartbeat.Reply reply) {
         ConsumerGroupHeartbeatResponseData response = new ConsumerGroupHeartbeatResponseData()
                 .setMemberId(reply.memberId())
                 .setMemberEpoch(reply.memberEpoch())
                 .setHeartbeatIntervalMs(reply.heartbeatIntervalMs());
         reply.assignment()
                 .ifPresent(topics -> response.setAssignment(new Assignment()
-                        .setTopicPartitions(topics.stream()
-                                .map(ConsumerGroupHeartbeatHandler::toWire)
-                                .toList())));
+                        .setTopicPartitions(topics.stream().map(this::toWire).toList())));
         return response;
     }
 
-    private static ConsumerGroupHeartbeatResponseData.TopicPartitions toWire(TopicPartitions topic) {
+    private ConsumerGroupHeartbeatResponseData.TopicPartitions toWire(TopicPartitions topic) {
         return new ConsumerGroupHeartbeatResponseData.TopicPartitions()
-                .setTopicId(TopicIds.toUuid(topic.topicId()))
+                .setTopicId(TopicIds.publicId(cluster.image(), topic.topicId()))
                 .setPartitions(topic.partitions());
     }
 

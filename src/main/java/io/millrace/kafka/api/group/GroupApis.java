@@ -84,7 +84,7 @@ public final class GroupApis {
                         RequiredPermission.on(READ, GROUP, ConsumerGroupHeartbeatRequestData::groupId)
                                 .and(RequiredPermission.onEach(
                                         DESCRIBE, TOPIC, ConsumerGroupHeartbeatRequestData::subscribedTopicNames)),
-                        new ConsumerGroupHeartbeatHandler(groups))
+                        new ConsumerGroupHeartbeatHandler(groups, cluster))
                 .add(
                         ApiKeys.CONSUMER_GROUP_DESCRIBE,
                         0,

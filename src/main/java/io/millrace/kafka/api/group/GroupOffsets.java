@@ -125,7 +125,7 @@ final class GroupOffsets {
         return new OffsetFetchResponseTopics()
                 .setName(name)
                 .setTopicId(image.topic(name)
-                        .map(topic -> TopicIds.toUuid(topic.id()))
+                        .map(topic -> TopicIds.publicId(image, topic.id()))
                         .orElse(Uuid.ZERO_UUID));
     }
 

@@ -84,7 +84,8 @@ final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequestData, O
         boolean byId = context.apiVersion() >= TOPIC_IDS_SINCE;
         PendingOffsetCommit draft = new PendingOffsetCommit(byId);
         for (OffsetCommitRequestTopic topic : request.topics()) {
-            boolean lost = owned.contains(TopicIds.of(topic.topicId())) && asked.isHidden(topic.topicId());
+            boolean lost = owned.contains(TopicIds.storageId(asked.image(), topic.topicId()))
+                    && asked.isHidden(topic.topicId());
             response.topics()
                     .add(topicResponse(
                             draft,

@@ -6,7 +6,6 @@ import static io.millrace.security.access.Operation.DESCRIBE;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.TopicId;
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
@@ -72,8 +71,7 @@ final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequestData, D
                                 refusal.get().message()));
             }
         });
-        List<TopicSelector> selectors =
-                accepted.stream().map(DeleteTopicsHandler::selector).toList();
+        List<TopicSelector> selectors = accepted.stream().map(this::selector).toList();
         return topics.delete(selectors).map(outcomes -> {
             for (int index = 0; index < accepted.size(); index++) {
                 response.responses().add(result(context, accepted.get(index), outcomes.get(index)));
@@ -128,27 +126,27 @@ final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequestData, D
     private Optional<OperationError> overQuota(RequestContext context, DeleteTopicState requestedTopics) {
         ClusterImage image = cluster.image();
         int partitions = (requestedTopics.name() == null
-                        ? image.topic(TopicIds.of(requestedTopics.topicId()))
+                        ? image.topic(TopicIds.storageId(image, requestedTopics.topicId()))
                         : image.topic(requestedTopics.name()))
                 .map(topic -> topic.partitions().size())
                 .orElse(0);
         return quota.allowsDelete(context, partitions) ? Optional.empty() : Optional.of(MutationQuota.QUOTA_EXCEEDED);
     }
 
-    private static TopicSelector selector(DeleteTopicState requestedTopics) {
+    private TopicSelector selector(DeleteTopicState requestedTopics) {
         Uuid id = requestedTopics.topicId();
         return requestedTopics.name() != null
                 ? new TopicSelector.ByName(requestedTopics.name())
-                : new TopicSelector.ById(new TopicId(id.getMostSignificantBits(), id.getLeastSignificantBits()));
+                : new TopicSelector.ById(TopicIds.storageId(cluster.image(), id));
     }
 
-    private static DeletableTopicResult result(
+    private DeletableTopicResult result(
             RequestContext context, DeleteTopicState requestedTopics, Outcome<TopicRegistration> outcome) {
         if (outcome instanceof Outcome.Done<TopicRegistration> done) {
-            TopicId id = done.value().id();
+
             return new DeletableTopicResult()
                     .setName(done.value().name())
-                    .setTopicId(new Uuid(id.mostSignificantBits(), id.leastSignificantBits()));
+                    .setTopicId(TopicIds.publicId(cluster.image(), done.value().id()));
         }
         OperationError operationError = outcome.error();
         boolean tooOldToKnow = operationError.reason() == Reason.TOPIC_DELETION_DISABLED

@@ -134,7 +134,7 @@ final class DescribeTopicPartitionsHandler
             RequestTopicResolver asked, TopicRegistration topic, int first, int endExclusive) {
         return new DescribeTopicPartitionsResponseTopic()
                 .setName(topic.name())
-                .setTopicId(TopicIds.toUuid(topic.id()))
+                .setTopicId(TopicIds.publicId(asked.image(), topic.id()))
                 .setIsInternal(InternalTopics.contains(topic.name()))
                 .setTopicAuthorizedOperations(
                         AuthorizedOperations.of(asked.context().access(), TOPIC, topic.name()))

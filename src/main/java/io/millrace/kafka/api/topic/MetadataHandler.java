@@ -249,7 +249,7 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData, MetadataR
         topic.partitions().forEach(partition -> partitions.add(partition(asked.image(), partition)));
         return new MetadataResponseTopic()
                 .setName(topic.name())
-                .setTopicId(TopicIds.toUuid(topic.id()))
+                .setTopicId(TopicIds.publicId(asked.image(), topic.id()))
                 .setIsInternal(InternalTopics.contains(topic.name()))
                 .setTopicAuthorizedOperations(operations(asked.context(), topic.name(), operations))
                 .setPartitions(partitions);

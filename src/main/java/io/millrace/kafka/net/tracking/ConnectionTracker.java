@@ -42,7 +42,10 @@ public final class ConnectionTracker {
     /** Returns the name of a topic that a request identified by name or by ID. */
     public static Optional<String> topicName(Object topic, ClusterImage image) {
         return topic instanceof Uuid id
-                ? image.topic(TopicIds.of(id)).map(TopicRegistration::name)
+                ? Optional.of(TopicIds.storageId(image, id))
+                        .flatMap(stored ->
+                                image.topic(stored).or(() -> image.deletions().findRestorable(stored)))
+                        .map(TopicRegistration::name)
                 : Optional.of((String) topic);
     }
 

@@ -4,13 +4,13 @@ import io.millrace.common.KeptLog;
 import io.millrace.common.text.Amounts;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ElectionState;
-import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.RemoteLogRange;
 import io.millrace.metadata.SoftDeletedTopic;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.security.access.AclEntry;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -18,13 +18,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * What restoring a deleted topic brings back. Each partition continues in a new leader epoch, and its ISR consists of the replicas that
  * were eligible at the deletion and have just confirmed an intact log. Immutable.
  *
  * @param offsets the offsets of the partitions that have a local log or remote segments
- * @param missing a sentence for each partition that may lack records, or whose committed records may be aborted
+ * @param missing a sentence for each partition that may lack records
  * @param warnings what else the operator must know
  * @param withOpenTransactions the leaders' logs in which a transaction was open at the deletion
  */
@@ -61,8 +62,6 @@ public record TopicRestorePlan(
         List<String> missing = new ArrayList<>();
         List<String> warnings = new ArrayList<>();
         List<KeptLog> withOpenTransactions = new ArrayList<>();
-        List<String> inDoubt = new ArrayList<>();
-        boolean hasCoordinators = image.topic(InternalTopics.TRANSACTION_STATE).isPresent();
         for (PartitionRegistration before : topic.partitions()) {
             List<Replica> replicas = found.getOrDefault(before.partition(), List.of()).stream()
                     .filter(replica -> deleted.logsKept()
@@ -86,24 +85,13 @@ public record TopicRestorePlan(
                     .ifPresent(offsets::add);
             leader.map(Replica::log)
                     .filter(log -> log.openTransactionOffset() >= 0)
-                    .ifPresent(log -> {
-                        withOpenTransactions.add(log);
-                        if (hasCoordinators
-                                && (complete.isEmpty() || !image.deletions().hasAllOutcomes(topic.id()))) {
-                            inDoubt.add(describeDoubt(name, log));
-                        }
-                    });
+                    .ifPresent(withOpenTransactions::add);
         }
-        missing.addAll(inDoubt);
         if (!deleted.logsKept()) {
             warnings.add(
                     "Only the records in remote storage are restored, because the brokers have not kept their local logs.");
         }
         describeLostDenials(image, topic.name(), name).ifPresent(warnings::add);
-        if (!name.equals(topic.name())) {
-            warnings.add("Restart the Java clients that have used " + topic.name() + " before they use " + name
-                    + ". Recent versions cannot look up a topic ID that they know under another name.");
-        }
         return new TopicRestorePlan(
                 new TopicRegistration(topic.id(), name, topic.overrides(), partitions),
                 offsets,
@@ -177,12 +165,6 @@ public record TopicRestorePlan(
                         + " is missing, mount it and restart that broker before you restore");
     }
 
-    private static String describeDoubt(String name, KeptLog log) {
-        return name + "-" + log.partition().partition() + ": the outcomes of its open transactions, from offset "
-                + log.openTransactionOffset()
-                + ", may not be recorded. Those that no coordinator remembers are aborted, even if they were committed";
-    }
-
     private static Optional<Offsets> offsets(int partition, Optional<KeptLog> local, Optional<RemoteLogRange> remote) {
         if (remote.isEmpty()) {
             return local.map(log -> new Offsets(partition, log.startOffset(), log.endOffset()));
@@ -191,6 +173,22 @@ public record TopicRestorePlan(
                 partition,
                 remote.get().startOffset(),
                 Math.max(remote.get().endOffset(), local.map(KeptLog::endOffset).orElse(0L))));
+    }
+
+    public TopicRestorePlan withWarnings(List<String> more) {
+        return new TopicRestorePlan(
+                topic,
+                offsets,
+                missing,
+                Stream.concat(warnings.stream(), more.stream()).toList(),
+                withOpenTransactions);
+    }
+
+    /** Returns the end offset of every partition. */
+    public List<Long> endOffsets() {
+        List<Long> ends = new ArrayList<>(Collections.nCopies(topic.partitions().size(), 0L));
+        offsets.forEach(range -> ends.set(range.partition(), range.endOffset()));
+        return ends;
     }
 
     /** Returns the number of offsets, which includes transaction markers and the records that compaction has removed. */

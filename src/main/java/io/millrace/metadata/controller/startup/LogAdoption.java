@@ -1,6 +1,7 @@
 package io.millrace.metadata.controller.startup;
 
 import io.millrace.common.TopicId;
+import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.DeletionImage;
@@ -12,10 +13,12 @@ import io.millrace.metadata.MetadataChange.PartitionsAdded;
 import io.millrace.metadata.MetadataChange.TopicCreated;
 import io.millrace.metadata.MetadataChange.TopicDeleted;
 import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.RestoreState;
 import io.millrace.metadata.SoftDeletedTopic;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.Decision;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -48,7 +51,12 @@ public final class LogAdoption {
      * @param highestProducerId the highest ID in its producer state; -1 if there is none
      */
     public record FoundLog(
-            TopicId topicId, String topic, int partition, int latestLeaderEpoch, long highestProducerId) {}
+            TopicId topicId,
+            String topic,
+            int partition,
+            int latestLeaderEpoch,
+            long highestProducerId,
+            long endOffset) {}
 
     /**
      * Decides which topics and partitions to adopt. Gaps in a topic's partitions are filled, since the placement of
@@ -94,14 +102,25 @@ public final class LogAdoption {
             }
             if (change instanceof TopicCreated created) {
                 changes.addAll(DeletionImage.restoreOf(predecessorOf(created.topic())));
+                if (state.isSupported(ChangeKind.RESTORE_STATE)) {
+                    changes.add(withoutProducerState(created.topic(), recovered));
+                }
             }
         }
         return new Decision<>(changes, adoption.reply());
     }
 
+    /** The command has already given the logs a new topic ID. */
+    private static MetadataChange withoutProducerState(TopicRegistration topic, List<FoundLog> logs) {
+        List<Long> ends = new ArrayList<>(Collections.nCopies(topic.partitions().size(), 0L));
+        logs.stream()
+                .filter(log -> log.topicId().equals(topic.id()))
+                .forEach(log -> ends.set(log.partition(), log.endOffset()));
+        return new MetadataChange.RestoreStateChanged(topic.id(), RestoreState.renamedAt(ends, topic.id()));
+    }
+
     /**
-     * A recovered topic counts as restored under another name. Its leader therefore ends the transactions that are open in its logs,
-     * and does not take a running producer's first batches for retries.
+     * A recovered topic counts as restored under another name. Its leader therefore aborts the transactions that are open in its logs.
      */
     private static SoftDeletedTopic predecessorOf(TopicRegistration topic) {
         List<PartitionRegistration> partitions = topic.partitions().stream()

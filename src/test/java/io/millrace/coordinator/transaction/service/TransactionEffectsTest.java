@@ -24,7 +24,6 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -32,20 +31,16 @@ class TransactionEffectsTest {
     private static final TopicPartition A = new TopicPartition("a", 0);
     private static final TopicPartition B = new TopicPartition("b", 0);
     private static final WriteMarkers WANTED =
-            new WriteMarkers("orders", new ProducerIdentity(7, (short) 3), true, 2, List.of(A, B), 0);
+            new WriteMarkers("orders", new ProducerIdentity(7, (short) 3), true, 2, List.of(A, B));
     private static final ClusterImage EMPTY = ClusterState.empty(1).image();
 
     private final Vertx vertx = Vertx.vertx();
     private final Map<TopicPartition, Reason> refused = new ConcurrentHashMap<>();
     private final Queue<List<TopicPartition>> rounds = new ConcurrentLinkedQueue<>();
     private final Queue<Command<?>> told = new ConcurrentLinkedQueue<>();
-    private final AtomicBoolean recorded = new AtomicBoolean(true);
-    private final TransactionEffects effects = new TransactionEffects(
-            vertx,
-            () -> EMPTY,
-            this::write,
-            (image, marker, startedMs, own) -> Future.succeededFuture(recorded.get()),
-            new FakeDataServices());
+
+    private final TransactionEffects effects =
+            new TransactionEffects(vertx, () -> EMPTY, this::write, new FakeDataServices());
 
     private final ServingShard shard = new ServingShard() {
         @Override
@@ -105,16 +100,6 @@ class TransactionEffectsTest {
     @Test
     void doesNotTakeAPartitionForDeletedWhileTheImageDoesNotKnowTheTermOfTheShard() {
         refused.put(B, Reason.UNKNOWN_TOPIC_OR_PARTITION);
-
-        begin();
-        Await.until("some rounds", () -> rounds.size() >= 3);
-
-        assertThat(told).isEmpty();
-    }
-
-    @Test
-    void completesOnlyOnceTheOutcomeIsRecorded() {
-        recorded.set(false);
 
         begin();
         Await.until("some rounds", () -> rounds.size() >= 3);

@@ -25,7 +25,7 @@ class LogAdoptionTest {
     @Test
     void adoptsAKafkaTopicWithItsIdInAnEpochAboveAllThatWasWritten() {
         List<FoundLog> found =
-                List.of(new FoundLog(ORDERS, "orders", 2, 7, -1), new FoundLog(ORDERS, "orders", 0, 3, -1));
+                List.of(new FoundLog(ORDERS, "orders", 2, 7, -1, 0), new FoundLog(ORDERS, "orders", 0, 3, -1, 0));
 
         Decision<List<String>> decision = LogAdoption.decide(empty, found, 1, () -> FRESH);
 
@@ -39,7 +39,8 @@ class LogAdoptionTest {
     @Test
     void givesATopicWithoutIdAFreshOneAndLeavesTheMetadataLogOfKafkaAlone() {
         List<FoundLog> found = List.of(
-                new FoundLog(TopicId.ZERO, "old", 0, -1, -1), new FoundLog(ORDERS, "__cluster_metadata", 0, 1, -1));
+                new FoundLog(TopicId.ZERO, "old", 0, -1, -1, 0),
+                new FoundLog(ORDERS, "__cluster_metadata", 0, 1, -1, 0));
 
         ClusterState after =
                 empty.apply(LogAdoption.decide(empty, found, 1, () -> FRESH).changes());
@@ -51,10 +52,10 @@ class LogAdoptionTest {
     @Test
     void keepsAllRecordsOfTopicsWhoseSettingsNobodyKnows() {
         List<FoundLog> found = List.of(
-                new FoundLog(ORDERS, "orders", 0, 1, -1),
-                new FoundLog(new TopicId(3, 3), "__share_group_state", 0, 1, -1),
-                new FoundLog(new TopicId(4, 4), "__millrace_audit", 0, 1, -1),
-                new FoundLog(new TopicId(2, 2), "__consumer_offsets", 0, 1, -1));
+                new FoundLog(ORDERS, "orders", 0, 1, -1, 0),
+                new FoundLog(new TopicId(3, 3), "__share_group_state", 0, 1, -1, 0),
+                new FoundLog(new TopicId(4, 4), "__millrace_audit", 0, 1, -1, 0),
+                new FoundLog(new TopicId(2, 2), "__consumer_offsets", 0, 1, -1, 0));
 
         ClusterImage after = empty.apply(
                         LogAdoption.decide(empty, found, 1, () -> FRESH).changes())
@@ -70,7 +71,7 @@ class LogAdoptionTest {
 
     @Test
     void aLogThatKafkaHadDeletedIsNeverTakenForATopic() {
-        List<FoundLog> found = List.of(new FoundLog(ORDERS, "orders", 0, 1, -1));
+        List<FoundLog> found = List.of(new FoundLog(ORDERS, "orders", 0, 1, -1, 0));
 
         Decision<List<String>> strays = LogAdoption.leaveStrays(empty, found, 1);
 
@@ -85,7 +86,7 @@ class LogAdoptionTest {
         ClusterState state = empty.apply(List.of(new TopicCreated(new TopicRegistration(
                 ORDERS, "orders", Map.of(), List.of(new PartitionRegistration(0, 1, 0, 0, List.of(1), List.of(1)))))));
 
-        assertThat(LogAdoption.decide(state, List.of(new FoundLog(ORDERS, "orders", 0, 3, -1)), 1, () -> FRESH)
+        assertThat(LogAdoption.decide(state, List.of(new FoundLog(ORDERS, "orders", 0, 3, -1, 0)), 1, () -> FRESH)
                         .changes())
                 .isEmpty();
     }
@@ -94,7 +95,7 @@ class LogAdoptionTest {
     void aDeletedTopicDoesNotComeBackWhileItsLogIsStillThere() {
         ClusterState state = empty.apply(List.of(new TopicDeleted(ORDERS, List.of(1))));
 
-        assertThat(LogAdoption.decide(state, List.of(new FoundLog(ORDERS, "orders", 0, 3, -1)), 1, () -> FRESH)
+        assertThat(LogAdoption.decide(state, List.of(new FoundLog(ORDERS, "orders", 0, 3, -1, 0)), 1, () -> FRESH)
                         .changes())
                 .isEmpty();
         assertThat(LogAdoption.decide(state, List.of(), 1, () -> FRESH).changes())

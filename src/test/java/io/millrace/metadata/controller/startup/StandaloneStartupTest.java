@@ -55,7 +55,7 @@ class StandaloneStartupTest {
     @Test
     void goesOnAboveTheTermsAndProducersThatLogsKnow() {
         List<FoundLog> found =
-                List.of(new FoundLog(ORDERS, "orders", 0, 9, 41), new FoundLog(ORDERS, "orders", 1, 4, 7));
+                List.of(new FoundLog(ORDERS, "orders", 0, 9, 41, 0), new FoundLog(ORDERS, "orders", 1, 4, 7, 0));
 
         assertThat(changes(true, found))
                 .containsExactly(

@@ -16,6 +16,7 @@ import io.millrace.http.cluster.SequentialReads;
 import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.http.decoding.PayloadDecoder;
 import io.millrace.http.records.FetchedRecordExtractor;
+import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.partition.service.FetchIsolation;
 import io.millrace.partition.service.OffsetService.OffsetQuery;
@@ -52,6 +53,7 @@ final class DeadLetterReader {
     private static final int MAX_GAPS = 10_000;
     private static final long MAX_PAUSE_MS = 20;
 
+    private final ClusterView cluster;
     private final SequentialReads reads;
     private final RoutedOffsets offsets;
     private final PayloadCodec codec;
@@ -61,6 +63,7 @@ final class DeadLetterReader {
     private final ReadPermits permits;
 
     DeadLetterReader(
+            ClusterView cluster,
             RoutedReads reads,
             RoutedOffsets offsets,
             PayloadCodec codec,
@@ -70,6 +73,7 @@ final class DeadLetterReader {
             LargeRecordPermit largeRecords) {
         this.permits = new ReadPermits(vertx, clock, largeRecords);
         this.reads = new SequentialReads(reads, offsets);
+        this.cluster = cluster;
         this.offsets = offsets;
         this.codec = codec;
         this.vertx = vertx;
@@ -239,7 +243,7 @@ final class DeadLetterReader {
     }
 
     /** A large record is a chunk of its own, and one with too many headers becomes a pointer. The result is empty if the first record is denied. */
-    private static Optional<Chunk> decode(FetchedRecordExtractor records, long from, Turn turn) {
+    private Optional<Chunk> decode(FetchedRecordExtractor records, long from, Turn turn) {
         List<DeadLetterRecord> letters = new ArrayList<>();
         long[] bytes = {0};
         List<Long> gaps = new ArrayList<>();
@@ -251,7 +255,8 @@ final class DeadLetterReader {
                     expected[0] = record.offset() + 1;
                     bytes[0] += record.sizeBytes();
                     DeadLetterHeaders.read(record.headers())
-                            .ifPresent(headers -> letters.add(new DeadLetterRecord(record, headers)));
+                            .ifPresent(headers ->
+                                    letters.add(new DeadLetterRecord(record, headers.following(cluster.image()))));
                     return true;
                 });
         addGap(gaps, expected[0], records.nextOffset());

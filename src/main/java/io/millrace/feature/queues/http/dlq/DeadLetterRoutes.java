@@ -57,6 +57,7 @@ public final class DeadLetterRoutes {
     public DeadLetterRoutes(Dependencies ports) {
         DeadLetterTopicLookup topics = new DeadLetterTopicLookup(ports.cluster(), ports.topics(), ports.nodes());
         DeadLetterReader reads = new DeadLetterReader(
+                ports.cluster(),
                 ports.reads(),
                 ports.offsets(),
                 ports.codec(),

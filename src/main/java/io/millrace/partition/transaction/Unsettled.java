@@ -1,0 +1,23 @@
+package io.millrace.partition.transaction;
+
+import java.util.Collection;
+import java.util.List;
+
+/**
+ * What a deletion has yet to wait for in some partitions. Immutable.
+ *
+ * @param appends whether a stored append waits for its response
+ * @param transactions the IDs of the producers with an open transaction
+ */
+public record Unsettled(boolean appends, List<Long> transactions) {
+    public static final Unsettled NOTHING = new Unsettled(false, List.of());
+
+    public static Unsettled sum(Collection<Unsettled> parts) {
+        return new Unsettled(
+                parts.stream().anyMatch(Unsettled::appends),
+                parts.stream()
+                        .flatMap(part -> part.transactions().stream())
+                        .distinct()
+                        .toList());
+    }
+}
