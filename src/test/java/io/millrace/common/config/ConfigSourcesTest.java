@@ -62,7 +62,8 @@ class ConfigSourcesTest {
     void rejectsTheFormerNameOfLoggingFormat() throws Exception {
         for (ConfigSources source : List.of(
                 new ConfigSources().set("log.format=json"), new ConfigSources().file(write("log.format=json\n")))) {
-            assertThatThrownBy(source::load).hasMessageContaining("Unknown config key log.format");
+            assertThatThrownBy(source::load)
+                    .hasMessageContaining("Unknown config key log.format. Did you mean logging.format?");
         }
         assertThat(new ConfigSources()
                         .environment(Map.of("MILLRACE_LOG_FORMAT", "json"))

@@ -108,16 +108,17 @@ public record UnusedConfigs(Map<String, Assignment> assignments, Predicate<Strin
         if (isHarmlessTypo(unused) || (intended.isEmpty() && outOfUse.test(name))) {
             return Optional.empty();
         }
+        String message = intended.map(key -> "Unknown config key " + name + ". Did you mean " + key + "?")
+                .orElseGet(() -> ConfigTable.BROKER.unknownKeyMessage(name));
         if (intended.filter(key -> protects(key, unused.value())).isPresent()) {
-            return Optional.of("Unknown config key " + name + ". Did you mean " + intended.orElseThrow()
-                    + "? Correct or remove it, because it affects security.");
+            return Optional.of(message + " Correct or remove it, because it affects security.");
         }
         if (isKafkaKey(unused) || unused.kind() == Assignment.Kind.SHARED) {
             return Optional.empty();
         }
         // Kafka passes unknown keys to its plugins, so its files can have any.
         boolean isOfPlugin = intended.isEmpty() && !SECURITY_WORD.matcher(name).find() && hasKafkaKey(unused.origin());
-        return isOfPlugin ? Optional.empty() : Optional.of(ConfigTable.BROKER.unknownKeyMessage(name));
+        return isOfPlugin ? Optional.empty() : Optional.of(message);
     }
 
     /** Recognizes by its value a protection that stays off because its name is wrong by more than a typo. */
