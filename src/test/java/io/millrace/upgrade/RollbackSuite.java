@@ -105,6 +105,7 @@ final class RollbackSuite {
             step("Killing the brokers and returning to " + ChangeKind.ROLLBACK_VERSION);
             replaceAll(older, true);
             assertThat(command(0, "status")).doesNotContain("finalize");
+            assertThat(command(1, "finalize", "--yes")).contains("Upgrade the brokers first");
             checkContent();
             new ReleaseCandidateSample(first).check();
             upgraded.check(tokenUpgraded);

@@ -58,14 +58,14 @@ final class ClusterFinalizeCommand implements Callable<Integer> {
                 throw CommandFailure.failed(String.join(" ", failures));
             }
             int target = level.highestSupported();
-            if (level.current() == target) {
-                console.printlnAndFlush("There is nothing to finalize: the feature level is already " + target + ".");
-                return ExitCode.OK;
-            }
             if (target <= ChangeKind.LAST_AUTOMATIC) {
                 throw CommandFailure.failed(
                         "No broker that responded runs a version after " + ChangeKind.ROLLBACK_VERSION
                                 + ", so there is no upgrade to finalize. Upgrade the brokers first.");
+            }
+            if (level.current() == target) {
+                console.printlnAndFlush("There is nothing to finalize: the feature level is already " + target + ".");
+                return ExitCode.OK;
             }
             if (target > ChangeKind.HIGHEST) {
                 throw CommandFailure.failed("The brokers are newer than this command, which cannot show what they would"

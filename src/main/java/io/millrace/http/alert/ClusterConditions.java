@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Detects broker and partition faults, and marks those no older than a restart as pending ("young"). One event loop
+ * Detects broker and partition faults, and marks those no older than a restart as pending. One event loop
  * runs the periodic check and publishes the result as an immutable list that any thread may read.
  */
 final class ClusterConditions {
