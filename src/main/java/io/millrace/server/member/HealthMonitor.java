@@ -1,5 +1,6 @@
 package io.millrace.server.member;
 
+import io.millrace.cluster.health.CheckedBrokers;
 import io.millrace.cluster.health.DemotionPolicy;
 import io.millrace.cluster.health.DemotionPolicy.Verdict;
 import io.millrace.cluster.health.DiskProbe;
@@ -26,13 +27,8 @@ import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.UUID;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -117,7 +113,8 @@ public final class HealthMonitor {
 
     private void tick() {
         ClusterImage image = metadata.newestImage();
-        peers.tick(otherBrokers(image, BrokerRegistration::active), fencedMembers(image), links.unfetchable());
+        CheckedBrokers checked = CheckedBrokers.of(nodeId, image.brokers().values(), membership.members());
+        peers.tick(checked.active(), checked.fenced(), links.unfetchable());
         links.update(peers);
         boolean demoted = image.isDemoted(nodeId);
         own = report(measureDisks(demoted));
@@ -137,21 +134,6 @@ public final class HealthMonitor {
         } else {
             due = null;
         }
-    }
-
-    private Set<Integer> fencedMembers(ClusterImage image) {
-        Map<Integer, UUID> members = membership.members();
-        return otherBrokers(
-                image,
-                broker -> broker.state() == BrokerRegistration.State.FENCED
-                        && broker.incarnation().equals(members.get(broker.nodeId())));
-    }
-
-    private Set<Integer> otherBrokers(ClusterImage image, Predicate<BrokerRegistration> matches) {
-        return image.brokers().values().stream()
-                .filter(broker -> broker.nodeId() != nodeId && matches.test(broker))
-                .map(BrokerRegistration::nodeId)
-                .collect(Collectors.toSet());
     }
 
     /** Returns the slowest disk. A cluster without delays measures none. */
