@@ -65,8 +65,6 @@ final class StreamsTargets {
                 own.put(task, TaskAssignee.CAUGHT_UP);
             }
         });
-        // Immutable, so that the members of a process share one map.
-        states.replaceAll((processId, own) -> Map.copyOf(own));
         return states;
     }
 

@@ -1,9 +1,11 @@
 package io.millrace.coordinator.group.streams.task;
 
+import java.util.Collections;
 import java.util.Map;
 
 /**
- * A member as input to the task assignor. Immutable.
+ * A member as input to the task assignor. Immutable while its maps are. They are not copied, because the members of a process
+ * share one, and {@link Map#copyOf} takes quadratic time for the keys that a client can choose.
  *
  * @param processId identifies the members that share a disk and fail together
  * @param tags client tags, such as the zone
@@ -17,8 +19,8 @@ public record TaskAssignee(
     public static final long CAUGHT_UP = Long.MAX_VALUE;
 
     public TaskAssignee {
-        tags = Map.copyOf(tags);
-        stateOffsets = Map.copyOf(stateOffsets);
+        tags = Collections.unmodifiableMap(tags);
+        stateOffsets = Collections.unmodifiableMap(stateOffsets);
     }
 
     TaskAssignee with(Tasks tasks) {
