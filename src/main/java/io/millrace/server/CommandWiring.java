@@ -4,6 +4,7 @@ import io.millrace.cli.CommandContext;
 import io.millrace.cli.CommandRunner;
 import io.millrace.cli.config.ConfigCommand;
 import io.millrace.cli.records.ConsumeCommand;
+import io.millrace.cli.restore.RestoreCommand;
 import io.millrace.cli.start.NodeStarter;
 import io.millrace.cli.storage.InspectCommand;
 import io.millrace.cli.storage.LogDirCommand;
@@ -31,6 +32,7 @@ public final class CommandWiring {
                     () -> new ConsumeCommand(console, clock, context::serdes, CelConsumeFilter::new));
             commands.addAfter("dump-log", "inspect", () -> new InspectCommand(console, new OfflineInspector()));
             commands.addAfter("inspect", "log-dir", () -> LogDirCommand.withSubcommands(console, new OfflineRepairs()));
+            commands.addAfter("start", "restore", () -> RestoreCommand.withSubcommands(context));
             Features.all().forEach(feature -> feature.addCommands(commands, context));
         });
     }

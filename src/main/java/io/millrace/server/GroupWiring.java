@@ -35,6 +35,7 @@ import io.millrace.feature.BrokerContext;
 import io.millrace.feature.ShardHosts;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.RestoreHold;
 import io.millrace.metadata.runtime.ImageListener;
 import io.millrace.partition.transaction.TransactionMarkers;
 import io.millrace.partition.transaction.TransactionVerification;
@@ -62,7 +63,13 @@ final class GroupWiring {
         this.config = config.groups();
         this.timings = new ImageGroupTimings(config);
         this.streams = new ImageStreamsSettings(config);
-        GroupSettings settings = settings(this.config, config.shares().maxSize(), config.streamsGroupMaxSize());
+        GroupSettings settings = settings(
+                this.config,
+                config.shares().maxSize(),
+                config.streamsGroupMaxSize(),
+                (expiresMs, nowMs) -> RestoreHold.of(
+                                broker.resources().store().state().image())
+                        .keepsOffset(expiresMs, nowMs));
         ShareTimings shareTimings = extensions.find(ShareTimings.class).orElseGet(() -> defaultShareTimings(config));
         ShareStateLifecycle shareStates =
                 extensions.find(ShareStateLifecycle.class).orElse(ShareStateLifecycle.UNSUPPORTED);
@@ -85,7 +92,8 @@ final class GroupWiring {
         return ShareTimings.fixed(share.sessionTimeoutMs(), share.heartbeatIntervalMs(), share.assignmentIntervalMs());
     }
 
-    private static GroupSettings settings(GroupConfig config, int maxShareSize, int maxStreamsSize) {
+    private static GroupSettings settings(
+            GroupConfig config, int maxShareSize, int maxStreamsSize, GroupSettings.Hold heldOffsets) {
         return new GroupSettings(
                 new GroupSettings.Classic(
                         config.minSessionTimeoutMs(),
@@ -98,7 +106,8 @@ final class GroupWiring {
                 new GroupSettings.Offsets(
                         config.offsetMetadataMaxBytes(),
                         config.offsetsRetentionMs(),
-                        config.offsetsRetentionCheckIntervalMs()),
+                        config.offsetsRetentionCheckIntervalMs(),
+                        heldOffsets),
                 new GroupSettings.Share(maxShareSize),
                 new GroupSettings.Streams(maxStreamsSize));
     }

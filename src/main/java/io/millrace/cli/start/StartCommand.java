@@ -161,7 +161,8 @@ public final class StartCommand implements Callable<Integer> {
         return new StartRequest(configFile, merged, listen, dev, dev || leash.isPresent());
     }
 
-    private static void applyShorthand(Map<String, String> settings, String option, String key, String value) {
+    /** Adds the config that an option stands for, unless it is also set directly. */
+    public static void applyShorthand(Map<String, String> settings, String option, String key, String value) {
         if (settings.putIfAbsent(key, value) != null) {
             throw CommandFailure.usage(option + " is shorthand for --set " + key + ". Specify only one of them.");
         }

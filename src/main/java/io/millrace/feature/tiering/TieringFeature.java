@@ -1,7 +1,6 @@
 package io.millrace.feature.tiering;
 
-import io.millrace.cli.CommandContext;
-import io.millrace.cli.CommandTable;
+import io.millrace.cli.restore.Restoration;
 import io.millrace.cli.topic.TopicSubcommand;
 import io.millrace.common.Clock;
 import io.millrace.common.Extensions;
@@ -11,7 +10,6 @@ import io.millrace.feature.BrokerFeature;
 import io.millrace.feature.Feature;
 import io.millrace.feature.FeatureContext;
 import io.millrace.feature.tiering.cli.BrokerRestore;
-import io.millrace.feature.tiering.cli.RestoreCommand;
 import io.millrace.feature.tiering.cli.TopicStoreCommand;
 import io.millrace.feature.tiering.restore.RemoteLogCatchUp;
 import java.io.IOException;
@@ -20,22 +18,15 @@ import java.io.IOException;
 public final class TieringFeature implements Feature {
 
     @Override
-    public void addCommands(CommandTable commands, CommandContext context) {
-        commands.addAfter(
-                "start",
-                "restore",
-                () -> new RestoreCommand(
-                        context.console(),
-                        (request, clusterId) -> BrokerRestore.plan(
-                                context.configLoader().apply(request),
-                                System.getenv(),
-                                clusterId,
-                                context.extensions().get().all(Correction.ForTopic.class),
-                                context.clock())));
-    }
-
-    @Override
     public void provideExtensions(Extensions extensions) {
+        extensions.provide(
+                Restoration.FromBucket.class,
+                (context, config, clusterId) -> BrokerRestore.plan(
+                        config,
+                        System.getenv(),
+                        clusterId,
+                        context.extensions().get().all(Correction.ForTopic.class),
+                        context.clock()));
         extensions.provide(TopicSubcommand.class, new TopicSubcommand("storage", TopicStoreCommand::new));
     }
 

@@ -59,6 +59,10 @@ final class AlertFixes {
                     "backup_overdue",
                     HostChecks.BACKUP,
                     "Run 'millrace backup DIRECTORY', and repair the job that runs it."),
+            new Fix(
+                    "restored_data_expired",
+                    HostChecks.BACKUP,
+                    "Raise the retention of what you still need, and run 'millrace restore release'."),
             new Fix("upgrade_not_finalized", ConfigChecks.UPGRADE, "Run 'millrace cluster finalize'."),
             new Fix("heap_.*", OTHER, "Raise MILLRACE_HEAP in /etc/default/millrace, and " + Section.RESTART),
             new Fix("mirror_.*", OTHER, "Run 'millrace mirror describe LINK' for the cause."));

@@ -1,5 +1,6 @@
 package io.millrace.log.backup;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
@@ -18,8 +19,10 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,6 +33,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A locked backup: a data directory, and its manifest in the subdirectory {@value #STATE}. Confined to one thread.
@@ -40,34 +44,50 @@ import java.util.stream.Stream;
 public final class BackupDirectory implements AutoCloseable {
     static final String STATE = "millrace.backup";
 
+    public static final String DAMAGE_FILE = "millrace.omitted-records";
+    static final String MANIFEST = "manifest";
+    static final String LOCK = "lock";
+
+    /** Exists while a starting broker removes {@link #STATE}. Renaming a directory fails on a layered file system. */
+    private static final String STARTED = STATE + ".released";
+
     private static final String LOST_AND_FOUND = "lost+found";
     private static final DestructionReason REPLACED = new DestructionReason.WorkingCopy("backup");
 
     /** Excludes absolute paths and {@code ..}. A topic's name can begin with dots. */
     private static final Pattern NAME_PART = Pattern.compile("(?!\\.{1,2}$)[^\\\\:\\p{Cntrl}]+");
 
+    private static final Pattern LOG_FILE = Pattern.compile("[^/]+/\\d{20}\\.\\w+|.*-checkpoint");
+
     private final Path root;
     private final Path current;
     private final Path next;
     private final Path staging;
-    private final FileChannel lock;
+    private final @Nullable FileChannel lock;
+    private final boolean createdRoot;
 
-    private BackupDirectory(Path root, boolean shared) throws IOException {
+    private BackupDirectory(Path root, boolean shared, boolean createdRoot) throws IOException {
         this.root = root;
+        this.createdRoot = createdRoot;
         Path state = root.resolve(STATE);
-        this.current = state.resolve("manifest");
-        this.next = state.resolve("manifest.next");
+        this.current = state.resolve(MANIFEST);
+        this.next = state.resolve(MANIFEST + ".next");
         this.staging = state.resolve("staging");
-        Path file = state.resolve("lock");
-        this.lock = FileChannel.open(file, shared && Files.exists(file) ? Set.of(READ) : Set.of(CREATE, READ, WRITE));
+        this.lock = shared && Files.notExists(state.resolve(LOCK)) ? null : lock(root, shared);
+    }
+
+    private static FileChannel lock(Path root, boolean shared) throws IOException {
+        FileChannel channel = FileChannel.open(
+                root.resolve(STATE).resolve(LOCK), shared ? Set.of(READ) : Set.of(CREATE, READ, WRITE));
         try {
-            if (lock.tryLock(0, Long.MAX_VALUE, shared) == null) {
+            if (channel.tryLock(0, Long.MAX_VALUE, shared) == null) {
                 throw new OverlappingFileLockException();
             }
+            return channel;
         } catch (OverlappingFileLockException held) {
-            lock.close();
+            channel.close();
             throw new BackupException(
-                    "Another process is writing, verifying or starting the backup in " + root
+                    "Another process is writing, verifying, restoring or starting the backup in " + root
                             + ". Wait until it has finished.",
                     held);
         }
@@ -76,7 +96,14 @@ public final class BackupDirectory implements AutoCloseable {
     /** Returns whether a backup has been begun in a directory, and no broker has used it since. */
     public static boolean isBackup(Path root) {
         // A version without backups leaves the manifest.
-        return Files.isDirectory(root.resolve(STATE)) && !DirectoryScan.of(root).usedByMillrace();
+        return Files.isDirectory(root.resolve(STATE))
+                && !Files.exists(root.resolve(STARTED))
+                && !DirectoryScan.of(root).usedByMillrace();
+    }
+
+    /** Returns whether a directory has a manifest, whether or not a broker has used it. */
+    static boolean hasManifest(Path root) {
+        return Files.exists(root.resolve(STATE).resolve(MANIFEST));
     }
 
     /** Opens a backup without changing it, so that it can be on a read-only disk. */
@@ -84,18 +111,25 @@ public final class BackupDirectory implements AutoCloseable {
         if (!isBackup(root)) {
             throw notABackupError(root, "Specify a directory that 'millrace backup' has written.");
         }
-        return new BackupDirectory(root, true);
+        return new BackupDirectory(root, true, false);
     }
 
     /** Opens a backup, or begins one in a directory that is empty or does not exist. */
     public static BackupDirectory openToWrite(Path root) throws IOException {
+        BackupLocations.requireSeparate(root);
+        boolean existed = Files.exists(root);
         if (!isBackup(root)) {
             requireUsable(root);
             createPrivately(root, root.resolve(STATE));
             FileReplacement.fsync(root);
             FileReplacement.fsync(FileReplacement.directoryOf(root));
         }
-        return new BackupDirectory(root, false);
+        return new BackupDirectory(root, false, !existed);
+    }
+
+    /** Opens an existing backup, wherever it is. */
+    static BackupDirectory openExclusively(Path root) throws IOException {
+        return new BackupDirectory(root, false, false);
     }
 
     private static void requireUsable(Path root) throws IOException {
@@ -103,13 +137,6 @@ public final class BackupDirectory implements AutoCloseable {
         if (!Files.isDirectory(parent)) {
             throw new BackupException(
                     parent + " does not exist. Check that its disk is mounted, or create the directory.");
-        }
-        Path real = Files.exists(root) ? root.toRealPath() : parent.toRealPath().resolve(root.getFileName());
-        for (Path above = real.getParent(); above != null; above = above.getParent()) {
-            if (Files.exists(above.resolve(MetaProperties.FILE_NAME))) {
-                throw new BackupException(root + " is inside the data directory " + above
-                        + ". Choose a directory outside it, on another disk.");
-            }
         }
         if (Files.exists(root) && !children(root).stream().allMatch(child -> child.endsWith(LOST_AND_FOUND))) {
             throw notABackupError(root, "Choose an empty directory, or one that has a backup of this broker.");
@@ -127,6 +154,14 @@ public final class BackupDirectory implements AutoCloseable {
         return root;
     }
 
+    /** Returns whether other users may read the backup, as on a file system that takes permissions from its mount options. */
+    public boolean isReadableByOthers() throws IOException {
+        return root.getFileSystem().supportedFileAttributeViews().contains("posix")
+                && !Collections.disjoint(
+                        Files.getPosixFilePermissions(root.resolve(STATE)),
+                        Set.of(PosixFilePermission.GROUP_READ, PosixFilePermission.OTHERS_READ));
+    }
+
     /** Returns the manifest of the last complete backup. */
     public Optional<Manifest> manifest() throws IOException {
         Path file = Files.exists(next) ? next : current;
@@ -139,6 +174,20 @@ public final class BackupDirectory implements AutoCloseable {
                             + " or take a new one in an empty directory.");
         }
         return Optional.empty();
+    }
+
+    public Manifest requireManifest() throws IOException {
+        return manifest()
+                .orElseThrow(() -> new BackupException("No backup in " + root
+                        + " has completed. Run 'millrace backup' again, or use another directory."));
+    }
+
+    /** Returns a sentence for each range of records that the backup lacks because the broker's copy was corrupt. */
+    public List<String> damage() throws IOException {
+        Path file = locate(DAMAGE_FILE);
+        return Files.exists(file)
+                ? new String(Files.readAllBytes(file), UTF_8).lines().toList()
+                : List.of();
     }
 
     /** Returns whether a file of the manifest has been written to since the manifest. */
@@ -159,7 +208,8 @@ public final class BackupDirectory implements AutoCloseable {
 
     private static Path resolve(Path directory, String name) throws BackupException {
         List<String> parts = List.of(name.split("/", -1));
-        if (parts.get(0).equals(STATE) || !parts.stream().allMatch(NAME_PART.asMatchPredicate())) {
+        if (List.of(STATE, OlderStates.DIRECTORY).contains(parts.get(0))
+                || !parts.stream().allMatch(NAME_PART.asMatchPredicate())) {
             throw new BackupException(
                     "'" + name + "' is not a valid name for a file of a backup. Remove the file from the broker.");
         }
@@ -176,20 +226,31 @@ public final class BackupDirectory implements AutoCloseable {
         return name.endsWith(LogFiles.RECORDS) ? LogFiles.offsetOf(name) : OptionalLong.empty();
     }
 
-    /** Returns the segments that a broker would load although no manifest lists them. */
-    List<String> unlistedSegments(Manifest manifest) throws IOException {
+    /** Returns the segments, indexes and checkpoints that a broker would load although no manifest lists them. */
+    List<String> unlistedFiles(Manifest manifest) throws IOException {
         Set<String> listed = new HashSet<>();
         Stream.concat(manifest.files().stream(), installed().stream()).forEach(entry -> listed.add(entry.name()));
         List<String> names = new ArrayList<>();
-        for (Path log : children(root)) {
-            if (Files.isDirectory(log) && !log.endsWith(LOST_AND_FOUND)) {
-                children(log).stream()
-                        .filter(BackupDirectory::isSegment)
-                        .forEach(file -> names.add(log.getFileName() + "/" + file.getFileName()));
+        for (Path child : children(root)) {
+            if (!Files.isDirectory(child)) {
+                names.add(child.getFileName().toString());
+            } else if (!child.endsWith(LOST_AND_FOUND)) {
+                children(child).forEach(file -> names.add(child.getFileName() + "/" + file.getFileName()));
             }
         }
-        names.removeIf(listed::contains);
+        names.removeIf(name -> listed.contains(name) || !LOG_FILE.matcher(name).matches());
         return names;
+    }
+
+    /** Rejects a directory of the backup that is a symbolic link, because its files would be changed for the link's target too. */
+    void requireOwnDirectories() throws IOException {
+        for (Path child : children(root)) {
+            if (Files.isSymbolicLink(child) && Files.isDirectory(child)) {
+                throw new BackupException(
+                        child + " is a symbolic link, so its files may belong to another backup or to a"
+                                + " broker. Replace it with a copy.");
+            }
+        }
     }
 
     private List<Manifest.Entry> installed() throws IOException {
@@ -198,6 +259,7 @@ public final class BackupDirectory implements AutoCloseable {
 
     /** Must precede the first append. */
     public void beginUpdate() throws IOException {
+        requireOwnDirectories();
         recover();
         createPrivately(root, staging);
         FileReplacement.fsync(root.resolve(STATE));
@@ -226,6 +288,20 @@ public final class BackupDirectory implements AutoCloseable {
         createPrivately(root, FileReplacement.directoryOf(file));
         RecordDestruction.delete(file, REPLACED);
         return Files.createFile(file, OwnerOnly.file(file));
+    }
+
+    /** Like {@link #stage}, with the first bytes of another file, which may be the staged one. */
+    public Path stageCopy(String name, Path from, long sizeBytes) throws IOException {
+        Path draft = stage(name + ".copy");
+        SharedFiles.copyPrefix(from, sizeBytes, draft);
+        return stageAs(name, draft);
+    }
+
+    /** Gives a staged file another name in its directory. */
+    public Path stageAs(String name, Path draft) throws IOException {
+        Path file = resolve(staging, name);
+        RecordDestruction.replace(file, new DestructionReason.Rewritten(draft));
+        return file;
     }
 
     /** Replaces the backup. The content of the files must be durable. */
@@ -287,27 +363,63 @@ public final class BackupDirectory implements AutoCloseable {
         }
     }
 
-    /** Durably removes what has been appended to a file. */
-    public static void truncate(Path file, long sizeBytes) throws IOException {
-        if (Files.exists(file) && Files.size(file) > sizeBytes) {
-            try (FileChannel channel = FileChannel.open(file, WRITE)) {
-                RecordDestruction.truncate(channel, file, sizeBytes, REPLACED);
-                channel.force(true);
+    /** Durably removes what has been appended to a file. Other links to it keep those bytes, which may be a broker's. */
+    public void truncate(Path file, long sizeBytes) throws IOException {
+        if (!Files.exists(file) || Files.size(file) <= sizeBytes) {
+            return;
+        }
+        if (SharedFiles.isShared(file)) {
+            SharedFiles.unshare(file, sizeBytes, scratch());
+            return;
+        }
+        try (FileChannel channel = FileChannel.open(file, WRITE)) {
+            RecordDestruction.truncate(channel, file, sizeBytes, REPLACED);
+            channel.force(true);
+        }
+    }
+
+    private Path scratch() {
+        return root.resolve(STATE).resolve("scratch");
+    }
+
+    /** Makes the backup an ordinary data directory, which shares no file and which no backup updates. */
+    void release() throws IOException {
+        for (Manifest.Entry entry : installed()) {
+            Path file = resolve(root, entry.name());
+            if (Files.exists(file) && SharedFiles.isShared(file)) {
+                SharedFiles.unshare(file, Files.size(file), scratch());
+            }
+        }
+        Files.createFile(root.resolve(STARTED));
+        FileReplacement.fsync(root);
+        close(); // NFS keeps a deleted file in its directory for as long as it is open.
+        completeRelease(root);
+    }
+
+    /** Does nothing unless a release has begun. */
+    static void completeRelease(Path root) throws IOException {
+        if (Files.exists(root.resolve(STARTED))) {
+            RecordDestruction.delete(root.resolve(STATE), REPLACED);
+            FileReplacement.fsync(root);
+            RecordDestruction.delete(root.resolve(STARTED), REPLACED);
+        }
+    }
+
+    /** Closes the directory, and removes all traces of a first backup that has failed. */
+    public void abandon() throws IOException {
+        close();
+        if (Files.notExists(current)
+                && Files.notExists(next)
+                && Files.notExists(root.resolve(MetaProperties.FILE_NAME))) {
+            RecordDestruction.delete(root.resolve(STATE), REPLACED);
+            if (createdRoot && children(root).isEmpty()) {
+                RecordDestruction.delete(root, REPLACED);
             }
         }
     }
 
-    /** Makes the backup an ordinary data directory, which no backup updates. */
-    void release() throws IOException {
-        Path former = root.resolve(STATE + ".started");
-        RecordDestruction.delete(former, REPLACED);
-        PortableFiles.move(root.resolve(STATE), former, lock::close, StandardCopyOption.ATOMIC_MOVE);
-        FileReplacement.fsync(root);
-        RecordDestruction.delete(former, REPLACED);
-    }
-
     /** A backup has the broker's secrets. */
-    private static void createPrivately(Path root, Path directory) throws IOException {
+    public static void createPrivately(Path root, Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             if (!directory.equals(root)) {
                 createPrivately(root, FileReplacement.directoryOf(directory));
@@ -316,7 +428,7 @@ public final class BackupDirectory implements AutoCloseable {
         }
     }
 
-    private static List<Path> children(Path directory) throws IOException {
+    static List<Path> children(Path directory) throws IOException {
         try (Stream<Path> children = Files.list(directory)) {
             return children.toList();
         }
@@ -324,6 +436,8 @@ public final class BackupDirectory implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        lock.close();
+        if (lock != null) {
+            lock.close();
+        }
     }
 }

@@ -27,6 +27,9 @@ import org.slf4j.LoggerFactory;
 public final class BackupStartup {
     private static final Logger log = LoggerFactory.getLogger(BackupStartup.class);
 
+    /** Every backup has this file, and the first start removes it. */
+    private static final String RESTORED_FILE = "millrace.restored";
+
     private BackupStartup() {}
 
     /**
@@ -36,6 +39,8 @@ public final class BackupStartup {
      */
     public static void check(BrokerConfig config) throws IOException {
         for (Path root : config.logDirs()) {
+            BackupLocations.requireOutsideBackups(root);
+            rejectMixture(root);
             if (BackupDirectory.isBackup(root)) {
                 if (!DirectoryContents.scan(config.logDirs().stream()
                                 .filter(other -> !other.equals(root))
@@ -66,7 +71,20 @@ public final class BackupStartup {
         for (Path root : config.logDirs()) {
             if (BackupDirectory.isBackup(root)) {
                 open(root, config, clock);
+            } else {
+                BackupDirectory.completeRelease(root);
             }
+        }
+    }
+
+    /** The indexes, checkpoints and write-ahead log of the earlier run would be applied to the backup's segments. */
+    private static void rejectMixture(Path root) throws BackupException {
+        if (BackupDirectory.hasManifest(root)
+                && Files.exists(root.resolve(RESTORED_FILE))
+                && DirectoryScan.of(root).usedByMillrace()) {
+            throw new BackupException(
+                    root + " mixes a backup with the files of a broker that has used the directory."
+                            + " Move its content away, and restore the backup into the empty directory with 'millrace restore --from'.");
         }
     }
 
@@ -82,7 +100,8 @@ public final class BackupStartup {
     }
 
     private static void open(Path root, BrokerConfig config, Clock clock) throws IOException {
-        try (BackupDirectory backup = BackupDirectory.openToWrite(root)) {
+        try (BackupDirectory backup = BackupDirectory.openExclusively(root)) {
+            backup.requireOwnDirectories();
             boolean takesOverBucket = Files.notExists(root.resolve(OriginalBucket.FILE_NAME));
             // By now, --listen may have renewed its certificate for this machine.
             Predicate<String> checked =
@@ -107,20 +126,11 @@ public final class BackupStartup {
     private static void requireFittingConfig(BackupDirectory backup, BrokerConfig config) throws IOException {
         Path root = backup.root();
         if (!config.cluster().isStandalone()) {
-            throw new BackupException(
-                    root + " is a backup of a standalone broker, but the configuration is for a cluster."
-                            + " Start it as a standalone broker first.");
-        }
-        if (config.remoteStore().isEmpty()
-                && !config.disablesRemoteStore()
-                && backup.manifest().stream()
-                        .flatMap(manifest -> manifest.files().stream())
-                        .anyMatch(file -> file.name().equals(OriginalBucket.FILE_NAME))) {
             throw new BackupException(root
-                    + " is the backup of a broker with tiered storage, but no bucket is configured. Start it with the"
-                    + " original's configuration, because only the first start can continue from a bucket. To start with only the"
-                    + " local segments, set remote.log.storage.system.enable=false.");
+                    + " is a backup, but the configuration is for a cluster. Restore it to an empty data directory with"
+                    + " 'millrace restore --from'.");
         }
+        OriginalBucket.requireConfigured(backup, config);
         int nodeId =
                 DirectoryScan.of(root).identity().map(MetaProperties::nodeId).orElse(config.nodeId());
         if (nodeId != config.nodeId()) {

@@ -10,7 +10,9 @@ import io.millrace.log.file.LogFiles;
 import io.millrace.log.file.OffsetGapMarker;
 import io.millrace.log.file.PartitionMetadataFile;
 import io.millrace.log.segment.LogSegment;
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -67,6 +69,11 @@ public record FrozenLog(
         files.put(CheckpointFile.LOG_START_OFFSET, CheckpointFile.encodeOffsets(startOffsets));
         files.put(CheckpointFile.CLEANER_OFFSET, CheckpointFile.encodeOffsets(firstDirtyOffsets));
         return files;
+    }
+
+    /** Reads the checkpoint of the log start offsets in a backup. */
+    public static Map<TopicPartition, Long> readStartOffsets(Path file) throws IOException {
+        return CheckpointFile.readOffsets(file);
     }
 
     /** Returns whether a backup needs this file of a closed log. */

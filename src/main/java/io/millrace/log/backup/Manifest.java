@@ -56,6 +56,10 @@ public record Manifest(String source, long timeMs, List<LogProgress> logs, List<
                 .toList();
     }
 
+    public boolean has(String name) {
+        return files.stream().anyMatch(file -> file.name().equals(name));
+    }
+
     public long sizeBytes() {
         return files.stream().mapToLong(Entry::sizeBytes).sum();
     }

@@ -1,5 +1,6 @@
 package io.millrace.log.backup;
 
+import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.RemoteStoreConfig;
 import io.millrace.log.directory.DirectoryScan;
 import java.io.IOException;
@@ -25,6 +26,18 @@ public final class OriginalBucket {
     /** Omits the endpoint, because one object store can have many. */
     private static String nameOf(RemoteStoreConfig store) {
         return store.bucket() + "/" + store.prefix();
+    }
+
+    /** Rejects a first start that would lose its chance to continue from the bucket. */
+    public static void requireConfigured(BackupDirectory backup, BrokerConfig config) throws IOException {
+        if (config.remoteStore().isEmpty()
+                && !config.disablesRemoteStore()
+                && backup.manifest().filter(manifest -> manifest.has(FILE_NAME)).isPresent()) {
+            throw new BackupException(backup.root()
+                    + " is the backup of a broker with tiered storage, but no bucket is configured. Use the"
+                    + " original's configuration, because only the first start can continue from a bucket. To continue with only the"
+                    + " local segments, set remote.log.storage.system.enable=false.");
+        }
     }
 
     /** Rejects a store that the directory's file names. */

@@ -26,9 +26,7 @@ public record Verification(Manifest manifest, List<String> defects) {
     /** Reads the files whose names match. */
     public static Verification of(BackupDirectory backup, Predicate<String> names, Clock clock, Consumer<String> report)
             throws IOException {
-        Manifest manifest = backup.manifest()
-                .orElseThrow(() -> new BackupException("No backup in " + backup.root()
-                        + " has completed. Run 'millrace backup' again, or use another directory."));
+        Manifest manifest = backup.requireManifest();
         Progress progress = new Progress("Verified", manifest.sizeBytes(), clock, report);
         List<String> defects = new ArrayList<>();
         for (Manifest.Entry entry : manifest.files()) {
@@ -38,7 +36,7 @@ public record Verification(Manifest manifest, List<String> defects) {
             }
             progress.add(entry.sizeBytes());
         }
-        backup.unlistedSegments(manifest).forEach(name -> defects.add(name + " is not part of the backup"));
+        backup.unlistedFiles(manifest).forEach(name -> defects.add(name + " is not part of the backup"));
         return new Verification(manifest, defects);
     }
 

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -27,6 +28,7 @@ public final class RestoreDirectories {
             Set.of("lost+found", LogDirectory.LOCK_FILE, LogDirectory.CLEAN_SHUTDOWN_FILE);
 
     private final List<Path> paths;
+    private final Set<Path> created = new HashSet<>();
     private int logs;
 
     public RestoreDirectories(List<Path> paths) {
@@ -70,11 +72,40 @@ public final class RestoreDirectories {
         }
     }
 
+    /** Marks the directories, and removes what an unfinished restore has left, which may have read a different backup. */
     public void begin() throws IOException {
         for (Path path : paths) {
-            Files.createDirectories(path);
+            if (Files.notExists(path)) {
+                created.add(Files.createDirectories(path));
+            }
             Files.deleteIfExists(path.resolve(LogDirectory.CLEAN_SHUTDOWN_FILE));
             Files.write(path.resolve(UNFINISHED), new byte[0]);
+            FileReplacement.fsync(path);
+            clear(path);
+        }
+    }
+
+    private static void clear(Path path) throws IOException {
+        try (Stream<Path> files = Files.list(path)) {
+            for (Path left : files.toList()) {
+                if (!left.endsWith(UNFINISHED)
+                        && !IGNORED_ENTRIES.contains(left.getFileName().toString())) {
+                    RecordDestruction.delete(left, new DestructionReason.WorkingCopy("unfinished restore"));
+                }
+            }
+        }
+    }
+
+    /** Undoes a restore that has failed. */
+    public void abort() throws IOException {
+        for (Path path : paths) {
+            if (Files.exists(path.resolve(UNFINISHED))) {
+                clear(path);
+                Files.delete(path.resolve(UNFINISHED));
+            }
+            if (created.contains(path)) {
+                Files.delete(path);
+            }
         }
     }
 
@@ -82,11 +113,6 @@ public final class RestoreDirectories {
     public Path add(TopicPartition partition, TopicId topicId) throws IOException {
         Path directory = Files.createDirectories(
                 paths.get(logs++ % paths.size()).resolve(partition.topic() + "-" + partition.partition()));
-        try (Stream<Path> files = Files.list(directory)) {
-            for (Path left : files.toList()) { // Left by an unfinished restore, which may have read different backups.
-                RecordDestruction.delete(left, new DestructionReason.WorkingCopy("restore from remote storage"));
-            }
-        }
         PartitionMetadataFile.write(directory, topicId);
         return directory;
     }

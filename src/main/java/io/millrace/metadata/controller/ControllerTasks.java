@@ -32,7 +32,7 @@ public final class ControllerTasks {
     static final int MAX_DRAINING_PARTITIONS = 100;
 
     /** The broker config with which an operator requests draining. */
-    static final String DRAINING_KEY = "node.draining";
+    public static final String DRAINING_KEY = "node.draining";
 
     private final ReplicaPolicies policies;
     private PartitionIndex index = new PartitionIndex();

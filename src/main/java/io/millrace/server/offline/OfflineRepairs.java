@@ -6,6 +6,7 @@ import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.file.FileReplacement;
 import io.millrace.common.file.PrimaryLogDirectory;
+import io.millrace.log.backup.BackupLocations;
 import io.millrace.log.directory.DirectoryContents;
 import io.millrace.log.directory.DirectoryScan;
 import io.millrace.log.directory.RecoveredLogs;
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
 public final class OfflineRepairs implements LogDirRepairs {
     @Override
     public Repair resetMetadata(Path directory) throws IOException {
+        BackupLocations.requireNoBackup(directory);
         DirectoryScan scan = DirectoryScan.of(directory);
         if (!scan.usedByMillrace() && !scan.hasLogs()) {
             throw new StorageException(
@@ -61,6 +63,9 @@ public final class OfflineRepairs implements LogDirRepairs {
         List<Path> directories = Stream.concat(
                         Stream.of(primary), logs.stream().map(log -> FileReplacement.directoryOf(log.directory())))
                 .toList();
+        for (Path directory : directories) {
+            BackupLocations.requireNoBackup(directory);
+        }
         DirectoryContents.requireUnused(directories);
         DirectoryScan scan = DirectoryScan.of(primary);
         if (!scan.hasMetadataLog() || scan.identity().isEmpty()) {

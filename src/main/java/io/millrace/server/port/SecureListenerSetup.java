@@ -8,6 +8,7 @@ import io.millrace.common.config.ConfigSource;
 import io.millrace.common.config.Listener;
 import io.millrace.common.text.FileErrorMessages;
 import io.millrace.log.backup.BackupDirectory;
+import io.millrace.log.backup.BackupLocations;
 import io.millrace.log.backup.BackupStartup;
 import io.millrace.security.keys.UnusableKeysException;
 import io.millrace.security.own.GeneratedSecrets;
@@ -75,6 +76,7 @@ public record SecureListenerSetup(String host, int port) {
                     "--listen generates a certificate, but ssl.keystore is already configured. To use that"
                             + " keystore, set listeners=SASL_SSL://" + host + ":" + port + " instead of --listen.");
         }
+        BackupLocations.requireOutsideBackups(config.primaryLogDir());
         if (BackupDirectory.isBackup(config.primaryLogDir())) { // The new certificate replaces a file of the backup.
             BackupStartup.check(config.with("listeners", "PLAINTEXT://" + host + ":" + port));
         }

@@ -7,6 +7,7 @@ import io.millrace.coordinator.group.common.ConsumerTimings;
 import io.millrace.coordinator.group.common.GroupSettings;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,11 +17,12 @@ class EmptyGroupRetentionTest {
     private static final long RETENTION_MS = 600_000;
     private static final long CHECK_MS = 10_000;
 
+    private final AtomicBoolean held = new AtomicBoolean();
     private final GroupDriver driver = new GroupDriver(
             new GroupSettings(
                     GroupSettings.Classic.DEFAULTS,
                     GroupSettings.Consumer.DEFAULTS,
-                    new GroupSettings.Offsets(4_096, RETENTION_MS, CHECK_MS)),
+                    new GroupSettings.Offsets(4_096, RETENTION_MS, CHECK_MS, (expiresMs, nowMs) -> held.get())),
             ConsumerTimings.fixed(GroupDriver.SESSION_TIMEOUT_MS, 5_000, 1_000),
             FakeTopics.none().with("orders", 2),
             new Random(1));
@@ -53,6 +55,19 @@ class EmptyGroupRetentionTest {
         driver.advanceMs(2 * CHECK_MS);
         assertThat(offsetCount()).isZero();
         assertThat(driver.machine().groups().byId(GROUP)).isEmpty();
+    }
+
+    @Test
+    void keepsAnExpiredOffsetUntilTheHoldOfARestoreEnds() {
+        held.set(true);
+        commit();
+        driver.advanceMs(2 * RETENTION_MS);
+        assertThat(offsetCount()).isOne();
+
+        held.set(false);
+        driver.advanceMs(2 * CHECK_MS);
+
+        assertThat(offsetCount()).isZero();
     }
 
     @Test

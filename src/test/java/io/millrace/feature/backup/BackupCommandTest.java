@@ -1,6 +1,7 @@
 package io.millrace.feature.backup;
 
 import static io.millrace.feature.backup.Backups.backUp;
+import static io.millrace.feature.backup.Backups.contentHashes;
 import static io.millrace.feature.backup.Backups.createTopic;
 import static io.millrace.feature.backup.Backups.failure;
 import static io.millrace.feature.backup.Backups.http;
@@ -22,7 +23,6 @@ import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.InProcessCommand;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +30,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -121,18 +120,6 @@ class BackupCommandTest {
                 assertThat(contentHashes(target)).as(cause).isEqualTo(before);
             });
         }
-    }
-
-    private static Map<Path, Integer> contentHashes(Path directory) {
-        Map<Path, Integer> hashes = new HashMap<>();
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                hashes.put(file, Arrays.hashCode(Files.readAllBytes(file)));
-            }
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
-        return hashes;
     }
 
     @Test

@@ -9,12 +9,17 @@ import io.millrace.testkit.HttpNode;
 import io.millrace.testkit.InProcessCommand;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -43,6 +48,30 @@ final class Backups {
 
     static void verify(Path target) throws IOException, InterruptedException {
         assertThat(run(0, "backup", "--verify", target.toString())).contains("All files match");
+    }
+
+    static Map<Path, Integer> contentHashes(Path directory) {
+        Map<Path, Integer> hashes = new HashMap<>();
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                hashes.put(file, Arrays.hashCode(Files.readAllBytes(file)));
+            }
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+        return hashes;
+    }
+
+    /** Returns the plan and the result. */
+    static String restore(int exitCode, Path backup, String... options) throws IOException, InterruptedException {
+        try (ChildProcess command = InProcessCommand.run(
+                Stream.concat(Stream.of("restore", "--yes", "--from", backup.toString()), Stream.of(options))
+                        .toArray(String[]::new))) {
+            assertThat(command.awaitExit(Await.PATIENCE.multipliedBy(3)))
+                    .as(command::story)
+                    .isEqualTo(exitCode);
+            return command.stderr() + command.stdout();
+        }
     }
 
     static String http(HttpNode node) {

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.testkit.Await;
 import io.millrace.testkit.Clients;
+import io.millrace.testkit.CommittedReader;
 import io.millrace.testkit.HttpNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,7 +29,7 @@ class CorruptSegmentBackupTest {
     private static final int ID_LENGTH = 22;
 
     @Test
-    void followingTheErrorsLetsTheBackupSucceed(@TempDir Path home) throws Exception {
+    void backsUpTheValidBatchesAndSucceedsOnceTheErrorsAreFollowed(@TempDir Path home) throws Exception {
         Path data = home.resolve("data");
         Path target = home.resolve("backup");
         try (HttpNode node = HttpNode.start(data)) {
@@ -47,6 +48,15 @@ class CorruptSegmentBackupTest {
             createTopic(node.bootstrap(), "deleted", 1, Map.of());
             String error = failure(http(node), target);
             assertThat(error).contains("at offset 0", "DELETE /admin/deleted-topics/TOPIC?id=ID");
+            assertThat(error).contains("orders-0 from offset 1 to 1", "orders-0 from offset 3 to 3");
+            Path restored = home.resolve("restored");
+            assertThat(Backups.restore(0, target, "--data", restored.toString()))
+                    .contains("orders-0 from offset 1 to 1");
+            try (HttpNode other = HttpNode.start(restored)) {
+                assertThat(CommittedReader.read(other.bootstrap(), "orders", 1).stream()
+                                .map(String::strip))
+                        .containsExactly("0", "2");
+            }
             String id = error.substring(error.indexOf("deleted-0.") + "deleted-0.".length())
                     .substring(0, ID_LENGTH);
             assertThat(node.http()

@@ -110,10 +110,12 @@ public final class OffsetExpiry {
         offsets.forEach(
                 groupId, topic -> !subscribed.computeIfAbsent(topic, group::isSubscribedTo), (partition, committed) -> {
                     long expiresMs = offsets.hasPending(groupId, partition) ? NEVER : expiresMs(group, committed);
-                    if (expiresMs <= decisionBuilder.nowMs()) {
-                        expired.add(partition);
-                    } else {
+                    if (expiresMs > decisionBuilder.nowMs()) {
                         nextMs[0] = Math.min(nextMs[0], expiresMs);
+                    } else if (settings.held().keeps(expiresMs, decisionBuilder.nowMs())) {
+                        nextMs[0] = Math.min(nextMs[0], checkStartMs + 1); // An operator can end the hold at any time.
+                    } else {
+                        expired.add(partition);
                     }
                 });
         expired.stream()

@@ -9,27 +9,35 @@ import io.millrace.cli.terminal.JsonOption;
 import io.millrace.common.Clock;
 import io.millrace.common.text.Amounts;
 import io.millrace.common.text.FileErrorMessages;
+import io.millrace.feature.backup.restore.Placement;
+import io.millrace.feature.backup.source.BackupResource;
+import io.millrace.feature.backup.source.SnapshotListing;
 import io.millrace.log.backup.BackupDirectory;
 import io.millrace.log.backup.BackupException;
 import io.millrace.log.backup.Manifest;
-import io.millrace.log.backup.Verification;
+import io.millrace.log.backup.OlderStates;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Downloads a snapshot of a standalone broker to a local directory, or verifies such a backup. */
+/** Downloads a snapshot of a broker or a cluster to a local directory, or verifies such a backup. */
 @Command(
         name = "backup",
         description = {
-            "Back up a running standalone broker to a directory, or verify a backup.",
-            "The result is a data directory for 'start', as of one instant. A repeated backup copies only what is new."
+            "Back up a running broker or cluster to a directory, or verify a backup.",
+            "The backup is as of one instant, and 'restore --from' restores it. A repeated backup copies only what is new."
         })
 public final class BackupCommand implements Callable<Integer> {
     private static final int MAX_ATTEMPTS = 10;
@@ -38,13 +46,28 @@ public final class BackupCommand implements Callable<Integer> {
     private final Console console;
     private final Clock clock;
 
+    /** The corrupt segments of all attempts, by log and broker. */
+    private final Map<String, Corruption.Finding> corrupt = new TreeMap<>();
+
     @Parameters(
             paramLabel = "directory",
-            description = "Local directory that is new, empty, or has a backup of this broker.")
+            description = "Local directory that is new, empty, or has a backup of this broker or cluster.")
     private Path directory = Path.of("");
 
     @Option(names = "--verify", description = "Compare the files of a backup with its manifest. Needs no broker.")
     private boolean verify;
+
+    @Option(
+            names = "--keep",
+            paramLabel = "count",
+            description = "Keep this many states, including the new one. They share unchanged files."
+                    + " Without it, the latest state is replaced, and older ones stay.")
+    private Optional<Integer> keep = Optional.empty();
+
+    @Option(
+            names = "--allow-readable",
+            description = "Begin a backup although its file system lets other users read it, including its secrets.")
+    private boolean allowReadable;
 
     @Mixin
     private JsonOption json = new JsonOption();
@@ -52,16 +75,20 @@ public final class BackupCommand implements Callable<Integer> {
     @Mixin
     private NodeOptions node = new NodeOptions();
 
-    record Summary(String directory, long timeMs, int files, long sizeBytes) {
+    record Summary(String directory, long timeMs, int files, long sizeBytes, List<Long> olderStatesMs) {
         String describe() {
             return "The backup in " + directory + " has " + Amounts.bytes(sizeBytes) + " in "
-                    + Amounts.count(files, "file") + ", as of " + Instant.ofEpochMilli(timeMs) + ".";
+                    + Amounts.count(files, "file") + ", as of " + Instant.ofEpochMilli(timeMs) + "."
+                    + (olderStatesMs.isEmpty()
+                            ? ""
+                            : " It keeps " + Amounts.count(olderStatesMs.size(), "older state") + ", back to "
+                                    + Instant.ofEpochMilli(Collections.min(olderStatesMs)) + ".");
         }
     }
 
     record Completed(@JsonUnwrapped Summary backup, long copiedBytes, List<String> omissions) {}
 
-    record Verified(@JsonUnwrapped Summary backup, List<String> defects) {}
+    record Verified(@JsonUnwrapped Summary backup, List<String> defects, List<String> omissions) {}
 
     public BackupCommand(Console console, Clock clock) {
         this.console = console;
@@ -79,11 +106,14 @@ public final class BackupCommand implements Callable<Integer> {
             throw CommandFailure.usage(
                     "The target must be a local or mounted directory, not a URL or another host's path. For a backup to object storage, configure tiered storage.");
         }
+        if (keep.isPresent() && (verify || keep.get() < 1)) {
+            throw CommandFailure.usage("--keep must be at least 1, and cannot be used with --verify.");
+        }
         try (BackupDirectory backup = verify ? BackupDirectory.openToRead(root) : BackupDirectory.openToWrite(root)) {
             if (verify) {
                 verify(backup);
             } else {
-                write(backup);
+                writeOrAbandon(backup);
             }
             return ExitCode.OK;
         } catch (BackupException rejected) {
@@ -100,23 +130,53 @@ public final class BackupCommand implements Callable<Integer> {
     }
 
     private void verify(BackupDirectory backup) throws IOException {
-        Verification found = Verification.of(backup, name -> true, clock, console::printErr);
-        json.print(console, new Verified(summaryOf(backup, found.manifest()), found.defects()), result -> {
+        Summary summary = summaryOf(backup);
+        List<String> defects = new BackupCheck(clock, console::printErr).defects(backup);
+        json.print(console, new Verified(summary, defects, backup.damage()), result -> {
             console.println(result.backup().describe());
+            result.omissions().forEach(console::println);
             result.defects().forEach(defect -> console.println("  " + defect));
             if (result.defects().isEmpty()) {
                 console.println("All files match their checksums.");
             }
         });
-        if (!found.defects().isEmpty()) {
-            throw CommandFailure.failed(
-                    "The backup is corrupt in " + Amounts.count(found.defects().size(), "file")
-                            + ". To repair it, delete the listed files and run 'millrace backup' again.");
+        if (!defects.isEmpty()) {
+            throw CommandFailure.failed("The backup is corrupt in " + Amounts.count(defects.size(), "file")
+                    + ". To repair the latest state, delete its listed files and run 'millrace backup' again.");
         }
     }
 
+    private void writeOrAbandon(BackupDirectory backup) throws IOException, InterruptedException {
+        try {
+            checkPrivacy(backup);
+            write(backup);
+        } catch (IOException | RuntimeException failed) {
+            try {
+                backup.abandon();
+            } catch (IOException left) {
+                failed.addSuppressed(left);
+            }
+            throw failed;
+        }
+    }
+
+    /** Where a backup exists, its secrets are exposed already, and stopping the updates would add a second risk. */
+    private void checkPrivacy(BackupDirectory backup) throws IOException {
+        if (allowReadable || !backup.isReadableByOthers()) {
+            return;
+        }
+        String problem =
+                "Other users can read " + backup.root() + ", and a backup has the broker's records and secrets."
+                        + " Restrict its permissions; on exFAT or SMB, mount it with umask=077 or with dir_mode=0700,file_mode=0600."
+                        + " To accept this, use --allow-readable.";
+        if (backup.manifest().isEmpty()) {
+            throw new BackupException(problem);
+        }
+        console.printErr("Warning: " + problem);
+    }
+
     private void write(BackupDirectory backup) throws IOException, InterruptedException {
-        try (BackupUpdate update = new BackupUpdate(backup)) {
+        try (BackupUpdate update = new BackupUpdate(backup, keep.orElse(1) > 1)) {
             for (int attempt = 1; ; attempt++) {
                 try {
                     attempt(backup, update);
@@ -127,18 +187,19 @@ public final class BackupCommand implements Callable<Integer> {
                                 "The backup failed " + attempt + " times. " + lost.getMessage(), lost);
                     }
                     console.printErr(lost.getMessage() + " Continuing as of a later instant.");
-                    Thread.sleep(RETRY_BACKOFF_MS);
+                    Thread.sleep(RETRY_BACKOFF_MS * attempt);
                 }
             }
         }
     }
 
     private void attempt(BackupDirectory backup, BackupUpdate update) throws IOException, InterruptedException {
-        RemoteSnapshot snapshot = new RemoteSnapshot(node.httpClient());
-        Manifest manifest;
+        RemoteSnapshot snapshot = new RemoteSnapshot(node.httpClient(), corrupt.keySet());
+        BackupUpdate.Result copied;
         try {
-            manifest = update.copy(snapshot, clock, console::printErr);
-            backup.commit(manifest);
+            copied = update.copy(snapshot, clock, console::printErr);
+            tryOtherReplicas(snapshot.listing(), copied.corruption());
+            backup.commit(copied.manifest());
         } catch (IOException | RuntimeException failed) {
             try {
                 snapshot.end(false);
@@ -147,17 +208,26 @@ public final class BackupCommand implements Callable<Integer> {
             }
             throw failed;
         }
+        List<Corruption.Finding> findings = copied.corruption().findings();
         try {
-            snapshot.end(true);
+            snapshot.end(copied.corruption().omissions().isEmpty());
         } catch (CommandFailure unreachable) {
             console.printErr(
                     "The backup is complete, but the broker may not have recorded its time. " + unreachable.message());
         }
-        update.warnings(snapshot.listing()).forEach(warning -> console.printErr("Warning: " + warning));
+        List<String> warnings = new ArrayList<>(update.warnings(snapshot.listing()));
+        warnings.addAll(
+                new OlderStates(backup).keepOnly(keep.map(count -> count - 1).orElse(Integer.MAX_VALUE)));
+        corrupt.values().stream()
+                .filter(earlier ->
+                        findings.stream().noneMatch(found -> found.log().equals(earlier.log())))
+                .forEach(earlier ->
+                        warnings.add(earlier.describe() + " The backup has that partition from another replica."));
+        warnings.forEach(warning -> console.printErr("Warning: " + warning));
         json.print(
                 console,
                 new Completed(
-                        summaryOf(backup, manifest),
+                        summaryOf(backup),
                         update.copiedBytes(),
                         snapshot.listing().omissions()),
                 result -> {
@@ -165,10 +235,35 @@ public final class BackupCommand implements Callable<Integer> {
                             result.backup().describe() + " Copied " + Amounts.bytes(result.copiedBytes()) + ".");
                     result.omissions().forEach(omission -> console.println("It does not contain " + omission + "."));
                 });
+        if (!findings.isEmpty()) {
+            List<String> lines = new ArrayList<>(copied.corruption().omissions());
+            findings.forEach(found -> lines.add(found.describe() + " " + found.remedy()));
+            throw CommandFailure.failed(String.join(" ", lines) + " Everything else is backed up.");
+        }
     }
 
-    private static Summary summaryOf(BackupDirectory backup, Manifest manifest) {
+    /** Asks for another snapshot for as long as that may avoid a corrupt replica. */
+    private void tryOtherReplicas(SnapshotListing listing, Corruption corruption) {
+        List<String> added = new ArrayList<>();
+        for (Corruption.Finding found : corruption.findings()) {
+            if (corrupt.putIfAbsent(BackupResource.replicaName(found.log(), found.broker()), found) == null) {
+                added.add(found.describe());
+            }
+        }
+        if (!added.isEmpty()
+                && listing.files().stream().anyMatch(file -> file.name().equals(Placement.CLUSTER_METADATA_FILE))) {
+            throw new RemoteSnapshot.RetriableException(String.join(" ", added));
+        }
+    }
+
+    private static Summary summaryOf(BackupDirectory backup) throws IOException {
+        Manifest manifest = backup.requireManifest();
         return new Summary(
-                backup.root().toString(), manifest.timeMs(), manifest.files().size(), manifest.sizeBytes());
+                backup.root().toString(),
+                manifest.timeMs(),
+                manifest.files().size(),
+                manifest.sizeBytes(),
+                new OlderStates(backup)
+                        .list().stream().map(OlderStates.State::timeMs).toList());
     }
 }

@@ -7,7 +7,9 @@ import io.millrace.feature.backup.source.SnapshotListing;
 import io.millrace.log.backup.BackupDirectory;
 import io.millrace.log.backup.BackupException;
 import io.millrace.log.backup.Manifest;
+import io.millrace.log.backup.OlderStates;
 import io.millrace.log.backup.Progress;
+import io.millrace.log.backup.SharedFiles;
 import io.millrace.log.backup.Verification;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -36,13 +38,27 @@ final class BackupUpdate implements AutoCloseable {
     private final Optional<Manifest> previous;
     private final FileStore disk;
     private final Map<String, Copy> copies = new HashMap<>();
+    private final boolean retainsPrevious;
+    private boolean begun;
     private long copiedBytes;
 
-    BackupUpdate(BackupDirectory backup) throws IOException {
+    /** The durable files of a snapshot, with the manifest that would commit them. */
+    record Result(Manifest manifest, Corruption corruption) {}
+
+    /** @param retainsPrevious whether the previous backup becomes an older state */
+    BackupUpdate(BackupDirectory backup, boolean retainsPrevious) throws IOException {
         this.backup = backup;
         this.previous = backup.manifest();
         this.disk = Files.getFileStore(backup.root());
+        this.retainsPrevious = retainsPrevious;
+    }
+
+    private void begin() throws IOException {
+        begun = true;
         backup.beginUpdate();
+        if (retainsPrevious && previous.isPresent()) {
+            new OlderStates(backup).retain(previous.get());
+        }
         for (Manifest.Entry entry : previous.map(Manifest::files).orElse(List.of())) {
             Path file = backup.locate(entry.name());
             if (Files.exists(file)) {
@@ -55,12 +71,14 @@ final class BackupUpdate implements AutoCloseable {
         return copiedBytes;
     }
 
-    /** Makes all files durable, and returns the manifest that would commit them. */
-    Manifest copy(RemoteSnapshot snapshot, Clock clock, Consumer<String> report)
+    Result copy(RemoteSnapshot snapshot, Clock clock, Consumer<String> report)
             throws IOException, InterruptedException {
         SnapshotListing listing = snapshot.listing();
         if (previous.isPresent()) {
             requireContinuation(previous.get(), listing);
+        }
+        if (!begun) {
+            begin();
         }
         backup.requireDistinct(
                 Stream.concat(copies.keySet().stream(), listing.files().stream().map(SnapshotListing.File::name))
@@ -74,10 +92,12 @@ final class BackupUpdate implements AutoCloseable {
                 clock,
                 report);
         List<Manifest.Entry> entries = new ArrayList<>();
+        Corruption corruption = new Corruption(backup, previous, listing);
         for (int index = 0; index < listing.files().size(); index++) {
-            entries.add(update(snapshot, index, progress));
+            entries.add(update(snapshot, index, corruption, progress));
         }
-        return new Manifest(listing.source(), listing.timeMs(), listing.logs(), entries);
+        entries.addAll(corruption.addedFiles());
+        return new Result(new Manifest(listing.source(), listing.timeMs(), listing.logs(), entries), corruption);
     }
 
     /** An update repeats deletions, so it must not follow those that nobody has asked for. */
@@ -86,7 +106,7 @@ final class BackupUpdate implements AutoCloseable {
                 + " may have the only copy of some records, and is unchanged. Choose another directory, or empty this one.";
         if (!manifest.source().equals(listing.source())) {
             throw new BackupException(backup.root()
-                    + " has a backup of another broker, or of this one before its data was replaced, restored or moved."
+                    + " has a backup of another broker or cluster, or of this one before its data was replaced, restored or moved."
                     + remedy);
         }
         if (listing.omissions().contains(SnapshotListing.NO_SECRETS)
@@ -151,7 +171,7 @@ final class BackupUpdate implements AutoCloseable {
         }
     }
 
-    private Manifest.Entry update(RemoteSnapshot snapshot, int index, Progress progress)
+    private Manifest.Entry update(RemoteSnapshot snapshot, int index, Corruption corruption, Progress progress)
             throws IOException, InterruptedException {
         SnapshotListing.File wanted = snapshot.listing().files().get(index);
         Copy copy = copies.remove(wanted.name());
@@ -160,21 +180,17 @@ final class BackupUpdate implements AutoCloseable {
             progress.add(wanted.sizeBytes());
             return copy.entry();
         }
-        Optional<CRC32C> prefix = copy == null || wouldChangeOtherLinks(copy, wanted)
-                ? Optional.empty()
-                : prefixChecksum(snapshot, index, copy);
-        Path file;
-        long start = 0;
-        if (copy != null && prefix.isPresent()) {
-            file = copy.file();
-            start = copy.entry().sizeBytes();
-            BackupDirectory.truncate(file, start);
-        } else {
-            file = backup.stage(wanted.name());
-        }
+        Optional<CRC32C> prefix = copy == null ? Optional.empty() : prefixChecksum(snapshot, index, copy);
+        long start = copy != null && prefix.isPresent() ? copy.entry().sizeBytes() : 0;
+        Path file = copy != null && prefix.isPresent() ? prepareAppend(copy, wanted) : backup.stage(wanted.name());
         CRC32C crc = prefix.orElseGet(CRC32C::new);
         progress.add(start);
         append(snapshot, index, file, start, crc, progress);
+        Optional<Manifest.Entry> repaired =
+                BackupDirectory.isSegment(file) ? corruption.check(wanted, file, start) : Optional.empty();
+        if (repaired.isPresent()) {
+            return repaired.get();
+        }
         var entry = new Manifest.Entry(wanted.name(), wanted.sizeBytes(), (int) crc.getValue(), wanted.version());
         copies.put(wanted.name(), new Copy(entry, file, true));
         return entry;
@@ -186,11 +202,14 @@ final class BackupUpdate implements AutoCloseable {
                 && Files.size(copy.file()) == wanted.sizeBytes();
     }
 
-    /** Older states may be kept as hard links, as by {@code cp -al}. */
-    private static boolean wouldChangeOtherLinks(Copy copy, SnapshotListing.File wanted) throws IOException {
-        return (wanted.sizeBytes() != copy.entry().sizeBytes() || Files.size(copy.file()) != wanted.sizeBytes())
-                && copy.file().getFileSystem().supportedFileAttributeViews().contains("unix")
-                && (int) Files.getAttribute(copy.file(), "unix:nlink") > 1;
+    /** Returns a file that has just the copy's bytes. If it is to grow, no older state or broker shares it. */
+    private Path prepareAppend(Copy copy, SnapshotListing.File wanted) throws IOException {
+        long sizeBytes = copy.entry().sizeBytes();
+        if (wanted.sizeBytes() > sizeBytes && SharedFiles.isShared(copy.file())) {
+            return backup.stageCopy(wanted.name(), copy.file(), sizeBytes);
+        }
+        backup.truncate(copy.file(), sizeBytes);
+        return copy.file();
     }
 
     /** Returns the checksum of a copy if it is intact, and the broker's file begins with it. */
@@ -218,6 +237,9 @@ final class BackupUpdate implements AutoCloseable {
     private void append(RemoteSnapshot snapshot, int index, Path file, long start, CRC32C crc, Progress progress)
             throws IOException, InterruptedException {
         SnapshotListing.File wanted = snapshot.listing().files().get(index);
+        if (start > 0 && start == wanted.sizeBytes()) {
+            return;
+        }
         try (FileOutputStream out = new FileOutputStream(file.toFile(), true)) {
             for (long at = start; at < wanted.sizeBytes(); at += BackupResource.MAX_READ_BYTES) {
                 int length = (int) Math.min(BackupResource.MAX_READ_BYTES, wanted.sizeBytes() - at);
@@ -231,18 +253,16 @@ final class BackupUpdate implements AutoCloseable {
                 copiedBytes += length;
                 progress.add(length);
             }
-            if (start < wanted.sizeBytes() || start == 0) {
-                out.getFD().sync();
-            }
-        }
-        if (BackupDirectory.isSegment(file)) {
-            new SegmentCheck(backup, snapshot.listing(), wanted).requireValid(file, start);
+            out.getFD().sync();
         }
     }
 
     /** Undoes the update, unless it is committed. */
     @Override
     public void close() throws IOException {
-        backup.recover();
+        if (begun) {
+            backup.recover();
+            new OlderStates(backup).keepOnly(Integer.MAX_VALUE);
+        }
     }
 }

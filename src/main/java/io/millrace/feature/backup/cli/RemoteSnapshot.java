@@ -7,6 +7,7 @@ import io.millrace.feature.backup.source.SnapshotListing;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.json.ApiJson;
 import io.vertx.core.buffer.Buffer;
+import java.util.Set;
 
 /** A snapshot on the broker. Confined to its command. */
 final class RemoteSnapshot {
@@ -23,9 +24,14 @@ final class RemoteSnapshot {
     private final BrokerHttpClient.Downloads downloads;
     private final SnapshotListing listing;
 
-    /** Takes a snapshot. */
-    RemoteSnapshot(BrokerHttpClient client) throws InterruptedException {
-        BrokerHttpClient.Response response = client.postHarmless(BackupResource.PATH, "");
+    /** Takes a snapshot that avoids these replicas if it can. */
+    RemoteSnapshot(BrokerHttpClient client, Set<String> corrupt) throws InterruptedException {
+        BrokerHttpClient.Response response = client.postHarmless(
+                BackupResource.PATH
+                        + (corrupt.isEmpty()
+                                ? ""
+                                : "?corrupt=" + BrokerHttpClient.urlEncode(String.join(",", corrupt))),
+                "");
         throwIfRetriable(response);
         if (response.errorCode() == ProblemCode.NO_SUCH_ROUTE.code()) {
             throw CommandFailure.failed("The broker does not support backups. Stop it and copy its data directories.");

@@ -90,6 +90,11 @@ public final class BackupResource {
         this.timerId = broker.vertx().setPeriodic(CHECK_INTERVAL_MS, tick -> scheduleCheck());
     }
 
+    /** Names a broker's replica of a log in a request. */
+    public static String replicaName(String log, int nodeId) {
+        return log + "@" + nodeId;
+    }
+
     public void addTo(RouteTable.Builder routes) {
         routes.post(
                         PATH,
@@ -191,7 +196,7 @@ public final class BackupResource {
                 capture.ends(),
                 snapshot.entries().stream()
                         .map(entry -> new SnapshotListing.File(
-                                entry.name(), entry.file().sizeBytes(), versionOf(entry.file())))
+                                entry.name(), entry.file().sizeBytes(), versionOf(entry.file()), broker.nodeId()))
                         .toList(),
                 disks.lowBytesByDiskSize().entrySet().stream()
                         .map(disk -> new SnapshotListing.Disk(disk.getKey(), disk.getValue()))

@@ -34,7 +34,9 @@ public record SnapshotListing(
             long sizeBytes,
 
             @Doc("Of two files with the same name and version, the shorter one is a prefix of the other")
-            String version) {}
+            String version,
+
+            @Doc("The broker that has the file") int broker) {}
 
     /** A disk of the broker. */
     public record Disk(

@@ -1,5 +1,6 @@
 package io.millrace.feature.tiering.cli;
 
+import io.millrace.cli.restore.Restoration;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.common.Clock;
@@ -11,9 +12,11 @@ import io.millrace.coordinator.restore.Correction;
 import io.millrace.feature.tiering.restore.RestorePlan;
 import io.millrace.feature.tiering.restore.RestorePlan.Source;
 import io.millrace.feature.tiering.restore.StoredCluster;
+import io.millrace.log.backup.BackupLocations;
 import io.millrace.log.directory.RestoreDirectories;
 import io.millrace.metadata.ScheduleTopics;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -47,10 +50,13 @@ public final class BrokerRestore implements Restoration {
             Clock clock) {
         RemoteStoreConfig remote = config.remoteStore()
                 .orElseThrow(() -> CommandFailure.usage(
-                        "Remote storage is not configured. Use the broker's original configuration, including"
+                        "Remote storage is not configured. To restore a backup in a directory, use --from. Otherwise use the broker's original configuration, including"
                                 + " remote.log.storage.system.enable=true and remote.store.bucket."));
         StoredCluster cluster = open(remote, environment, clock);
         try {
+            for (Path directory : config.logDirs()) {
+                BackupLocations.requireNoBackup(directory);
+            }
             new RestoreDirectories(config.logDirs()).requireEmpty();
             return new BrokerRestore(config, cluster, cluster.plan(id, config.nodeId()), corrections);
         } catch (IOException refused) {

@@ -1,4 +1,4 @@
-/** The commands for tiered storage: {@code restore}, {@code topic storage} and {@code topic restore}. */
+/** The commands for tiered storage: the restore from a bucket, and {@code topic storage}. */
 @NullMarked
 package io.millrace.feature.tiering.cli;
 

@@ -5,20 +5,17 @@ import io.millrace.common.PartitionId;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.text.Amounts;
 import io.millrace.common.text.FileErrorMessages;
+import io.millrace.feature.RestoredDirectories;
 import io.millrace.feature.tiering.format.ObjectNames;
-import io.millrace.log.directory.DirectoryScan;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.EffectiveConfigs;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.TierChanged;
 import io.millrace.metadata.RemoteLogRange;
 import io.millrace.metadata.log.FileMetadataLog;
-import io.millrace.metadata.log.MetadataLogOrigin;
 import io.millrace.metadata.log.StandaloneClusterStore;
 import io.millrace.metadata.store.ClusterStore;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -47,16 +44,11 @@ public final class RemoteLogCatchUp {
         }
     }
 
-    private static boolean isNeeded(BrokerConfig config) {
-        Path primary = config.primaryLogDir();
-        return config.remoteStore().isPresent()
-                && config.cluster().isStandalone()
-                && Files.exists(primary.resolve(MetadataLogOrigin.RESTORED_FILE))
-                && StandaloneClusterStore.exists(primary)
-                && !DirectoryScan.of(primary).usedByMillrace();
+    private static boolean isNeeded(BrokerConfig config) throws IOException {
+        return config.remoteStore().isPresent() && RestoredDirectories.areUnused(config);
     }
 
-    /** Does nothing unless a standalone broker with a bucket is the first to use a backup. */
+    /** Does nothing unless a broker with a bucket is the first to use a backup. */
     public static void run(BrokerConfig config, Clock clock) throws IOException {
         if (!isNeeded(config)) {
             return;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.cli.CommandContext;
 import io.millrace.cli.CommandRunner;
+import io.millrace.cli.restore.Restoration;
+import io.millrace.cli.restore.RestoreCommand;
 import io.millrace.cli.terminal.CapturedConsole;
 import io.millrace.common.Extensions;
 import io.millrace.common.SystemClock;
@@ -12,7 +14,6 @@ import io.millrace.common.config.BrokerConfig;
 import io.millrace.feature.tiering.FaultyStore;
 import io.millrace.feature.tiering.MemoryStore;
 import io.millrace.feature.tiering.cli.BrokerRestore;
-import io.millrace.feature.tiering.cli.RestoreCommand;
 import io.millrace.feature.tiering.format.ObjectNames;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.Clients;
@@ -307,6 +308,11 @@ class RestoreChecksTest {
         BrokerConfig ofNode = config;
         String clusterId = first(".metadata").substring(0, first(".metadata").indexOf('/'));
         console = new CapturedConsole("");
+        Extensions extensions = new Extensions();
+        extensions.provide(
+                Restoration.FromBucket.class,
+                (context, loaded, cluster) ->
+                        BrokerRestore.plan(loaded, Map.of(), clusterId, List.of(), context.clock()));
         return new CommandRunner(
                         new CommandContext(console.console(), SystemClock.INSTANCE, request -> ofNode, Extensions::new),
                         request -> {
@@ -315,10 +321,8 @@ class RestoreChecksTest {
                         commands -> commands.addAfter(
                                 "start",
                                 "restore",
-                                () -> new RestoreCommand(
-                                        console.console(),
-                                        (request, cluster) -> BrokerRestore.plan(
-                                                ofNode, Map.of(), clusterId, List.of(), SystemClock.INSTANCE))))
+                                () -> RestoreCommand.withSubcommands(new CommandContext(
+                                        console.console(), SystemClock.INSTANCE, request -> ofNode, () -> extensions))))
                 .run(Stream.concat(Stream.of("restore", "--yes"), Stream.of(options))
                         .toArray(String[]::new));
     }
