@@ -87,7 +87,9 @@ public enum ChangeKind {
     /** A mirror topic together with the configs that its source had at the last sync. */
     MIRROR_SOURCE_CONFIGS(162, "The source configs of mirror topics"),
     /** See {@link RestoreState}. */
-    RESTORE_STATE(180, "A restore under another name");
+    RESTORE_STATE(180, "A restore under another name"),
+    /** Has no metadata change. Brokers at this level take part in the instant of a backup. */
+    CLUSTER_BACKUPS(190, "Backups of a cluster");
 
     /** The highest feature level that this version supports. */
     public static final int HIGHEST = values()[values().length - 1].number;

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 
 /** Stops the owners of partitions between two duty cycles, so that their logs can be read as of one instant. Stateless. */
 public final class OwnerPause {
-    /** The longest that one owner, and thus its producers, waits for the others. */
+    /** The longest that one owner, and thus its producers, waits for the others, and then for those of other brokers. */
     private static final long MAX_WAIT_MS = 500;
 
     /** The longest that a paused owner waits in all. */
@@ -20,9 +20,10 @@ public final class OwnerPause {
     /**
      * Runs a task while none of the logs changes. It must not block, and may read what only the owners otherwise may.
      *
-     * @return false if the task has not run, or if an owner resumed before it ended
+     * @param released keeps the owners paused after the task, so that those of several brokers can be paused at once
+     * @return false if the task has not run, or if an owner resumed before the release
      */
-    public static boolean run(List<HostedPartition> partitions, Runnable task) {
+    public static boolean run(List<HostedPartition> partitions, Runnable task, CountDownLatch released) {
         Set<PartitionOwner> owners = ownersOf(partitions);
         CountDownLatch paused = new CountDownLatch(owners.size());
         CountDownLatch ended = new CountDownLatch(1);
@@ -39,7 +40,7 @@ public final class OwnerPause {
                 return false;
             }
             task.run();
-            return !resumed.get();
+            return await(released, MAX_WAIT_MS) && !resumed.get();
         } finally {
             ended.countDown();
         }

@@ -34,6 +34,7 @@ final class CodingRules {
             "coordinator.runtime.LoadedShard",
             "coordinator.transaction.service.BlockProducerIds",
             "coordinator.transaction.service.TransactionOwners",
+            "feature.backup.restore.ExpiryHold",
             "feature.backup.source.BackupMonitor",
             "feature.backup.source.SnapshotCapture",
             "feature.balancer.runtime.Balancer",

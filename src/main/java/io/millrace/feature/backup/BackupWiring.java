@@ -1,5 +1,6 @@
 package io.millrace.feature.backup;
 
+import io.millrace.common.concurrent.TimedWait;
 import io.millrace.common.metrics.MetricsSource;
 import io.millrace.feature.BrokerFeature;
 import io.millrace.feature.FeatureContext;
@@ -37,8 +38,9 @@ final class BackupWiring implements BrokerFeature {
 
     @Override
     public void addRoutes(RouteTable.Builder routes, HttpContext http) {
-        BackupResource resource = new BackupResource(context, http.services().disks(), monitor);
+        BackupResource resource = new BackupResource(context, http.peers(), http.services().disks(), monitor);
         context.broker().steps().doneAsync("backups", resource::stop);
+        TimedWait.await("the handlers of backup requests to start", resource.serve());
         resource.addTo(routes);
         hold.addTo(routes, http.mutatingServices().metadata());
     }

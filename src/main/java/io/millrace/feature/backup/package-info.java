@@ -1,4 +1,4 @@
-/** Backups of a running standalone broker to a directory, which a broker can start from. */
+/** Backups of a running broker or cluster to a directory, and their restore. */
 @NullMarked
 package io.millrace.feature.backup;
 

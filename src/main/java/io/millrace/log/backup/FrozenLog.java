@@ -19,12 +19,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A log as of one instant, without its indexes, producer snapshots and recovery point, so that startup derives them from the records. Immutable. */
+/** A log as of one instant, without its indexes, producer snapshots and recovery point, so that startup derives them from the records. Confined to one thread at a time. */
 public record FrozenLog(
         TopicPartition name,
         TopicId topicId,
         List<RetainedSegment> segments,
         long startOffset,
+        LogPosition end,
         long firstDirtyOffset,
         boolean hasGaps,
         long tombstoneWatermark) {
@@ -46,29 +47,34 @@ public record FrozenLog(
                 log.topicId(),
                 segments,
                 log.logStartOffset(),
+ end,
                 log.swap().firstDirtyOffset(),
                 state.gaps().gapsAllowed(),
                 state.gaps().tombstoneWatermark());
     }
 
-    /** Returns the files other than segments that a log directory with these logs needs, by path. */
-    public static Map<String, ByteBuffer> otherFiles(List<FrozenLog> logs) {
-        Map<String, ByteBuffer> files = new TreeMap<>();
-        Map<TopicPartition, Long> startOffsets = new HashMap<>();
-        Map<TopicPartition, Long> firstDirtyOffsets = new HashMap<>();
-        for (FrozenLog log : logs) {
-            files.put(log.name + "/" + PartitionMetadataFile.FILE_NAME, PartitionMetadataFile.encode(log.topicId));
-            if (log.hasGaps) {
-                files.put(log.name + "/" + OffsetGapMarker.FILE_NAME, OffsetGapMarker.encode(log.tombstoneWatermark));
-            }
-            startOffsets.put(log.name, log.startOffset);
-            if (log.firstDirtyOffset > 0) {
-                firstDirtyOffsets.put(log.name, log.firstDirtyOffset);
-            }
+    /** Shortens the segments to a position that is not below the high watermark of the instant. */
+    public void cutAt(LogPosition position) throws IOException {
+        for (RetainedSegment segment : segments) {
+            segment.cutAt(position);
         }
-        files.put(CheckpointFile.LOG_START_OFFSET, CheckpointFile.encodeOffsets(startOffsets));
-        files.put(CheckpointFile.CLEANER_OFFSET, CheckpointFile.encodeOffsets(firstDirtyOffsets));
+    }
+
+    /** Returns the files other than segments that the log needs, by path. */
+    public Map<String, ByteBuffer> otherFiles() {
+        Map<String, ByteBuffer> files = new TreeMap<>();
+        files.put(name + "/" + PartitionMetadataFile.FILE_NAME, PartitionMetadataFile.encode(topicId));
+        if (hasGaps) {
+            files.put(name + "/" + OffsetGapMarker.FILE_NAME, OffsetGapMarker.encode(tombstoneWatermark));
+        }
         return files;
+    }
+
+    /** Returns the checkpoints of a log directory with these logs, by file name. */
+    public static Map<String, ByteBuffer> checkpoints(Map<TopicPartition, Long> startOffsets, Map<TopicPartition, Long> firstDirtyOffsets) {
+        return new TreeMap<>(Map.of(
+                CheckpointFile.LOG_START_OFFSET, CheckpointFile.encodeOffsets(startOffsets),
+                CheckpointFile.CLEANER_OFFSET, CheckpointFile.encodeOffsets(firstDirtyOffsets)));
     }
 
     /** Reads the checkpoint of the log start offsets in a backup. */

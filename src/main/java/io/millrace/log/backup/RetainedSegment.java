@@ -1,5 +1,6 @@
 package io.millrace.log.backup;
 
+import io.millrace.log.LogPosition;
 import io.millrace.log.LogState;
 import io.millrace.log.PartitionLog;
 import io.millrace.log.file.LogFiles;
@@ -14,8 +15,9 @@ public final class RetainedSegment {
     private final PartitionLog log;
     private final LogState state;
     private final LogSegment segment;
-    private final int sizeBytes;
     private final long truncations;
+    private int sizeBytes;
+    private boolean cutOff;
     private boolean retained;
 
     RetainedSegment(PartitionLog log, LogSegment segment, int sizeBytes) {
@@ -34,6 +36,20 @@ public final class RetainedSegment {
 
     public int sizeBytes() {
         return sizeBytes;
+    }
+
+    /** Leaves out everything from a position in the log on. */
+    void cutAt(LogPosition end) throws IOException {
+        if (segment.baseOffset() == end.segmentBaseOffset()) {
+            sizeBytes = Math.min(sizeBytes, end.position());
+        } else if (segment.baseOffset() > end.segmentBaseOffset()) {
+            cutOff = true;
+            release();
+        }
+    }
+
+    public boolean isCutOff() {
+        return cutOff;
     }
 
     /** Returns an object that stays the same for as long as the segment only grows, or is {@link #truncations truncated}. */

@@ -110,6 +110,7 @@ final class FeatureChangeCodec {
                     STREAMS_GROUPS,
                     LEADER_EPOCH_CHECKS,
                     BACKUP_BUNDLES,
+                    CLUSTER_BACKUPS,
                     QUORUM_CATCH_UP,
                     SCHEDULE_TOPICS,
                     RECORD_VALIDATION,

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("fault")
 class BackupModelIT {
     private static final int BACKUPS = Rounds.of("millrace.backups", 5, 100);
-    private static final Map<String, Map<String, String>> CONFIGS = Map.of(
+    static final Map<String, Map<String, String>> CONFIGS = Map.of(
             "events", Map.of("internal.segment.bytes", "65536"),
             "compacted",
                     Map.of(

@@ -34,22 +34,20 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The manual's recipes for a cluster: two large machines and a cordoned third broker, and the backup of a standalone mirror. */
+/** The manual's recipes for a cluster: two large machines and a cordoned third broker, and their backup while one is down. */
 @Tag("slow")
 @Tag("fault")
 @Tag("long")
-@RequiresFeature("mirror")
 class BackupRecipesIT {
     private static final String CORDON = "cordoned.log.dirs";
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
 
     @Test
-    void twoLargeMachinesSurviveTheLossOfOneAndTheBackupOfTheirMirrorTheLossOfAll(@TempDir Path home) throws Exception {
+    void twoLargeMachinesSurviveTheLossOfOneAndTheirBackupTheLossOfAll(@TempDir Path home) throws Exception {
         Path target = home.resolve("backup");
         Map<String, String> configs = configsInTheManual();
         String cordon = String.valueOf(configs.remove(CORDON));
-        try (FatJarCluster cluster = new FatJarCluster(home, 3, SmallInternalTopics.and(configs));
-                HttpNode standby = HttpNode.start(home.resolve("standby"))) {
+        try (FatJarCluster cluster = new FatJarCluster(home, 3, SmallInternalTopics.and(configs))) {
             cluster.node(3).set(CORDON, cordon);
             cluster.start(1, 2, 3);
             cluster.createTopics(new NewTopic("orders", Optional.of(3), Optional.empty()));
@@ -57,7 +55,6 @@ class BackupRecipesIT {
             for (String topic : List.of("orders", "__consumer_offsets", "__transaction_state")) {
                 cluster.awaitInSync(topic);
             }
-            assertThat(failure(cluster.node(2).http(), target)).contains("belongs to a cluster");
 
             cluster.node(1).kill();
 
@@ -67,17 +64,9 @@ class BackupRecipesIT {
             assertThat(cluster.node(3).logDir().toFile().listFiles(File::isDirectory))
                     .noneMatch(log -> log.getName().matches(".*-\\d+"));
 
-            run(0, "mirror", "create", "main", "--from", survivors, "--topics", "*", "--http", http(standby), "-y");
-
-            Await.until("the mirror has the committed offset", () -> committed(standby.bootstrap()) == 20);
-            Await.untilAsserted(
-                    "the mirror has the records",
-                    () -> assertThat(CommittedReader.read(standby.bootstrap(), "orders", 3))
-                            .hasSize(20));
-            backUp(http(standby), target);
+            backUp(cluster.node(3).http(), target);
         }
         try (HttpNode restored = HttpNode.start(target)) {
-            run(0, "mirror", "failover", "--all", "--http", http(restored), "-y");
             produce(restored.bootstrap(), "orders", values(20, 30, 10));
 
             assertThat(CommittedReader.read(restored.bootstrap(), "orders", 3)).isEqualTo(values(0, 30, 10));

@@ -34,7 +34,7 @@ public final class BackupMonitor implements LastBackup, AlertSource, MetricsSour
     /** Records the instant of a complete backup. Blocks on disk I/O. */
     void onCompleted(long timeMs) {
         // A slow backup can end after a newer one. A time in the future is from before the clock was set back.
-        if (timeMs > last.completedMs() || last.completedMs() > clock.nowMs()) {
+        if (timeMs > last.completedMs() || (timeMs < last.completedMs() && last.completedMs() > clock.nowMs())) {
             last.onCompleted(timeMs);
         }
     }
@@ -43,11 +43,15 @@ public final class BackupMonitor implements LastBackup, AlertSource, MetricsSour
         return last.completedMs() > 0 ? last.completedMs() : fileModifiedMs;
     }
 
-    /** A broker that has since joined a cluster can no longer be backed up. */
     @Override
     public OptionalLong timeMs() {
         long timeMs = completedMs();
-        return timeMs > 0 && config.cluster().isStandalone() ? OptionalLong.of(timeMs) : OptionalLong.empty();
+        return timeMs > 0 ? OptionalLong.of(timeMs) : OptionalLong.empty();
+    }
+
+    /** A time in the future is from before the clock was set back, and must not replace that of a later backup on other brokers. */
+    OptionalLong pastTimeMs() {
+        return last.completedMs() > 0 && last.completedMs() <= clock.nowMs() ? OptionalLong.of(last.completedMs()) : OptionalLong.empty();
     }
 
     @Override

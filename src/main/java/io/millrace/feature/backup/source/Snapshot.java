@@ -1,5 +1,11 @@
 package io.millrace.feature.backup.source;
 
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.nio.file.Files;
+import java.nio.file.DirectoryStream;
+import io.millrace.common.Outcome;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.concurrent.BackgroundBudget;
 import io.millrace.common.concurrent.Pacer;
 import io.millrace.common.text.FileErrorMessages;
@@ -18,7 +24,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The files that one backup reads. Built by {@link SnapshotCapture}, and then confined to the backup lane. */
+/** The files that one backup reads from this broker. Built by {@link SnapshotCapture}, and then confined to the backup lane. */
 final class Snapshot {
     private static final Logger log = LoggerFactory.getLogger(Snapshot.class);
 
@@ -28,29 +34,49 @@ final class Snapshot {
     /** @param location a path in the log directory whose budget a read uses */
     record Entry(String name, Path location, SnapshotFile file) {}
 
-    private final long timeMs;
     private final List<Entry> entries = new ArrayList<>();
-    private boolean hasSecrets;
+    private Optional<Assembly.Backup> coordinated = Optional.empty();
     private long lastUsedMs;
-
-    Snapshot(long timeMs) {
-        this.timeMs = timeMs;
-    }
-
-    long timeMs() {
-        return timeMs;
-    }
 
     List<Entry> entries() {
         return entries;
     }
 
-    boolean hasSecrets() {
-        return hasSecrets;
+    void add(String name, Path location, SnapshotFile file) {
+        entries.add(new Entry(name, location, file));
     }
 
-    void onSecretAdded() {
-        hasSecrets = true;
+    /** Adds the matching files of a directory, if it exists. See {@link SnapshotFile.Stored} for {@code writeOnce}. */
+    void addStored(String name, Path directory, Predicate<String> matches, boolean writeOnce) throws IOException {
+        for (Path file : children(directory)) {
+            if (matches.test(String.valueOf(file.getFileName())) && !Files.isDirectory(file)) {
+                add(name + "/" + file.getFileName(), file, SnapshotFile.Stored.of(file, writeOnce));
+            }
+        }
+    }
+
+    static List<Path> children(Path directory) throws IOException {
+        List<Path> children = new ArrayList<>();
+        if (Files.isDirectory(directory)) {
+            try (DirectoryStream<Path> found = Files.newDirectoryStream(directory)) {
+                found.forEach(children::add);
+            }
+        }
+        return children;
+    }
+
+    /** Removes the segments that have been cut off. */
+    void removeCutSegments() {
+        entries.removeIf(entry -> entry.file() instanceof SnapshotFile.Segment part && part.segment().isCutOff());
+    }
+
+    /** Returns the whole backup, if this broker coordinates it. */
+    Optional<Assembly.Backup> coordinated() {
+        return coordinated;
+    }
+
+    void coordinate(Assembly.Backup backup) {
+        coordinated = Optional.of(backup);
     }
 
     long lastUsedMs() {
@@ -61,43 +87,41 @@ final class Snapshot {
         lastUsedMs = nowMs;
     }
 
-    /** Passes a range of a file on in steps, and pauses after each as the budget requires. */
-    void read(int index, long position, int length, BackgroundBudget budget, Consumer<ByteBuffer> reader) {
-        if (index < 0
-                || index >= entries.size()
-                || position > entries.get(index).file().sizeBytes() - length) {
-            throw new RequestRejectedException(
-                    ProblemCode.BAD_PARAMETER,
-                    "The backup has no file " + index + " with " + length + " bytes at position " + position + ".");
-        }
-        Entry entry = entries.get(index);
+    /**
+     * Reads a range in steps, and pauses after each as the budget requires. The steps fill the buffer, and start over when it is full.
+     */
+    Outcome<Boolean> read(BackupMessages.Range range, BackgroundBudget budget, ByteBuffer buffer, Consumer<ByteBuffer> reader) {
+        Entry entry = entries.get(range.file());
         Pacer pacer = budget.pacerFor(entry.location());
-        ByteBuffer step = ByteBuffer.allocate(Math.min(length, Pacer.STEP_BYTES));
         try {
-            for (int done = 0; done < length; done += step.limit()) {
-                entry.file().read(step.clear().limit(Math.min(step.capacity(), length - done)), position + done);
+            for (int done = 0; done < range.length(); ) {
+                int at = done % buffer.capacity();
+                ByteBuffer step = buffer.slice(
+                        at, Math.min(Pacer.STEP_BYTES, Math.min(buffer.capacity() - at, range.length() - done)));
+                entry.file().read(step, range.position() + done);
+                done += step.position();
                 if (step.hasRemaining()) {
-                    throw new EOFException("it ends at byte " + (position + done + step.position()));
+                    throw new EOFException("it ends at byte " + (range.position() + done));
                 }
                 reader.accept(step.flip());
                 pacer.pause();
             }
+            return Outcome.done(true);
         } catch (IOException failed) {
-            throw readError(entry.name(), failed);
+            return readError(entry.name(), failed);
         }
     }
 
-    static RequestRejectedException readError(String what, IOException cause) {
+    static <T> Outcome<T> readError(String what, IOException cause) {
         return cause instanceof NoSuchFileException gone
-                ? new RequestRejectedException(
-                        ProblemCode.RETRIABLE,
+                ? Outcome.refused(
+                        Reason.NODE_NOT_AVAILABLE,
                         gone.getFile()
                                 + " was deleted or changed before it was copied. A backup keeps deleted segments only while they"
                                 + " are few and the broker has enough free disk space.")
-                : new RequestRejectedException(
-                        ProblemCode.BROKER_ERROR,
-                        "Cannot read " + what + ": " + FileErrorMessages.describe(cause)
-                                + ". Check the broker's disk.");
+                : Outcome.refused(
+                        Reason.STORAGE_ERROR,
+                        "Cannot read " + what + ": " + FileErrorMessages.describe(cause) + ". Check the broker's disk.");
     }
 
     /** Gives up the deleted segments if the broker needs their space or descriptors. The backup may not need them. */

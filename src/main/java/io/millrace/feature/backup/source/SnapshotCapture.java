@@ -1,218 +1,217 @@
 package io.millrace.feature.backup.source;
 
-import static io.millrace.feature.backup.source.SnapshotListing.SECRETS;
-
-import io.millrace.common.file.LastCompletion;
-import io.millrace.common.file.PrimaryLogDirectory;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.common.PartitionId;
 import io.millrace.common.text.Amounts;
 import io.millrace.feature.BrokerContext;
-import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRejectedException;
+import io.millrace.log.LogPosition;
 import io.millrace.log.backup.FrozenLog;
-import io.millrace.log.backup.Manifest;
-import io.millrace.log.backup.OriginalBucket;
 import io.millrace.log.directory.KeptLogs;
-import io.millrace.log.directory.MetaProperties;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.PartitionRegistration;
-import io.millrace.metadata.RegisteredDirectories;
 import io.millrace.metadata.TopicRegistration;
-import io.millrace.metadata.controller.rollback.RollbackGaps;
-import io.millrace.metadata.log.MetadataBackupCodec;
-import io.millrace.metadata.log.MetadataLogOrigin;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
-import io.millrace.partition.OwnerPause;
+import io.millrace.partition.waiting.PartitionSnapshot;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /**
- * Captures a standalone broker as one data directory, in the state that a crash would leave if every append had reached the disk. Confined to one thread at a time.
+ * The logs that one broker contributes to a backup, in the state that a crash would leave if every append had reached the disk.
+ * Confined to one thread at a time.
  */
 final class SnapshotCapture {
-    /** The directories of {@code --listen} and of tables in the primary log directory. */
-    private static final String TABLES = "millrace.tables";
+    /** The directory of tables in the primary log directory. */
+    static final String TABLES = "millrace.tables";
 
     private final BrokerContext broker;
-    private final Path primary;
     private final ClusterState metadata;
-    private final Snapshot snapshot;
-    private final List<FrozenLog> logs = new ArrayList<>();
-    private final List<Manifest.LogProgress> ends = new ArrayList<>();
-    private final List<String> omissions = new ArrayList<>();
+    private final List<Replica> replicas = new ArrayList<>();
+    private final List<FrozenLog> frozen = new ArrayList<>();
+    private final List<BackupMessages.KeptLog> kept = new ArrayList<>();
+    private final List<BackupMessages.Log> logs = new ArrayList<>();
+    private final Snapshot snapshot = new Snapshot();
+    private long timeMs;
 
-    private SnapshotCapture(BrokerContext broker, Path primary, ClusterState metadata) {
+    private record Replica(HostedPartition hosted, PartitionRegistration partition) {}
+
+    /** Call from a metadata command. The state that a command gets can include changes that are not committed yet. */
+    SnapshotCapture(BrokerContext broker) {
         this.broker = broker;
-        this.primary = primary;
-        this.metadata = metadata;
-        this.snapshot = new Snapshot(broker.clock().nowMs());
+        this.metadata = broker.resources().store().state();
     }
 
-    /**
-     * Fixes the instant. Call from a metadata command, because no log is then being created, removed or restored.
-     *
-     * @throws RequestRejectedException if there is no complete state to capture now
-     */
-    static SnapshotCapture begin(BrokerContext broker, Path primary, HostedPartitions partitions) throws IOException {
-        // The state that a command gets can include changes that are not committed yet.
-        ClusterState metadata = broker.resources().store().state();
-        List<HostedPartition> hosted = new ArrayList<>();
-        List<String> offline = new ArrayList<>();
-        for (TopicRegistration topic : metadata.image().topicsByName().values()) {
-            for (PartitionRegistration partition : topic.partitions()) {
-                partitions
-                        .find(topic.id(), partition.partition())
-                        .filter(found -> partition.hasLeader())
-                        .ifPresentOrElse(hosted::add, () -> offline.add(topic.name() + "-" + partition.partition()));
-            }
-        }
+    /** Returns the broker whose replica is backed up: the leader, or another in-sync one if that is corrupt. */
+    static int sourceOf(String topic, PartitionRegistration partition, Set<String> corrupt) {
+        String log = topic + "-" + partition.partition();
+        return corrupt.contains(BackupResource.replicaName(log, partition.leader()))
+                ? partition.isr().stream()
+                        .filter(node -> !corrupt.contains(BackupResource.replicaName(log, node)))
+                        .findFirst()
+                        .orElse(partition.leader())
+                : partition.leader();
+    }
+
+    /** Fixes the instant. Releases everything unless it succeeds. */
+    Outcome<Boolean> run(HostedPartitions partitions, Set<String> corrupt, Barrier barrier) {
+        List<String> offline = select(partitions, corrupt);
         if (!offline.isEmpty()) {
-            throw new RequestRejectedException(
-                    ProblemCode.ILLEGAL_STATE,
+            return Outcome.refused(
+                    // In a cluster, an election may be in progress.
+                    broker.config().cluster().isStandalone() ? Reason.ILLEGAL_STATE : Reason.NODE_NOT_AVAILABLE,
                     "A backup would lack the offline partitions " + Amounts.names(offline)
                             + ". Bring them online or delete their topics. See 'millrace cluster status'.");
         }
-        SnapshotCapture capture = new SnapshotCapture(broker, primary, metadata);
+        boolean complete = false;
         try {
-            if (!OwnerPause.run(hosted, () -> hosted.forEach(capture::freeze))) {
-                throw new RequestRejectedException(
-                        ProblemCode.RETRIABLE,
-                        "A partition thread is too busy to pause. Check whether a disk is stalled.");
+            if (!barrier.whilePaused(replicas.stream().map(Replica::hosted).toList(), this::freeze)) {
+                return Barrier.missed(broker.nodeId());
             }
-            capture.addKeptLogs();
-        } catch (IOException | RuntimeException failed) {
-            capture.abort();
-            throw failed;
+            addKeptLogs();
+            complete = true;
+            return Outcome.done(true);
+        } catch (IOException failed) {
+            return Snapshot.readError("the logs of deleted topics", failed);
+        } finally {
+            if (!complete) {
+                snapshot.close();
+            }
         }
-        return capture;
     }
 
-    private void freeze(HostedPartition hosted) {
-        FrozenLog log = FrozenLog.of(hosted.log());
-        logs.add(log);
-        int partition = log.name().partition();
-        int uncleanEpoch = metadata.image()
-                .topic(log.topicId())
-                .flatMap(topic -> topic.partition(partition))
-                .orElseThrow()
-                .uncleanEpoch();
-        ends.add(new Manifest.LogProgress(
-                log.topicId() + "/" + partition,
-                log.name().toString(),
-                hosted.log().logEnd().offset(),
-                uncleanEpoch));
-        log.segments()
-                .forEach(segment ->
-                        add(segment.name(), hosted.log().directory(), new SnapshotFile.Segment(hosted, segment)));
+    /** Returns the partitions that cannot be backed up now. */
+    private List<String> select(HostedPartitions partitions, Set<String> corrupt) {
+        List<String> offline = new ArrayList<>();
+        for (TopicRegistration topic : metadata.image().topicsByName().values()) {
+            for (PartitionRegistration partition : topic.partitions()) {
+                if (!partition.hasLeader() || sourceOf(topic.name(), partition, corrupt) == broker.nodeId()) {
+                    partitions
+                            .find(topic.id(), partition.partition())
+                            .map(hosted -> new Replica(hosted, partition))
+                            .filter(replica -> partition.hasLeader() && hasItsRole(replica))
+                            .ifPresentOrElse(replicas::add, () -> offline.add(topic.name() + "-" + partition.partition()));
+                }
+            }
+        }
+        return offline;
+    }
+
+    /** A log that is not in the leader epoch of the metadata may be about to be truncated. */
+    private boolean hasItsRole(Replica replica) {
+        return isSole(replica) || replica.hosted().snapshot().leaderEpoch() == replica.partition().leaderEpoch();
+    }
+
+    private boolean leads(Replica replica) {
+        return replica.partition().leader() == broker.nodeId();
+    }
+
+    private static boolean isSole(Replica replica) {
+        return replica.partition().replicas().size() == 1;
+    }
+
+    private void freeze() {
+        timeMs = broker.clock().nowMs();
+        for (Replica replica : replicas) {
+            FrozenLog log = FrozenLog.of(replica.hosted().log());
+            frozen.add(log);
+            log.segments()
+                    .forEach(segment -> snapshot.add(
+                            segment.name(), replica.hosted().log().directory(), new SnapshotFile.Segment(replica.hosted(), segment)));
+        }
     }
 
     /** Lists the logs of deleted topics, before another command can restore one. */
     private void addKeptLogs() throws IOException {
         for (KeptLogs.Entry entry : broker.resources().logs().disposal().kept().all()) {
-            for (Path file : list(entry.directory())) {
-                String name = file.getFileName().toString();
-                if (FrozenLog.isNeeded(name)) {
-                    addStored(entry.directory().getFileName() + "/" + name, file, false);
-                }
-            }
+            String directory = String.valueOf(entry.directory().getFileName());
+            snapshot.addStored(directory, entry.directory(), FrozenLog::isNeeded, false);
+            kept.add(new BackupMessages.KeptLog(
+                    entry.log().partition(), directory, entry.log().intact(), entry.log().lastEpoch(), entry.log().endOffset()));
         }
     }
 
-    /** Adds the remaining files, and returns the snapshot. Table files are listed after the instant, so none that it refers to is missed. */
-    Snapshot finish(MetaProperties identity, boolean withSecrets) throws IOException {
-        for (Path table : list(primary.resolve(TABLES))) {
-            for (Path file : list(table)) {
-                addStored(TABLES + "/" + table.getFileName() + "/" + file.getFileName(), file, true);
+    /** Returns whether it is worth waiting for more of the records to be committed. */
+    boolean awaitsCommit() {
+        boolean waits = false;
+        for (int index = 0; index < replicas.size(); index++) {
+            Replica replica = replicas.get(index);
+            if (!isCommitted(replica, frozen.get(index)) && hasItsRole(replica)) {
+                replica.hosted().requestFlush();
+                waits = true;
             }
         }
-        if (withSecrets) {
-            for (Path file : list(primary.resolve(SECRETS))) {
-                addStored(SECRETS + "/" + file.getFileName(), file, false);
-                snapshot.onSecretAdded();
-            }
-        } else if (Files.exists(primary.resolve(SECRETS))) {
-            omissions.add(SnapshotListing.NO_SECRETS);
+        return waits;
+    }
+
+    private static boolean isCommitted(Replica replica, FrozenLog log) {
+        return isSole(replica) || replica.hosted().log().highWatermark() >= log.end().offset();
+    }
+
+    /**
+     * Leaves out the records that are still not committed. No client has seen them or had them acknowledged with acks=all, so nothing
+     * in another partition depends on them. Empty if a leader change may have truncated some.
+     */
+    private Optional<LogPosition> committedEnd(Replica replica, FrozenLog log) {
+        boolean committed = isCommitted(replica, log);
+        PartitionSnapshot now = replica.hosted().snapshot();
+        if (!hasItsRole(replica) || (!committed && !leads(replica))) {
+            return Optional.empty();
         }
-        FrozenLog.otherFiles(logs).forEach(this::generate);
-        // The backup has the logs of all directories, so its startup must not miss the others.
-        var only = new RegisteredDirectories(broker.nodeId(), Map.of(identity.directoryId(), primary.toString()));
-        generate(
-                PrimaryLogDirectory.METADATA_LOG,
-                MetadataBackupCodec.toLogFile(metadata.apply(only.changesTo(metadata.image()))));
-        generate(MetaProperties.FILE_NAME, identity.encode());
-        generate(MetadataLogOrigin.RESTORED_FILE, ByteBuffer.allocate(0));
-        broker.config()
-                .remoteStore()
-                .ifPresent(store -> generate(OriginalBucket.FILE_NAME, OriginalBucket.encode(store)));
-        generate(BackupMonitor.FILE, LastCompletion.encode(snapshot.timeMs()));
-        noteOmittedRecords();
-        // The files that can vanish are copied first.
-        snapshot.entries().sort(Comparator.comparing(entry -> !(entry.file() instanceof SnapshotFile.Stored)));
+        // The previous leader may have acknowledged records above the high watermark of a new one.
+        return Optional.of(
+                committed || now.isHighWatermarkBehind() || now.highWatermark().offset() >= log.end().offset()
+                        ? log.end()
+                        : now.highWatermark());
+    }
+
+    /** Adds the remaining files. Table files are listed after the instant, so none that it refers to is missed. */
+    Outcome<Boolean> finish(Path primary) throws IOException {
+        for (int index = 0; index < replicas.size(); index++) {
+            Replica replica = replicas.get(index);
+            FrozenLog log = frozen.get(index);
+            Optional<LogPosition> end = committedEnd(replica, log);
+            if (end.isEmpty()) {
+                return Outcome.refused(
+                        Reason.NODE_NOT_AVAILABLE, "The leader of " + log.name() + " changed before its records were committed.");
+            }
+            log.cutAt(end.get());
+            log.otherFiles().forEach((name, content) -> snapshot.add(name, primary, new SnapshotFile.Generated(content)));
+            logs.add(new BackupMessages.Log(
+                    new PartitionId(log.topicId(), log.name().partition()),
+                    replica.partition().leaderEpoch(),
+                    log.startOffset(),
+                    end.get().offset(),
+                    log.firstDirtyOffset()));
+        }
+        snapshot.removeCutSegments();
+        for (Path table : Snapshot.children(primary.resolve(TABLES))) {
+            snapshot.addStored(TABLES + "/" + table.getFileName(), table, name -> true, true);
+        }
+        return Outcome.done(true);
+    }
+
+    Snapshot snapshot() {
         return snapshot;
     }
 
-    /** A restored broker keeps its IDs, but may lack what the original has backed up since. */
-    String source(MetaProperties identity) {
-        return identity.clusterId() + "/" + identity.directoryId() + "/" + RollbackGaps.lastGap(metadata);
+    ClusterState metadata() {
+        return metadata;
     }
 
-    List<Manifest.LogProgress> ends() {
-        return ends;
+    long timeMs() {
+        return timeMs;
     }
 
-    /** Describes what the broker has, and the backup lacks. */
-    List<String> omissions() {
-        return omissions;
+    List<BackupMessages.Log> logs() {
+        return logs;
     }
 
-    private void noteOmittedRecords() {
-        List<String> tiered = metadata.image().tiers().keySet().stream()
-                .flatMap(partition -> metadata.image().topic(partition.topicId()).stream())
-                .map(TopicRegistration::name)
-                .distinct()
-                .sorted()
-                .toList();
-        if (!tiered.isEmpty()) {
-            omissions.add("the remote segments of " + Amounts.names(tiered)
-                    + ". A restore needs the bucket, and continues tiered topics from what it has by then");
-        }
-        if (!broker.resources().logs().setAsideLogs().isEmpty()) {
-            omissions.add("the logs that are set aside");
-        }
-    }
-
-    void abort() {
-        snapshot.close();
-    }
-
-    private void generate(String name, ByteBuffer content) {
-        add(name, primary, new SnapshotFile.Generated(content));
-    }
-
-    private void addStored(String name, Path file, boolean writeOnce) throws IOException {
-        if (!Files.isDirectory(file)) {
-            add(name, file, SnapshotFile.Stored.of(file, writeOnce));
-        }
-    }
-
-    private void add(String name, Path location, SnapshotFile file) {
-        snapshot.entries().add(new Snapshot.Entry(name, location, file));
-    }
-
-    private static List<Path> list(Path directory) throws IOException {
-        List<Path> children = new ArrayList<>();
-        if (Files.isDirectory(directory)) {
-            try (DirectoryStream<Path> found = Files.newDirectoryStream(directory)) {
-                found.forEach(children::add);
-            }
-        }
-        return children;
+    List<BackupMessages.KeptLog> kept() {
+        return kept;
     }
 }
