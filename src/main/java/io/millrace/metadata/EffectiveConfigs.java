@@ -1,5 +1,6 @@
 package io.millrace.metadata;
 
+import java.util.Collection;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.ConfigSource;
 import io.millrace.common.config.ConfigValue;
@@ -56,6 +57,19 @@ public final class EffectiveConfigs {
                         value -> new ConfigValue(value.key(), value.value(), ConfigSource.DEFAULT, List.of())));
         return own.stream()
                 .map(value -> inherited.getOrDefault(value.key().name(), value))
+                .toList();
+    }
+
+    /** Returns the sorted names of the topics whose records a backup to remote storage lacks. */
+    public static List<String> localOnlyTopics(BrokerConfig broker, Collection<TopicRegistration> topics) {
+        return topics.stream()
+                .filter(topic -> !InternalTopics.contains(topic.name()))
+                .filter(topic -> {
+                    TopicConfig config = ofTopic(broker, topic);
+                    return !config.cleanupCompact() && !config.tier().enabled();
+                })
+                .map(TopicRegistration::name)
+                .sorted()
                 .toList();
     }
 }

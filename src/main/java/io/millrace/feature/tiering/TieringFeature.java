@@ -1,5 +1,6 @@
 package io.millrace.feature.tiering;
 
+import io.millrace.feature.tiering.runtime.CloneMarker;
 import io.millrace.cli.restore.Restoration;
 import io.millrace.cli.topic.TopicSubcommand;
 import io.millrace.common.Clock;
@@ -38,6 +39,7 @@ public final class TieringFeature implements Feature {
     @Override
     public void prepareDirectories(BrokerConfig config, Clock clock) throws IOException {
         RemoteLogCatchUp.run(config, clock);
+        CloneMarker.writeIfCopied(config);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.millrace.feature.tiering;
 
+import io.millrace.metadata.EffectiveConfigs;
+import io.millrace.common.text.Amounts;
 import io.millrace.common.metrics.MetricsSource;
 import io.millrace.feature.BrokerContext;
 import io.millrace.feature.BrokerFeature;
@@ -79,6 +81,11 @@ final class TieringWiring implements BrokerFeature {
         context.extensions().provide(RemoteRecordsCheck.class, opened::missingRecords);
         context.extensions().provide(LastBackup.class, (LastBackup.ToRemoteStorage) opened::lastBackupMs);
         tiering = Optional.of(opened);
+        List<String> local = EffectiveConfigs.localOnlyTopics(context.currentConfig().get(), context.controller().image().topicsByName().values());
+        log.info(
+                "A restore from the bucket leaves topics empty that are neither tiered nor compacted{}. Set remote.storage.enable=true"
+                        + " on those that you need, or run 'millrace backup DIRECTORY' regularly",
+                local.isEmpty() ? "" : ": " + Amounts.names(local));
     }
 
     @Override

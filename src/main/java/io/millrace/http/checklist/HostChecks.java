@@ -164,7 +164,7 @@ final class HostChecks {
         if (remote.isPresent() && localTopics.isEmpty()) {
             return section;
         }
-        if (!isSingleBroker) {
+        if (remote.isEmpty() && !isSingleBroker) {
             section.markIncomplete();
         } else if (remote.isEmpty()) {
             section.add(
@@ -175,7 +175,7 @@ final class HostChecks {
             section.addTopics(
                     localTopics,
                     "topics_not_backed_up",
-                    "the records are in no backup, so one failed disk loses them.",
+                    "the records are in no backup, so a restore from the bucket would leave the topic empty.",
                     first -> ReplicaCheck.alter(first, "remote.storage.enable", "true")
                             + " Or run 'millrace backup DIRECTORY' regularly.");
         }

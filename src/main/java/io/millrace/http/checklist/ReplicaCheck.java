@@ -61,9 +61,7 @@ final class ReplicaCheck {
 
     /** Returns the users' topics that are neither tiered nor compacted. */
     List<String> localTopics() {
-        return names(topic -> !InternalTopics.contains(topic.name())
-                && !configOf(topic).cleanupCompact()
-                && !configOf(topic).tier().enabled());
+        return EffectiveConfigs.localOnlyTopics(config, topics);
     }
 
     Section run(List<BrokerFacts> brokers) {

@@ -82,6 +82,8 @@ class HostChecksTest {
 
         assertThat(names(HostChecks.backup(remote, true, List.of("orders"), 2)))
                 .containsExactly("topics_not_backed_up");
+        assertThat(names(HostChecks.backup(remote, false, List.of("orders"), 2)))
+                .containsExactly("topics_not_backed_up");
         assertThat(names(HostChecks.backup(remote, true, List.of(), 2))).isEmpty();
     }
 }

@@ -123,7 +123,7 @@ final class LogKeys {
                         LONG,
                         "93600000",
                         atLeast(-1),
-                        "The age at which the last 'millrace backup' of a standalone broker raises the alert backup_overdue."
+                        "The age at which the last 'millrace backup' raises the alert backup_overdue."
                                 + " A broker that has never been backed up does not raise it. -1 disables the alert."),
                 broker(
                         "producer.id.expiration.ms",

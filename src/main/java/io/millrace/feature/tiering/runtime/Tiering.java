@@ -1,5 +1,7 @@
 package io.millrace.feature.tiering.runtime;
 
+import java.util.Optional;
+import io.millrace.common.file.FileReplacement;
 import io.millrace.common.Clock;
 import io.millrace.common.config.RemoteStoreConfig;
 import io.millrace.common.metrics.Exposition;
@@ -81,6 +83,7 @@ public final class Tiering {
     private final RemoteSegmentVerifier checks;
     private final Backups backups;
     private final DuplicateBrokerDetector duplicateDetector;
+    private final Optional<String> cloneAlert;
     private final Context control;
     private final TieredReads reads;
     private final ReadCache cache;
@@ -95,6 +98,7 @@ public final class Tiering {
      *
      * @param control a context with a dedicated thread for the S3 connections, so that their traffic does not delay
      *     clients
+     * @param cacheDirectory a subdirectory of the primary log directory
      */
     public record Dependencies(
             Vertx vertx,
@@ -153,6 +157,7 @@ public final class Tiering {
         Path directory = emptied(dependencies.cacheDirectory());
         long share = Files.getFileStore(directory).getTotalSpace() / CACHE_SHARE;
         this.cache = new ReadCache(dependencies.clock(), Math.min(config.cacheBytes(), share));
+        this.cloneAlert = CloneMarker.alertMessage(FileReplacement.directoryOf(dependencies.cacheDirectory()));
         this.control = dependencies.control();
         this.duplicateDetector = new DuplicateBrokerDetector(
                 dependencies.vertx(),
@@ -182,7 +187,7 @@ public final class Tiering {
                 dependencies.random(),
                 config.deleteDelayMs(),
                 config.orphanAgeMs(),
-                duplicateDetector::isSoleProcess);
+                () -> cloneAlert.isEmpty() && duplicateDetector.isSoleProcess());
         this.checks = new RemoteSegmentVerifier(dependencies.directory(), loads, tools);
         this.scheduler = new TieringScheduler(
                 dependencies.vertx(), control, dependencies.directory(), dependencies.cluster(), tools, checks);
@@ -303,7 +308,7 @@ public final class Tiering {
         }
         reads.unreadableAlert().ifPresent(sentence -> complaints.put("remote_records_unreadable", sentence));
         checks.alertMessage().ifPresent(sentence -> complaints.put("remote_copies_missing", sentence));
-        duplicateDetector.alertMessage().ifPresent(sentence -> complaints.put("remote_store_shared", sentence));
+        duplicateDetector.alertMessage().or(() -> cloneAlert).ifPresent(sentence -> complaints.put("remote_store_shared", sentence));
         return complaints;
     }
 
