@@ -1,10 +1,10 @@
 package io.millrace.metadata;
 
-import java.util.Collection;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.ConfigSource;
 import io.millrace.common.config.ConfigValue;
 import io.millrace.common.config.TopicConfig;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -36,6 +36,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -258,12 +259,30 @@ public final class BrokerHttpClient {
     public final class Downloads {
         private final HttpClient client = client();
 
-        /** An error response fails the command, unless {@code onError} throws something else. */
-        public byte[] get(String path, Consumer<Response> onError) throws InterruptedException {
+        /** Sends a request, and returns at once. */
+        public Download start(String path) {
             HttpRequest request = request("GET", path, "");
+            return new Download(path, request, client.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray()));
+        }
+    }
+
+    /** A request in progress. Confined to one thread. */
+    public final class Download {
+        private final String path;
+        private final HttpRequest request;
+        private final Future<HttpResponse<byte[]>> pending;
+
+        private Download(String path, HttpRequest request, Future<HttpResponse<byte[]>> pending) {
+            this.path = path;
+            this.request = request;
+            this.pending = pending;
+        }
+
+        /** Waits for the body. An error response fails the command, unless {@code onError} throws something else. */
+        public byte[] body(Consumer<Response> onError) throws InterruptedException {
             try {
-                HttpResponse<byte[]> response = client.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray())
-                        .get(request.timeout().orElseThrow().toMillis(), TimeUnit.MILLISECONDS);
+                HttpResponse<byte[]> response =
+                        pending.get(request.timeout().orElseThrow().toMillis(), TimeUnit.MILLISECONDS);
                 if (response.statusCode() / 100 != SUCCESS) {
                     Response error =
                             new Response(response.statusCode(), Json.decodeValue(Buffer.buffer(response.body())));

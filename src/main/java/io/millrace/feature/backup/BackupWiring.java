@@ -38,7 +38,8 @@ final class BackupWiring implements BrokerFeature {
 
     @Override
     public void addRoutes(RouteTable.Builder routes, HttpContext http) {
-        BackupResource resource = new BackupResource(context, http.peers(), http.services().disks(), monitor);
+        BackupResource resource =
+                new BackupResource(context, http.peers(), http.services().disks(), monitor);
         context.broker().steps().doneAsync("backups", resource::stop);
         TimedWait.await("the handlers of backup requests to start", resource.serve());
         resource.addTo(routes);

@@ -1,6 +1,5 @@
 package io.millrace.feature.tiering;
 
-import io.millrace.feature.tiering.runtime.CloneMarker;
 import io.millrace.cli.restore.Restoration;
 import io.millrace.cli.topic.TopicSubcommand;
 import io.millrace.common.Clock;
@@ -13,6 +12,7 @@ import io.millrace.feature.FeatureContext;
 import io.millrace.feature.tiering.cli.BrokerRestore;
 import io.millrace.feature.tiering.cli.TopicStoreCommand;
 import io.millrace.feature.tiering.restore.RemoteLogCatchUp;
+import io.millrace.feature.tiering.runtime.CloneMarker;
 import java.io.IOException;
 
 /** Tiered storage, backup and restore. Stateless. */

@@ -1,8 +1,7 @@
 package io.millrace.feature.tiering;
 
-import io.millrace.metadata.EffectiveConfigs;
-import io.millrace.common.text.Amounts;
 import io.millrace.common.metrics.MetricsSource;
+import io.millrace.common.text.Amounts;
 import io.millrace.feature.BrokerContext;
 import io.millrace.feature.BrokerFeature;
 import io.millrace.feature.BrokerServices;
@@ -18,6 +17,7 @@ import io.millrace.http.alert.AlertSource;
 import io.millrace.http.alert.LastBackup;
 import io.millrace.http.alert.LocalAlert;
 import io.millrace.kafka.net.SocketWorkers;
+import io.millrace.metadata.EffectiveConfigs;
 import io.millrace.partition.retention.PartitionHold;
 import io.millrace.partition.service.ReadSource;
 import io.millrace.service.RemoteRecordsCheck;
@@ -81,7 +81,9 @@ final class TieringWiring implements BrokerFeature {
         context.extensions().provide(RemoteRecordsCheck.class, opened::missingRecords);
         context.extensions().provide(LastBackup.class, (LastBackup.ToRemoteStorage) opened::lastBackupMs);
         tiering = Optional.of(opened);
-        List<String> local = EffectiveConfigs.localOnlyTopics(context.currentConfig().get(), context.controller().image().topicsByName().values());
+        List<String> local = EffectiveConfigs.localOnlyTopics(
+                context.currentConfig().get(),
+                context.controller().image().topicsByName().values());
         log.info(
                 "A restore from the bucket leaves topics empty that are neither tiered nor compacted{}. Set remote.storage.enable=true"
                         + " on those that you need, or run 'millrace backup DIRECTORY' regularly",

@@ -5,7 +5,6 @@ import io.millrace.common.config.TopicConfig;
 import io.millrace.common.text.Amounts;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.EffectiveConfigs;
-import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.DefaultReplication;
 import io.millrace.metadata.controller.placement.Cordons;

@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -47,7 +46,7 @@ public record FrozenLog(
                 log.topicId(),
                 segments,
                 log.logStartOffset(),
- end,
+                end,
                 log.swap().firstDirtyOffset(),
                 state.gaps().gapsAllowed(),
                 state.gaps().tombstoneWatermark());
@@ -71,7 +70,8 @@ public record FrozenLog(
     }
 
     /** Returns the checkpoints of a log directory with these logs, by file name. */
-    public static Map<String, ByteBuffer> checkpoints(Map<TopicPartition, Long> startOffsets, Map<TopicPartition, Long> firstDirtyOffsets) {
+    public static Map<String, ByteBuffer> checkpoints(
+            Map<TopicPartition, Long> startOffsets, Map<TopicPartition, Long> firstDirtyOffsets) {
         return new TreeMap<>(Map.of(
                 CheckpointFile.LOG_START_OFFSET, CheckpointFile.encodeOffsets(startOffsets),
                 CheckpointFile.CLEANER_OFFSET, CheckpointFile.encodeOffsets(firstDirtyOffsets)));

@@ -1,19 +1,14 @@
 package io.millrace.feature.backup;
 
 import static io.millrace.feature.backup.Backups.backUp;
-import static io.millrace.feature.backup.Backups.failure;
-import static io.millrace.feature.backup.Backups.http;
 import static io.millrace.feature.backup.Backups.produce;
-import static io.millrace.feature.backup.Backups.run;
 import static io.millrace.feature.backup.Backups.values;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.testkit.Await;
 import io.millrace.testkit.Clients;
 import io.millrace.testkit.CommittedReader;
 import io.millrace.testkit.FatJarCluster;
 import io.millrace.testkit.HttpNode;
-import io.millrace.testkit.RequiresFeature;
 import io.millrace.testkit.SmallInternalTopics;
 import java.io.File;
 import java.io.IOException;

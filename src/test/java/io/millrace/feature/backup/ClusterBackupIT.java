@@ -4,14 +4,18 @@ import static io.millrace.feature.backup.BackupModelIT.CONFIGS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.testkit.Await;
+import io.millrace.testkit.ChildProcess;
 import io.millrace.testkit.Clients;
+import io.millrace.testkit.CommittedReader;
 import io.millrace.testkit.FatJarCluster;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.HttpNode;
+import io.millrace.testkit.InProcessCommand;
 import io.millrace.testkit.Rounds;
 import io.millrace.testkit.Seeds;
 import io.millrace.testkit.SmallInternalTopics;
 import io.millrace.testkit.TestFiles;
+import java.io.RandomAccessFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +69,37 @@ class ClusterBackupIT {
                     backUpAndCheck(cluster, List.of(first, second, plain), round);
                 }
             }
+            takesAPartitionFromAFollowerIfItsLeaderIsCorrupt(cluster);
+        }
+    }
+
+    private void takesAPartitionFromAFollowerIfItsLeaderIsCorrupt(FatJarCluster cluster) throws Exception {
+        cluster.createTopics(
+                new NewTopic("damaged", Map.of(0, List.of(1, 2, 3))).configs(Map.of("segment.bytes", "1048576")));
+        List<String> values = Backups.values(0, 4, 400_000);
+        Backups.produce(cluster.bootstrap(), "damaged", values);
+        cluster.awaitInSync("damaged");
+        try (RandomAccessFile sealed = new RandomAccessFile(
+                cluster.node(1)
+                        .logDir()
+                        .resolve("damaged-0/00000000000000000000.log")
+                        .toFile(),
+                "rw")) {
+            sealed.seek(1_000);
+            sealed.write('x');
+        }
+
+        try (ChildProcess command = InProcessCommand.run(
+                "backup", target.toString(), "--http", cluster.node(2).http())) {
+            assertThat(command.awaitExit(Await.PATIENCE.multipliedBy(3)))
+                    .as(command::story)
+                    .isZero();
+            assertThat(command.stderr()).contains("Broker 1 has corrupt records in damaged-0", "from another replica");
+        }
+
+        Backups.restore(0, target, "--data", home.resolve("repaired").toString());
+        try (HttpNode restored = HttpNode.start(home.resolve("repaired"))) {
+            assertThat(CommittedReader.read(restored.bootstrap(), "damaged", 1)).isEqualTo(values);
         }
     }
 
@@ -73,12 +108,20 @@ class ClusterBackupIT {
         FatJarNode victim = cluster.node(1 + (asked + random.nextInt(2)) % 3);
         clients.forEach(Workload::start);
         clients.get(0).awaitSteps(2 + random.nextInt(4));
-        List<Integer> done = clients.stream().map(client -> client.steps().size()).toList();
+        List<Integer> done =
+                clients.stream().map(client -> client.steps().size()).toList();
         if (round % 3 == 1) {
             victim.kill(); // The backup begins before its partitions have new leaders.
         }
 
-        Backups.run(0, "backup", target.toString(), "--keep", "2", "--http", cluster.node(asked).http());
+        Backups.run(
+                0,
+                "backup",
+                target.toString(),
+                "--keep",
+                "2",
+                "--http",
+                cluster.node(asked).http());
 
         if (!victim.isRunning()) {
             victim.start();
@@ -107,7 +150,8 @@ class ClusterBackupIT {
     private void checkOnThreeBrokers(List<Workload> clients, List<Integer> done, Path directory) throws Exception {
         try (FatJarCluster restored = new FatJarCluster(directory, 3, SETTINGS)) {
             FatJarNode first = restored.node(1);
-            Backups.restore(0, target, "--data", first.logDir().toString(), "--set", "cluster=" + first.setting("cluster"));
+            Backups.restore(
+                    0, target, "--data", first.logDir().toString(), "--set", "cluster=" + first.setting("cluster"));
             restored.start(3, 2, 1);
 
             Map<String, TopicDescription> topics = awaitAllInSync(restored);
@@ -127,8 +171,13 @@ class ClusterBackupIT {
                     "all brokers are active, and no replica is being moved",
                     Await.PATIENCE.multipliedBy(3),
                     () -> admin.describeCluster().nodes().get().size() == 3
-                            && admin.listPartitionReassignments().reassignments().get().isEmpty());
-            var names = admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get();
+                            && admin.listPartitionReassignments()
+                                    .reassignments()
+                                    .get()
+                                    .isEmpty());
+            var names = admin.listTopics(new ListTopicsOptions().listInternal(true))
+                    .names()
+                    .get();
             names.forEach(cluster::awaitInSync);
             return admin.describeTopics(names).allTopicNames().get();
         }

@@ -241,18 +241,16 @@ final class BackupUpdate implements AutoCloseable {
             return;
         }
         try (FileOutputStream out = new FileOutputStream(file.toFile(), true)) {
-            for (long at = start; at < wanted.sizeBytes(); at += BackupResource.MAX_READ_BYTES) {
-                int length = (int) Math.min(BackupResource.MAX_READ_BYTES, wanted.sizeBytes() - at);
-                requireSpace(snapshot.listing(), wanted.sizeBytes() - at);
-                byte[] bytes = snapshot.read(index, at, length);
+            snapshot.read(index, start, bytes -> {
+                requireSpace(snapshot.listing(), bytes.length);
                 crc.update(bytes);
                 out.write(bytes);
-                if (at / FSYNC_BYTES != (at + length) / FSYNC_BYTES) {
+                if (copiedBytes / FSYNC_BYTES != (copiedBytes + bytes.length) / FSYNC_BYTES) {
                     out.getFD().sync();
                 }
-                copiedBytes += length;
-                progress.add(length);
-            }
+                copiedBytes += bytes.length;
+                progress.add(bytes.length);
+            });
             out.getFD().sync();
         }
     }

@@ -7,6 +7,7 @@ import io.millrace.feature.backup.source.SnapshotListing;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.json.ApiJson;
 import io.vertx.core.buffer.Buffer;
+import java.io.IOException;
 import java.util.Set;
 
 /** A snapshot on the broker. Confined to its command. */
@@ -51,24 +52,35 @@ final class RemoteSnapshot {
         return listing;
     }
 
-    byte[] read(int file, long position, int length) throws InterruptedException {
-        byte[] bytes = get(file + "", position, length);
-        if (bytes.length != length) {
-            throw CommandFailure.failed("The broker sent " + bytes.length + " bytes of "
-                    + listing.files().get(file).name() + " instead of " + length + ". Check any proxy in front of it.");
+    /** Receives the consecutive parts of a file. */
+    interface Sink {
+        void write(byte[] bytes) throws IOException;
+    }
+
+    /** Reads a file from a position on. Each part is in transit while the previous one is written. */
+    void read(int file, long start, Sink sink) throws IOException, InterruptedException {
+        SnapshotListing.File wanted = listing.files().get(file);
+        byte[] received = new byte[0];
+        for (long at = start; at < wanted.sizeBytes(); at += received.length) {
+            int length = (int) Math.min(BackupResource.MAX_READ_BYTES, wanted.sizeBytes() - at);
+            BrokerHttpClient.Download next = request(file + "", at, length);
+            sink.write(received);
+            received = next.body(RemoteSnapshot::throwIfRetriable);
+            if (received.length != length) {
+                throw CommandFailure.failed("The broker sent " + received.length + " bytes of " + wanted.name()
+                        + " instead of " + length + ". Check any proxy in front of it.");
+            }
         }
-        return bytes;
+        sink.write(received);
     }
 
     long checksum(int file, long position, int length) throws InterruptedException {
-        return ApiJson.read(Buffer.buffer(get(file + "/checksum", position, length)), BackupResource.Checksum.class)
-                .crc32c();
+        byte[] json = request(file + "/checksum", position, length).body(RemoteSnapshot::throwIfRetriable);
+        return ApiJson.read(Buffer.buffer(json), BackupResource.Checksum.class).crc32c();
     }
 
-    private byte[] get(String resource, long position, int length) throws InterruptedException {
-        return downloads.get(
-                path() + "/files/" + resource + "?position=" + position + "&length=" + length,
-                RemoteSnapshot::throwIfRetriable);
+    private BrokerHttpClient.Download request(String resource, long position, int length) {
+        return downloads.start(path() + "/files/" + resource + "?position=" + position + "&length=" + length);
     }
 
     void end(boolean complete) throws InterruptedException {

@@ -15,12 +15,12 @@ import io.millrace.feature.backup.restore.Placement;
 import io.millrace.feature.backup.source.BackupMessages.KeptLog;
 import io.millrace.feature.backup.source.BackupMessages.Log;
 import io.millrace.feature.backup.source.BackupMessages.Part;
+import io.millrace.log.backup.FrozenLog;
 import io.millrace.log.backup.LastLoss;
 import io.millrace.log.backup.Manifest;
 import io.millrace.log.backup.OriginalBucket;
 import io.millrace.log.directory.DirectoryScan;
 import io.millrace.log.directory.MetaProperties;
-import io.millrace.log.backup.FrozenLog;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.InternalTopics;
@@ -77,7 +77,8 @@ final class Assembly {
     }
 
     /** @param confirmed metadata that was current after the instant */
-    Outcome<Backup> run(String id, ClusterImage confirmed, boolean withSecrets, Set<String> corrupt) throws IOException {
+    Outcome<Backup> run(String id, ClusterImage confirmed, boolean withSecrets, Set<String> corrupt)
+            throws IOException {
         Optional<String> change = addLogs(confirmed, corrupt);
         if (change.isPresent()) {
             return Outcome.refused(Reason.NODE_NOT_AVAILABLE, change.get() + " changed at the instant of the backup.");
@@ -101,7 +102,11 @@ final class Assembly {
                 standalone ? LastLoss.timeMs(local.primary()) : 0,
                 ends,
                 locations.stream()
-                        .map(at -> new SnapshotListing.File(at.file().name(), at.file().sizeBytes(), at.file().version(), at.broker()))
+                        .map(at -> new SnapshotListing.File(
+                                at.file().name(),
+                                at.file().sizeBytes(),
+                                at.file().version(),
+                                at.broker()))
                         .toList(),
                 disks(),
                 omissions);
@@ -114,21 +119,29 @@ final class Assembly {
     private Optional<String> addLogs(ClusterImage confirmed, Set<String> corrupt) {
         Map<Integer, Map<PartitionId, Log>> reported = new HashMap<>();
         parts.forEach((node, part) -> part.logs()
-                .forEach(log -> reported.computeIfAbsent(node, first -> new HashMap<>()).put(log.partition(), log)));
+                .forEach(log ->
+                        reported.computeIfAbsent(node, first -> new HashMap<>()).put(log.partition(), log)));
         for (TopicRegistration topic : metadata.image().topicsByName().values()) {
             for (PartitionRegistration partition : topic.partitions()) {
                 TopicPartition name = new TopicPartition(topic.name(), partition.partition());
                 int source = SnapshotCapture.sourceOf(topic.name(), partition, corrupt);
-                Log log = reported.getOrDefault(source, new HashMap<>()).remove(new PartitionId(topic.id(), name.partition()));
-                PartitionRegistration later = confirmed.topic(topic.id())
+                Log log = reported.getOrDefault(source, new HashMap<>())
+                        .remove(new PartitionId(topic.id(), name.partition()));
+                PartitionRegistration later = confirmed
+                        .topic(topic.id())
                         .flatMap(same -> same.partition(name.partition()))
                         .orElse(partition);
-                boolean stable = standalone || (later.leaderEpoch() == partition.leaderEpoch() && later.isr().contains(source));
+                boolean stable = standalone
+                        || (later.leaderEpoch() == partition.leaderEpoch()
+                                && later.isr().contains(source));
                 if (log == null || log.leaderEpoch() != partition.leaderEpoch() || !stable) {
                     return Optional.of("The leader of " + name);
                 }
                 ends.add(new Manifest.LogProgress(
-                        topic.id() + "/" + name.partition(), name.toString(), log.endOffset(), partition.uncleanEpoch()));
+                        topic.id() + "/" + name.partition(),
+                        name.toString(),
+                        log.endOffset(),
+                        partition.uncleanEpoch()));
                 startOffsets.put(name, log.startOffset());
                 if (log.firstDirtyOffset() > 0) {
                     firstDirtyOffsets.put(name, log.firstDirtyOffset());
@@ -160,7 +173,8 @@ final class Assembly {
                 .sorted()
                 .toList();
         if (!incomplete.isEmpty()) {
-            omissions.add("the partitions of the deleted topics " + Amounts.names(incomplete) + " that no running broker has in full");
+            omissions.add("the partitions of the deleted topics " + Amounts.names(incomplete)
+                    + " that no running broker has in full");
         }
     }
 
@@ -176,7 +190,8 @@ final class Assembly {
         if (standalone) {
             return DirectoryScan.of(local.primary())
                     .identity()
-                    .orElseThrow(() -> new IOException("meta.properties in " + local.primary() + " is missing or invalid"));
+                    .orElseThrow(
+                            () -> new IOException("meta.properties in " + local.primary() + " is missing or invalid"));
         }
         String clusterId = metadata.image().clusterId();
         UUID directory = UUID.nameUUIDFromBytes(clusterId.getBytes(StandardCharsets.UTF_8));
@@ -191,7 +206,9 @@ final class Assembly {
         ClusterState single;
         if (standalone) {
             // The backup has the logs of all directories, so its startup must not miss the others.
-            var only = new RegisteredDirectories(broker.nodeId(), Map.of(identity.directoryId(), local.primary().toString()));
+            var only = new RegisteredDirectories(
+                    broker.nodeId(),
+                    Map.of(identity.directoryId(), local.primary().toString()));
             single = metadata.apply(only.changesTo(metadata.image()));
         } else {
             generate(Placement.CLUSTER_METADATA_FILE, ByteBuffer.wrap(MetadataBackupCodec.toBytes(metadata)));
@@ -200,7 +217,9 @@ final class Assembly {
         generate(PrimaryLogDirectory.METADATA_LOG, MetadataBackupCodec.toLogFile(single));
         generate(MetaProperties.FILE_NAME, identity.encode());
         generate(MetadataLogOrigin.RESTORED_FILE, ByteBuffer.allocate(0));
-        broker.config().remoteStore().ifPresent(store -> generate(OriginalBucket.FILE_NAME, OriginalBucket.encode(store)));
+        broker.config()
+                .remoteStore()
+                .ifPresent(store -> generate(OriginalBucket.FILE_NAME, OriginalBucket.encode(store)));
         generate(BackupMonitor.FILE, LastCompletion.encode(own.timeMs()));
     }
 
@@ -223,7 +242,8 @@ final class Assembly {
         if (parts.values().stream().anyMatch(Part::hasLogsSetAside)) {
             omissions.add("the logs that are set aside");
         }
-        if (image.topic(InternalTopics.TABLES).isPresent() && !parts.keySet().containsAll(image.brokers().keySet())) {
+        if (image.topic(InternalTopics.TABLES).isPresent()
+                && !parts.keySet().containsAll(image.brokers().keySet())) {
             omissions.add("any table files that are only on brokers which are down");
         }
     }
@@ -232,7 +252,8 @@ final class Assembly {
     private List<Location> locations() {
         Map<String, Location> byName = new LinkedHashMap<>();
         parts.forEach((node, part) -> {
-            Set<String> kept = Set.copyOf(part.kept().stream().map(KeptLog::directory).toList());
+            Set<String> kept =
+                    Set.copyOf(part.kept().stream().map(KeptLog::directory).toList());
             List<BackupMessages.File> files = node == broker.nodeId() ? local.filesOf(own.snapshot()) : part.files();
             for (int index = 0; index < files.size(); index++) {
                 BackupMessages.File file = files.get(index);
@@ -240,12 +261,14 @@ final class Assembly {
                     byName.merge(
                             file.name(),
                             new Location(node, index, file),
-                            (one, other) -> other.file().sizeBytes() > one.file().sizeBytes() ? other : one);
+                            (one, other) ->
+                                    other.file().sizeBytes() > one.file().sizeBytes() ? other : one);
                 }
             }
         });
         List<Location> locations = new ArrayList<>(byName.values());
-        locations.sort(Comparator.comparing(at -> !keptSources.containsKey(at.file().topLevelName())
+        locations.sort(Comparator.comparing(at -> !keptSources.containsKey(
+                        at.file().topLevelName())
                 && !List.of(SECRETS, SnapshotCapture.TABLES).contains(at.file().topLevelName())));
         return locations;
     }
@@ -253,7 +276,9 @@ final class Assembly {
     /** The target can be on only one machine, so disks of the same size count once. */
     private List<SnapshotListing.Disk> disks() {
         Map<Long, Long> reserved = new HashMap<>();
-        parts.values().forEach(part -> part.disks().forEach(disk -> reserved.merge(disk.totalBytes(), disk.reservedBytes(), Math::max)));
+        parts.values()
+                .forEach(part -> part.disks()
+                        .forEach(disk -> reserved.merge(disk.totalBytes(), disk.reservedBytes(), Math::max)));
         return reserved.entrySet().stream()
                 .map(disk -> new SnapshotListing.Disk(disk.getKey(), disk.getValue()))
                 .toList();

@@ -59,7 +59,8 @@ final class BackupCoordinator {
         if (!standalone && !context.controller().supports(ChangeKind.CLUSTER_BACKUPS)) {
             throw new RequestRejectedException(
                     ProblemCode.ILLEGAL_STATE,
-                    FeatureLevelDecisions.notFinalizedError(ChangeKind.CLUSTER_BACKUPS).message());
+                    FeatureLevelDecisions.notFinalizedError(ChangeKind.CLUSTER_BACKUPS)
+                            .message());
         }
         String id = local.newId();
         return confirmedImage().compose(before -> {
@@ -82,7 +83,8 @@ final class BackupCoordinator {
         return confirmedImage()
                 .compose(after -> each(nodes, needed, node -> peers.call(node, BackupMessages.LIST, id, TIMEOUT_MS))
                         .compose((Map<Integer, Part> parts) -> local.with(
-                                id, own -> new Assembly(broker, local, own, parts).run(id, after, withSecrets, corrupt))))
+                                id,
+                                own -> new Assembly(broker, local, own, parts).run(id, after, withSecrets, corrupt))))
                 .map(BackupCoordinator::valueOf);
     }
 
@@ -96,7 +98,8 @@ final class BackupCoordinator {
                 .timeout(COMMIT_TIMEOUT_MS, TimeUnit.MILLISECONDS)
                 .otherwise(late -> Outcome.refused(
                         Reason.TIMED_OUT,
-                        "Broker " + broker.nodeId() + " cannot reach a majority of the metadata quorum. See 'millrace cluster status'."))
+                        "Broker " + broker.nodeId()
+                                + " cannot reach a majority of the metadata quorum. See 'millrace cluster status'."))
                 .map(BackupCoordinator::valueOf);
     }
 
@@ -127,14 +130,16 @@ final class BackupCoordinator {
         int partBytes = node == broker.nodeId() ? BackupResource.MAX_READ_BYTES : RELAYED_BYTES;
         List<Future<ByteBuffer>> parts = new ArrayList<>();
         for (int done = 0; done < range.length(); done += partBytes) {
-            Range part = new Range(range.id(), range.file(), range.position() + done, Math.min(partBytes, range.length() - done));
+            Range part = new Range(
+                    range.id(), range.file(), range.position() + done, Math.min(partBytes, range.length() - done));
             parts.add(peers.call(node, BackupMessages.READ, part, TIMEOUT_MS).map(BackupCoordinator::valueOf));
         }
         return Future.all(parts).map(all -> {
             Buffer body = Buffer.buffer(range.length());
             parts.stream()
                     .map(Future::result)
-                    .forEach(bytes -> body.appendBytes(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining()));
+                    .forEach(bytes ->
+                            body.appendBytes(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining()));
             return body;
         });
     }
@@ -145,9 +150,9 @@ final class BackupCoordinator {
 
     /** Anything but a broken disk or an offline partition may pass, so the command takes another snapshot. */
     private static <T> T valueOf(Outcome<T> outcome) {
-        return outcome.orElseThrow((OperationError error) ->
-                error.reason() == Reason.STORAGE_ERROR || error.reason() == Reason.ILLEGAL_STATE
-                        ? new RequestRejectedException(Problems.of(error))
-                        : new RequestRejectedException(ProblemCode.RETRIABLE, EmbeddedMessage.asSentence(error.message())));
+        return outcome.orElseThrow((OperationError error) -> error.reason() == Reason.STORAGE_ERROR
+                        || error.reason() == Reason.ILLEGAL_STATE
+                ? new RequestRejectedException(Problems.of(error))
+                : new RequestRejectedException(ProblemCode.RETRIABLE, EmbeddedMessage.asSentence(error.message())));
     }
 }

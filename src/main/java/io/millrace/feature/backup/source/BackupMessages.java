@@ -34,7 +34,12 @@ final class BackupMessages {
     record Range(String id, int file, long position, int length) {}
 
     /** What one broker contributes. */
-    record Part(List<Log> logs, List<KeptLog> kept, List<File> files, List<SnapshotListing.Disk> disks, boolean hasLogsSetAside) {}
+    record Part(
+            List<Log> logs,
+            List<KeptLog> kept,
+            List<File> files,
+            List<SnapshotListing.Disk> disks,
+            boolean hasLogsSetAside) {}
 
     record Log(PartitionId partition, int leaderEpoch, long startOffset, long endOffset, long firstDirtyOffset) {}
 

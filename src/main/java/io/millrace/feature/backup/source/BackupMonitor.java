@@ -51,7 +51,9 @@ public final class BackupMonitor implements LastBackup, AlertSource, MetricsSour
 
     /** A time in the future is from before the clock was set back, and must not replace that of a later backup on other brokers. */
     OptionalLong pastTimeMs() {
-        return last.completedMs() > 0 && last.completedMs() <= clock.nowMs() ? OptionalLong.of(last.completedMs()) : OptionalLong.empty();
+        return last.completedMs() > 0 && last.completedMs() <= clock.nowMs()
+                ? OptionalLong.of(last.completedMs())
+                : OptionalLong.empty();
     }
 
     @Override

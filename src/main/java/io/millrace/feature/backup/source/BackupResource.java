@@ -76,16 +76,26 @@ public final class BackupResource {
 
     /** Starts to serve the other brokers. */
     public Future<?> serve() {
-        return Future.all(local.serve(peers), peers.serve(BackupMessages.COMPLETED, timeMs -> local.inLane(() -> {
-            monitor.onCompleted(timeMs);
-            return Outcome.done(true);
-        })));
+        return Future.all(
+                local.serve(peers),
+                peers.serve(
+                        BackupMessages.COMPLETED,
+                        timeMs -> local.inLane(() -> {
+                            monitor.onCompleted(timeMs);
+                            return Outcome.done(true);
+                        })));
     }
 
     public void addTo(RouteTable.Builder routes) {
-        routes.post(PATH, onCluster(ALTER), "Begins a backup of the broker or its cluster, and lists its files as of this instant")
-                .query(List.of(Param.text(
-                        "corrupt", "Comma-separated replicas to avoid if another is in sync, such as orders-0@2 for that on broker 2")))
+        routes.post(
+                        PATH,
+                        onCluster(ALTER),
+                        "Begins a backup of the broker or its cluster, and lists its files as of this instant")
+                .query(
+                        List.of(
+                                Param.text(
+                                        "corrupt",
+                                        "Comma-separated replicas to avoid if another is in sync, such as orders-0@2 for that on broker 2")))
                 .handle(SnapshotListing.class, this::begin);
         routes.get(
                         PATH + "/{backup}/files/{file}",
@@ -101,7 +111,10 @@ public final class BackupResource {
                         onCluster(ALTER),
                         "Returns the checksum of up to 8 MB of a backup's file")
                 .query(RANGE)
-                .handle(Checksum.class, request -> withRange(request, MAX_CHECKSUM_BYTES, coordinator::checksum).map(Checksum::new));
+                .handle(
+                        Checksum.class,
+                        request -> withRange(request, MAX_CHECKSUM_BYTES, coordinator::checksum)
+                                .map(Checksum::new));
         routes.post(PATH + "/{backup}/end", onCluster(ALTER), "Ends a backup, and records its time if it is complete")
                 .handle(End.class, End.class, (request, end) -> find(request).compose(backup -> end(backup, end)));
     }
@@ -158,8 +171,14 @@ public final class BackupResource {
         if (!end.complete()) {
             return Future.succeededFuture(end);
         }
-        log.info("Completed a backup as of {}", Instant.ofEpochMilli(backup.listing().timeMs()));
-        return peers.callEach(backup.brokers(), BackupMessages.COMPLETED, backup.listing().timeMs(), ANNOUNCE_TIMEOUT_MS)
+        log.info(
+                "Completed a backup as of {}",
+                Instant.ofEpochMilli(backup.listing().timeMs()));
+        return peers.callEach(
+                        backup.brokers(),
+                        BackupMessages.COMPLETED,
+                        backup.listing().timeMs(),
+                        ANNOUNCE_TIMEOUT_MS)
                 .map(end);
     }
 
@@ -169,10 +188,17 @@ public final class BackupResource {
         }
         local.coordinated()
                 .onSuccess(backups -> backups.forEach(backup -> coordinator.send(
-                        backup.brokers().stream().filter(node -> node != broker.nodeId()).toList(), backup.listing().id(), Phase.KEEP)));
+                        backup.brokers().stream()
+                                .filter(node -> node != broker.nodeId())
+                                .toList(),
+                        backup.listing().id(),
+                        Phase.KEEP)));
         monitor.pastTimeMs().stream()
                 .forEach(timeMs -> peers.callEach(
-                        context.controller().image().reachableNodeIds(), BackupMessages.COMPLETED, timeMs, ANNOUNCE_TIMEOUT_MS));
+                        context.controller().image().reachableNodeIds(),
+                        BackupMessages.COMPLETED,
+                        timeMs,
+                        ANNOUNCE_TIMEOUT_MS));
     }
 
     /** Releases all files, which must precede closing the logs. */

@@ -51,7 +51,8 @@ final class Barrier {
     boolean hold() {
         held.tryComplete(Outcome.done(true));
         try {
-            return pause.await(MAX_HOLD_MS, TimeUnit.MILLISECONDS) && !resumed.future().isComplete();
+            return pause.await(MAX_HOLD_MS, TimeUnit.MILLISECONDS)
+                    && !resumed.future().isComplete();
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             return false;
@@ -79,6 +80,7 @@ final class Barrier {
     static <T> Outcome<T> missed(int nodeId) {
         return Outcome.refused(
                 Reason.NODE_NOT_AVAILABLE,
-                "Broker " + nodeId + " could not pause its partitions together with the others. Check whether a disk or a broker is stalled.");
+                "Broker " + nodeId
+                        + " could not pause its partitions together with the others. Check whether a disk or a broker is stalled.");
     }
 }

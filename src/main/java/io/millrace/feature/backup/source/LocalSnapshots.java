@@ -1,7 +1,5 @@
 package io.millrace.feature.backup.source;
 
-import java.util.Optional;
-import java.util.concurrent.Callable;
 import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
@@ -22,7 +20,9 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.WeakHashMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.CRC32C;
@@ -119,7 +119,8 @@ final class LocalSnapshots {
     }
 
     private boolean capture(Step step, Barrier barrier) {
-        if (barrier.held().isComplete()) { // It has ended, or a conflict makes the controller evaluate its commands again.
+        if (barrier.held()
+                .isComplete()) { // It has ended, or a conflict makes the controller evaluate its commands again.
             return false;
         }
         if (!barrier.hold()) {
@@ -177,7 +178,9 @@ final class LocalSnapshots {
         return lane.run(() -> {
             SnapshotCapture capture = captures.get(id);
             if (capture == null) {
-                return Outcome.refused(Reason.NODE_NOT_AVAILABLE, "Broker " + broker.nodeId() + " has restarted, or has ended its part of the backup.");
+                return Outcome.refused(
+                        Reason.NODE_NOT_AVAILABLE,
+                        "Broker " + broker.nodeId() + " has restarted, or has ended its part of the backup.");
             }
             capture.snapshot().onUsed(broker.clock().monotonicMs());
             try {
@@ -189,9 +192,14 @@ final class LocalSnapshots {
     }
 
     private Future<Outcome<Part>> list(String id, long deadlineMs) {
-        return with(id, capture -> Outcome.done(capture.awaitsCommit() && broker.clock().monotonicMs() < deadlineMs))
+        return with(
+                        id,
+                        capture -> Outcome.done(
+                                capture.awaitsCommit() && broker.clock().monotonicMs() < deadlineMs))
                 .compose(waits -> waits.fold(result -> result, error -> false)
-                        ? broker.vertx().timer(COMMIT_POLL_MS, TimeUnit.MILLISECONDS).compose(later -> list(id, deadlineMs))
+                        ? broker.vertx()
+                                .timer(COMMIT_POLL_MS, TimeUnit.MILLISECONDS)
+                                .compose(later -> list(id, deadlineMs))
                         : with(id, capture -> capture.finish(primary).map(finished -> partOf(capture))));
     }
 
@@ -269,6 +277,7 @@ final class LocalSnapshots {
         broker.vertx().cancelTimer(timerId);
         barriers.values().forEach(barrier -> barrier.end(Barrier.missed(broker.nodeId())));
         return lane.drain()
-                .onComplete(drained -> captures.values().forEach(capture -> capture.snapshot().close()));
+                .onComplete(drained ->
+                        captures.values().forEach(capture -> capture.snapshot().close()));
     }
 }

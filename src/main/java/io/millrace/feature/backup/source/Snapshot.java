@@ -1,25 +1,23 @@
 package io.millrace.feature.backup.source;
 
-import java.util.Optional;
-import java.util.function.Predicate;
-import java.nio.file.Files;
-import java.nio.file.DirectoryStream;
-import io.millrace.common.Outcome;
 import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
 import io.millrace.common.concurrent.BackgroundBudget;
 import io.millrace.common.concurrent.Pacer;
 import io.millrace.common.text.FileErrorMessages;
-import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRejectedException;
 import io.millrace.partition.HostedPartitions;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,7 +65,8 @@ final class Snapshot {
 
     /** Removes the segments that have been cut off. */
     void removeCutSegments() {
-        entries.removeIf(entry -> entry.file() instanceof SnapshotFile.Segment part && part.segment().isCutOff());
+        entries.removeIf(entry -> entry.file() instanceof SnapshotFile.Segment part
+                && part.segment().isCutOff());
     }
 
     /** Returns the whole backup, if this broker coordinates it. */
@@ -90,7 +89,8 @@ final class Snapshot {
     /**
      * Reads a range in steps, and pauses after each as the budget requires. The steps fill the buffer, and start over when it is full.
      */
-    Outcome<Boolean> read(BackupMessages.Range range, BackgroundBudget budget, ByteBuffer buffer, Consumer<ByteBuffer> reader) {
+    Outcome<Boolean> read(
+            BackupMessages.Range range, BackgroundBudget budget, ByteBuffer buffer, Consumer<ByteBuffer> reader) {
         Entry entry = entries.get(range.file());
         Pacer pacer = budget.pacerFor(entry.location());
         try {
@@ -121,7 +121,8 @@ final class Snapshot {
                                 + " are few and the broker has enough free disk space.")
                 : Outcome.refused(
                         Reason.STORAGE_ERROR,
-                        "Cannot read " + what + ": " + FileErrorMessages.describe(cause) + ". Check the broker's disk.");
+                        "Cannot read " + what + ": " + FileErrorMessages.describe(cause)
+                                + ". Check the broker's disk.");
     }
 
     /** Gives up the deleted segments if the broker needs their space or descriptors. The backup may not need them. */

@@ -94,7 +94,8 @@ final class SnapshotCapture {
                             .find(topic.id(), partition.partition())
                             .map(hosted -> new Replica(hosted, partition))
                             .filter(replica -> partition.hasLeader() && hasItsRole(replica))
-                            .ifPresentOrElse(replicas::add, () -> offline.add(topic.name() + "-" + partition.partition()));
+                            .ifPresentOrElse(
+                                    replicas::add, () -> offline.add(topic.name() + "-" + partition.partition()));
                 }
             }
         }
@@ -103,7 +104,9 @@ final class SnapshotCapture {
 
     /** A log that is not in the leader epoch of the metadata may be about to be truncated. */
     private boolean hasItsRole(Replica replica) {
-        return isSole(replica) || replica.hosted().snapshot().leaderEpoch() == replica.partition().leaderEpoch();
+        return isSole(replica)
+                || replica.hosted().snapshot().leaderEpoch()
+                        == replica.partition().leaderEpoch();
     }
 
     private boolean leads(Replica replica) {
@@ -121,7 +124,9 @@ final class SnapshotCapture {
             frozen.add(log);
             log.segments()
                     .forEach(segment -> snapshot.add(
-                            segment.name(), replica.hosted().log().directory(), new SnapshotFile.Segment(replica.hosted(), segment)));
+                            segment.name(),
+                            replica.hosted().log().directory(),
+                            new SnapshotFile.Segment(replica.hosted(), segment)));
         }
     }
 
@@ -131,7 +136,11 @@ final class SnapshotCapture {
             String directory = String.valueOf(entry.directory().getFileName());
             snapshot.addStored(directory, entry.directory(), FrozenLog::isNeeded, false);
             kept.add(new BackupMessages.KeptLog(
-                    entry.log().partition(), directory, entry.log().intact(), entry.log().lastEpoch(), entry.log().endOffset()));
+                    entry.log().partition(),
+                    directory,
+                    entry.log().intact(),
+                    entry.log().lastEpoch(),
+                    entry.log().endOffset()));
         }
     }
 
@@ -149,7 +158,8 @@ final class SnapshotCapture {
     }
 
     private static boolean isCommitted(Replica replica, FrozenLog log) {
-        return isSole(replica) || replica.hosted().log().highWatermark() >= log.end().offset();
+        return isSole(replica)
+                || replica.hosted().log().highWatermark() >= log.end().offset();
     }
 
     /**
@@ -164,7 +174,9 @@ final class SnapshotCapture {
         }
         // The previous leader may have acknowledged records above the high watermark of a new one.
         return Optional.of(
-                committed || now.isHighWatermarkBehind() || now.highWatermark().offset() >= log.end().offset()
+                committed
+                                || now.isHighWatermarkBehind()
+                                || now.highWatermark().offset() >= log.end().offset()
                         ? log.end()
                         : now.highWatermark());
     }
@@ -177,10 +189,12 @@ final class SnapshotCapture {
             Optional<LogPosition> end = committedEnd(replica, log);
             if (end.isEmpty()) {
                 return Outcome.refused(
-                        Reason.NODE_NOT_AVAILABLE, "The leader of " + log.name() + " changed before its records were committed.");
+                        Reason.NODE_NOT_AVAILABLE,
+                        "The leader of " + log.name() + " changed before its records were committed.");
             }
             log.cutAt(end.get());
-            log.otherFiles().forEach((name, content) -> snapshot.add(name, primary, new SnapshotFile.Generated(content)));
+            log.otherFiles()
+                    .forEach((name, content) -> snapshot.add(name, primary, new SnapshotFile.Generated(content)));
             logs.add(new BackupMessages.Log(
                     new PartitionId(log.topicId(), log.name().partition()),
                     replica.partition().leaderEpoch(),

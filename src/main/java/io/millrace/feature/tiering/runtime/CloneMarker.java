@@ -33,9 +33,10 @@ public final class CloneMarker {
     static Optional<String> alertMessage(Path primary) {
         Path file = primary.resolve(FILE_NAME);
         return Files.exists(file)
-                ? Optional.of("This broker was started from a copy of a data directory, so it deletes no objects that the"
-                        + " original may still need. If the original will never run again, or uses another bucket, delete "
-                        + file + " and restart this broker.")
+                ? Optional.of(
+                        "This broker was started from a copy of a data directory, so it deletes no objects that the"
+                                + " original may still need. If the original will never run again, or uses another bucket, delete "
+                                + file + " and restart this broker.")
                 : Optional.empty();
     }
 }

@@ -1,9 +1,8 @@
 package io.millrace.feature.tiering.runtime;
 
-import java.util.Optional;
-import io.millrace.common.file.FileReplacement;
 import io.millrace.common.Clock;
 import io.millrace.common.config.RemoteStoreConfig;
+import io.millrace.common.file.FileReplacement;
 import io.millrace.common.metrics.Exposition;
 import io.millrace.feature.tiering.backup.TierCheck;
 import io.millrace.feature.tiering.format.ObjectNames;
@@ -34,6 +33,7 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -308,7 +308,10 @@ public final class Tiering {
         }
         reads.unreadableAlert().ifPresent(sentence -> complaints.put("remote_records_unreadable", sentence));
         checks.alertMessage().ifPresent(sentence -> complaints.put("remote_copies_missing", sentence));
-        duplicateDetector.alertMessage().or(() -> cloneAlert).ifPresent(sentence -> complaints.put("remote_store_shared", sentence));
+        duplicateDetector
+                .alertMessage()
+                .or(() -> cloneAlert)
+                .ifPresent(sentence -> complaints.put("remote_store_shared", sentence));
         return complaints;
     }
 
