@@ -6,7 +6,6 @@ import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.common.text.FileErrorMessages;
-import io.millrace.log.backup.BackupLocations;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.BrokerRegistration.Endpoint;
 import io.millrace.metadata.controller.Decision;
@@ -71,7 +70,7 @@ final class ClusterRecoverCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        try (UnsafeQuorumRecovery journal = open()) {
+        try (UnsafeQuorumRecovery journal = UnsafeQuorumRecovery.open(data)) {
             MetadataLogState state = journal.state();
             Set<Integer> left =
                     survivors(state.voters(), state.state().image().brokers().keySet());
@@ -160,10 +159,5 @@ final class ClusterRecoverCommand implements Callable<Integer> {
         } catch (IOException unreachable) {
             return false;
         }
-    }
-
-    private UnsafeQuorumRecovery open() throws IOException {
-        BackupLocations.requireNoBackup(data);
-        return UnsafeQuorumRecovery.open(data);
     }
 }

@@ -11,6 +11,10 @@ import java.util.stream.Stream;
  */
 public final class PrimaryLogDirectory {
     public static final String METADATA_LOG = "millrace-metadata.journal";
+
+    /** The subdirectory with the manifest, while the directory is a backup. */
+    public static final String BACKUP_STATE = "millrace.backup";
+
     public static final String METADATA_LOCK = "millrace-metadata.lock";
     public static final String TOPIC_INVENTORY = "millrace.topics";
 

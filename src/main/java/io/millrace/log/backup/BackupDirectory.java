@@ -8,6 +8,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import io.millrace.common.file.FileReplacement;
 import io.millrace.common.file.OwnerOnly;
 import io.millrace.common.file.PortableFiles;
+import io.millrace.common.file.PrimaryLogDirectory;
 import io.millrace.log.directory.DirectoryScan;
 import io.millrace.log.directory.MetaProperties;
 import io.millrace.log.file.DestructionReason;
@@ -42,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * Wherever it is interrupted, {@link #recover} therefore leaves either the previous backup or the new one.
  */
 public final class BackupDirectory implements AutoCloseable {
-    static final String STATE = "millrace.backup";
+    static final String STATE = PrimaryLogDirectory.BACKUP_STATE;
 
     public static final String DAMAGE_FILE = "millrace.omitted-records";
     static final String MANIFEST = "manifest";

@@ -1,9 +1,11 @@
 package io.millrace.metadata.log;
 
+import io.millrace.common.file.PrimaryLogDirectory;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.quorum.EntryId;
 import io.millrace.metadata.quorum.MetadataLogState;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashSet;
@@ -32,6 +34,12 @@ public final class UnsafeQuorumRecovery implements AutoCloseable {
      * @throws IOException with a user-facing message, including when the broker is still running
      */
     public static UnsafeQuorumRecovery open(Path directory) throws IOException {
+        if (Files.exists(directory.resolve(PrimaryLogDirectory.BACKUP_STATE))
+                && Files.exists(directory.resolve(MetadataLogOrigin.RESTORED_FILE))) {
+            throw new IOException(
+                    directory.toAbsolutePath()
+                            + " is a backup, which only 'millrace backup' may change. Restore it with 'millrace restore --from'.");
+        }
         if (!StandaloneClusterStore.exists(directory)) {
             throw new IOException(directory.toAbsolutePath()
                     + " contains no metadata log. Specify the directory of the broker's log.dirs that contains "

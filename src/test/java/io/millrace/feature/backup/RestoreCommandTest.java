@@ -94,6 +94,8 @@ class RestoreCommandTest {
         assertThat(restore(1, data)).contains("is not empty");
         assertThat(restore(1, target)).contains("is a backup");
         assertThat(restore(1, target.resolve("data"))).contains("inside the backup");
+        assertThat(run(1, "cluster", "recover", "--data", target.toString(), "--lost", "2"))
+                .contains("is a backup");
         assertThat(restore(1, restored)).contains("is corrupt", SEGMENT);
         assertThat(run(1, "log-dir", "reset-metadata", target.toString(), "--yes"))
                 .contains("is a backup");
