@@ -28,58 +28,24 @@ public enum ChangeKind {
     MIRROR_LINK_END(31, "Mirror links"),
     MIRROR_TOPIC(32, "Mirror topics"),
     TIER(40, "Tiered storage metadata"),
-    /** Has no metadata change. Brokers at this level understand streams group records. */
-    STREAMS_GROUPS(45, "Streams groups"),
     SOFT_DELETED_TOPIC(50, "Soft-deleted topics"),
-    /** Has no metadata change. Brokers at this level confirm to a leader whether they follow it. */
-    LEADER_EPOCH_CHECKS(55, "Leader epoch checks"),
     /** A mirror link together with its {@link MirrorOptions}. */
     MIRROR_LINK_OPTIONS(60, "The pause, throttle and ACL sync of a mirror link"),
-    /** Has no metadata change. Brokers at this level can restore from backup bundles. */
-    BACKUP_BUNDLES(65, "Backup bundles"),
     BALANCER_MOVE(70, "The balancer's moves"),
-    /** Has no metadata change. Brokers at this level fetch missed entries and snapshot chunks from each other. */
-    QUORUM_CATCH_UP(75, "Incremental catch-up of the metadata log"),
-    /** Has no metadata change. Brokers at this level keep and deliver the pending records of schedule topics. */
-    SCHEDULE_TOPICS(85, "Schedule topics"),
     VIEW(90, "Views"),
-    /** Has no metadata change. Brokers at this level accept the topic config. */
-    RECORD_VALIDATION(92, "record.validation.enable"),
     /** A topic or partition together with its {@link ElectionState}. */
     REPLICA_SAFETY(95, "Eligible leader replicas and automatic unclean elections"),
-    /**
-     * The registration of a broker that does not vote yet. Brokers at this level also distinguish an append that a
-     * leader change rejected from one whose outcome is unknown.
-     */
+    /** The registration of a broker that does not vote yet. */
     QUORUM_OBSERVER(100, "Observers of the metadata quorum"),
-    /** Has no metadata change. Brokers at this level enforce the topic config. */
-    DELETION_PROTECTION(101, "deletion.protection.enable"),
-    /** Has no metadata change. Brokers at this level obey the topic config and the header {@code deliver-partition}. */
-    SCHEDULE_PARTITIONING(102, "schedule.partitioner"),
     SCHEMA_IDS(103, "The highest schema IDs"),
-    /** Has no metadata change. Brokers at this level obey the group config. */
-    SHARE_ORDERING(105, "share.ordering"),
-    /** Has no metadata change. Brokers at this level obey the config, and can parse {@code except} and {@code ?} in masks. */
-    VIEW_OPTIONS(110, "view.tombstones.enable, and masks with 'except' or '?',"),
-    /** Has no metadata change. Brokers at this level obey the topic configs. */
-    RETENTION_HOLDS(111, "Retention holds"),
     PURGED_TOPIC(112, "Purged topics"),
     /** A soft-deleted topic whose local logs the brokers keep. */
     KEPT_LOGS(113, "Restorable topics"),
     /** A delegation token together with its owner's groups. */
     TOKEN_GROUPS(114, "Delegation tokens with groups"),
-    /** The registration of a demoted broker. Brokers at this level exchange health reports. */
+    /** The registration of a demoted broker. */
     BROKER_DEMOTION(120, "Demotions of brokers"),
-    /** Brokers at this level also enforce the scope of a token in a forwarded request. */
     API_TOKEN(121, "API tokens"),
-    /** Has no metadata change. Brokers at this level serve the RPCs of idempotency keys, HTTP queues and group streams. */
-    APPLICATION_API(122, "The application API"),
-    /** Has no metadata change. Brokers at this level leave it to an operator to raise the level. */
-    FINALIZED_UPGRADES(130, "Protection from versions that would misread the data"),
-    /** Has no metadata change. At this level, a snapshot of a share partition lists only its first delays. */
-    PAGED_SHARE_DELAYS(140, "More than 10,000 ranges of delayed records"),
-    /** Has no metadata change. Brokers at this level can resume from an event ID that refers to {@code __stream_checkpoints}. */
-    STREAM_CHECKPOINTS(150, "Short event IDs"),
     /** Coordinators at this level record the outcome of each transaction that a deletion has interrupted. */
     SKIPPED_MARKERS(160, "The outcomes of transactions in deleted topics"),
     /** A purged topic together with its name. */

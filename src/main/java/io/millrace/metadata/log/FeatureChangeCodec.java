@@ -105,26 +105,8 @@ final class FeatureChangeCodec {
         ChangeKind kind = ChangeKind.forNumber(number)
                 .orElseThrow(() -> new NewerVersionException("a metadata record of type " + number + " was"));
         return switch (kind) {
-            case FIRST,
-                    REPLICA_SAFETY,
-                    STREAMS_GROUPS,
-                    LEADER_EPOCH_CHECKS,
-                    BACKUP_BUNDLES,
-                    CLUSTER_BACKUPS,
-                    QUORUM_CATCH_UP,
-                    SCHEDULE_TOPICS,
-                    RECORD_VALIDATION,
-                    DELETION_PROTECTION,
-                    APPLICATION_API,
-                    FINALIZED_UPGRADES,
-                    PAGED_SHARE_DELAYS,
-                    STREAM_CHECKPOINTS,
-                    RETENTION_HOLDS,
-                    SCHEDULE_PARTITIONING,
-                    SHARE_ORDERING,
-                    VIEW_OPTIONS,
-                    BROKER_DEMOTION,
-                    QUORUM_OBSERVER -> throw new IOException("unexpected metadata record type " + number);
+            case FIRST, REPLICA_SAFETY, CLUSTER_BACKUPS, BROKER_DEMOTION, QUORUM_OBSERVER ->
+                throw new IOException("unexpected metadata record type " + number);
             case KAFKA_IMPORT ->
                 new KafkaImported(
                         new ImportedKafkaMetadata(in.readUTF(), Fields.readList(in, Fields::readKafkaRecord)));
