@@ -21,6 +21,9 @@ final class AddPartitionsProcessor {
 
     private static final int PARTITION_BYTES = 4;
 
+    /** The lengths and tagged fields around a topic's name. */
+    private static final int TOPIC_BYTES = 8;
+
     private final Transactions transactions;
     private final DeferredCommands deferredCommands;
     private final TransactionMemory memory;
@@ -97,10 +100,15 @@ final class AddPartitionsProcessor {
     }
 
     /** An upper bound: a topic name is counted once for each of its partitions. */
+    /** The record names each topic once. {@code partitions} is sorted by topic. */
     private static int sizeBytes(Collection<TopicPartition> partitions) {
-        int sizeBytes = 0;
+        int sizeBytes = PARTITION_BYTES * partitions.size();
+        String topic = "";
         for (TopicPartition partition : partitions) {
-            sizeBytes += PARTITION_BYTES + partition.topic().length();
+            if (!partition.topic().equals(topic)) {
+                topic = partition.topic();
+                sizeBytes += TOPIC_BYTES + topic.length();
+            }
         }
         return sizeBytes;
     }

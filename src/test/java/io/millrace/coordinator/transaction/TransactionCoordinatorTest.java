@@ -178,10 +178,22 @@ class TransactionCoordinatorTest {
     }
 
     @Test
-    void refusesMorePartitionsThanOneRecordCanName() {
+    void acceptsManyPartitionsOfATopicWithALongName() {
         ProducerIdentity producer = begun();
         TopicPartition[] many = IntStream.range(0, 3_000)
                 .mapToObj(number -> new TopicPartition("t".repeat(200), number))
+                .toArray(TopicPartition[]::new);
+
+        driver.add(ID, producer, V2, many).reply();
+
+        assertThat(state()).isEqualTo(TransactionState.ONGOING);
+    }
+
+    @Test
+    void refusesMorePartitionsThanOneRecordCanName() {
+        ProducerIdentity producer = begun();
+        TopicPartition[] many = IntStream.range(0, 3_000)
+                .mapToObj(number -> new TopicPartition("t".repeat(200) + number, 0))
                 .toArray(TopicPartition[]::new);
 
         assertThat(driver.add(ID, producer, V2, many).refusal()).isEqualTo(Reason.INVALID_REQUEST);
