@@ -45,6 +45,7 @@ import org.apache.kafka.common.message.ResponseHeaderData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
@@ -209,16 +210,30 @@ class RequestFuzzTest {
         }
     }
 
+    @Test
+    void collidingKeysTakeBoundedTime() {
+        RequestDispatch strict = withoutRights();
+        SoftAssertions softly = new SoftAssertions();
+        for (ApiTable.Entry entry : apis.entries()) {
+            for (int version : new int[] {entry.minVersion(), entry.maxVersion()}) {
+                for (int array = 0; array < SchemaRequests.arrayCount(entry.key(), version); array++) {
+                    byte[] body = SchemaRequests.colliding(entry.key(), version, array, MANY_NAMES);
+                    byte[] frame = WireClient.frame(entry.key(), version, 42, body);
+                    String what = "%s v%s, array %s".formatted(entry.key(), version, array);
+
+                    softly.check(() -> timedExchange(dispatch, what, frame));
+                    softly.check(() -> timedExchange(strict, what + ", denied", frame));
+                }
+            }
+        }
+        softly.assertAll();
+    }
+
     /** Names and ids that are refused, each by itself, must not cost more the more of them there are. */
     @Test
     void manyNamesOfSomebodyWithoutRightsHoldNobodyUp() {
-        AclSet rules =
-                AclSet.NONE.with(List.of(mayRead("User:other", "orders", false), mayRead("User:other", "some", true)));
-        ApiTable guarded = apis.withAuthorizer(
-                new AclAuthorizer(Optional.of(new AccessPolicy(Set.of("User:root"), false)), () -> rules));
-        RequestDispatch strict = new RequestDispatch(
-                guarded, new ResponseEncoder(allocator), new RequestMeters(List.of()), SystemClock.INSTANCE);
-        for (ApiTable.Entry entry : guarded.entries()) {
+        RequestDispatch strict = withoutRights();
+        for (ApiTable.Entry entry : apis.entries()) {
             int arrays = SchemaRequests.arrayCount(entry.key(), entry.maxVersion());
             for (int array = 0; array < arrays; array++) {
                 byte[] body = SchemaRequests.many(entry.key(), entry.maxVersion(), array, MANY_NAMES);
@@ -227,6 +242,15 @@ class RequestFuzzTest {
                 boundedExchange(strict, entry.key() + ", array " + array, frame);
             }
         }
+    }
+
+    private RequestDispatch withoutRights() {
+        AclSet rules =
+                AclSet.NONE.with(List.of(mayRead("User:other", "orders", false), mayRead("User:other", "some", true)));
+        ApiTable guarded = apis.withAuthorizer(
+                new AclAuthorizer(Optional.of(new AccessPolicy(Set.of("User:root"), false)), () -> rules));
+        return new RequestDispatch(
+                guarded, new ResponseEncoder(allocator), new RequestMeters(List.of()), SystemClock.INSTANCE);
     }
 
     private static AclEntry mayRead(String principal, String topic, boolean prefixed) {
@@ -275,6 +299,16 @@ class RequestFuzzTest {
 
     private Optional<byte[]> boundedExchange(RequestDispatch dispatch, String what, byte[] frame) {
         long bytesBefore = threads.getCurrentThreadAllocatedBytes();
+
+        Optional<byte[]> answer = timedExchange(dispatch, what, frame);
+
+        assertThat(threads.getCurrentThreadAllocatedBytes() - bytesBefore)
+                .as("%s: bytes on the heap", what)
+                .isLessThan(MAX_EXCHANGE_BYTES);
+        return answer;
+    }
+
+    private Optional<byte[]> timedExchange(RequestDispatch dispatch, String what, byte[] frame) {
         long nanosBefore = threads.getCurrentThreadCpuTime();
 
         Optional<byte[]> answer;
@@ -284,9 +318,6 @@ class RequestFuzzTest {
             throw new AssertionError(what, bug);
         }
 
-        assertThat(threads.getCurrentThreadAllocatedBytes() - bytesBefore)
-                .as("%s: bytes on the heap", what)
-                .isLessThan(MAX_EXCHANGE_BYTES);
         assertThat(threads.getCurrentThreadCpuTime() - nanosBefore)
                 .as("%s: nanoseconds of processor time", what)
                 .isLessThan(MAX_EXCHANGE_NANOS);

@@ -3,6 +3,7 @@ package io.millrace.kafka.api.data;
 import io.millrace.common.TopicId;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
+import java.util.Comparator;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.Errors;
@@ -16,7 +17,16 @@ import org.apache.kafka.common.record.internal.BaseRecords;
  */
 final class FetchTarget {
     /** Identifies a partition within a session: by public topic ID if the request version has one, otherwise by name. */
-    record Key(TopicId topicId, String topic, int partition) {}
+    record Key(TopicId topicId, String topic, int partition) implements Comparable<Key> {
+        private static final Comparator<Key> ORDER =
+                Comparator.comparing(Key::topicId).thenComparing(Key::topic).thenComparingInt(Key::partition);
+
+        /** Keeps a hash map fast if a client sends colliding keys. */
+        @Override
+        public int compareTo(Key other) {
+            return ORDER.compare(this, other);
+        }
+    }
 
     private static final long NEVER_SENT = -1;
 

@@ -18,10 +18,11 @@ import io.millrace.metadata.controller.TopicSelector;
 import io.millrace.metadata.service.TopicService;
 import io.vertx.core.Future;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
@@ -40,6 +41,10 @@ final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequestData, D
     private static final int TOPIC_STATES_SINCE = 6;
     private static final int DELETION_DISABLED_SINCE = 3;
 
+    private static final Comparator<DeleteTopicState> BY_NAME_AND_ID = Comparator.comparing(
+                    DeleteTopicState::name, Comparator.nullsFirst(Comparator.<String>naturalOrder()))
+            .thenComparing(DeleteTopicState::topicId);
+
     private final TopicService topics;
     private final ClusterView cluster;
     private final MutationQuota quota;
@@ -54,10 +59,17 @@ final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequestData, D
     public Future<DeleteTopicsResponseData> handle(RequestContext context, DeleteTopicsRequestData request) {
         DeleteTopicsResponseData response = new DeleteTopicsResponseData();
         List<DeleteTopicState> accepted = new ArrayList<>();
-        Map<DeleteTopicState, Long> mentions = requestedTopics(context, request).stream()
-                .collect(Collectors.groupingBy(Function.identity(), LinkedHashMap::new, Collectors.counting()));
+        List<DeleteTopicState> requested = requestedTopics(context, request);
+        // A hash map takes quadratic time if these keys collide.
+        Map<DeleteTopicState, Long> mentions = requested.stream()
+                .collect(Collectors.groupingBy(
+                        Function.identity(), () -> new TreeMap<>(BY_NAME_AND_ID), Collectors.counting()));
         RequestTopicResolver asked = new RequestTopicResolver(cluster.image(), context);
-        mentions.forEach((wanted, count) -> {
+        for (DeleteTopicState wanted : requested) {
+            Long count = mentions.remove(wanted);
+            if (count == null) {
+                continue;
+            }
             Optional<OperationError> refusal = validationError(wanted, count)
                     .or(() -> rejection(asked, wanted))
                     .or(() -> overQuota(context, wanted));
@@ -70,7 +82,7 @@ final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequestData, D
                                 ErrorCodes.of(refusal.get().reason()),
                                 refusal.get().message()));
             }
-        });
+        }
         List<TopicSelector> selectors = accepted.stream().map(this::selector).toList();
         return topics.delete(selectors).map(outcomes -> {
             for (int index = 0; index < accepted.size(); index++) {
@@ -158,7 +170,9 @@ final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequestData, D
     }
 
     private static DeletableTopicResult failed(DeleteTopicState requestedTopics, Errors error, String message) {
-        return UnknownTopicResponses.forDeleteTopics(requestedTopics.name(), requestedTopics.topicId())
+        return new DeletableTopicResult()
+                .setName(requestedTopics.name())
+                .setTopicId(requestedTopics.topicId())
                 .setErrorCode(error.code())
                 .setErrorMessage(message);
     }

@@ -192,11 +192,11 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData, MetadataR
             return response;
         }
         // Some clients repeat a topic and count the results. If an ID is given, the name is ignored.
-        Set<Object> answered = new HashSet<>();
-        response.setTopics(new MetadataResponseTopicCollection(request.topics().size())); // Resizing is slow.
+        Set<Uuid> answeredIds = new HashSet<>();
+        Set<String> answeredNames = new HashSet<>();
         for (MetadataRequestTopic topic : request.topics()) {
             boolean byId = !topic.topicId().equals(Uuid.ZERO_UUID);
-            if (answered.add(byId ? topic.topicId() : topic.name())) {
+            if (byId ? answeredIds.add(topic.topicId()) : answeredNames.add(topic.name())) {
                 response.topics().add(describe(asked, topic, operations, unknownYet));
             }
         }
@@ -237,7 +237,9 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData, MetadataR
     }
 
     private static MetadataResponseTopic failed(@Nullable String name, Uuid id, Errors error) {
-        return UnknownTopicResponses.forMetadata(name, id)
+        return new MetadataResponseTopic()
+                .setName(name)
+                .setTopicId(id)
                 .setErrorCode(error.code())
                 .setIsInternal(name != null && InternalTopics.contains(name));
     }
