@@ -12,10 +12,11 @@ import java.util.Optional;
 final class Allowances {
     static final List<Allowance> ALL = List.of(
             Allowance.of(
-                    "accept more than 10,000 entries",
+                    "more than 10,000 metadata records",
                     FIELD,
-                    "large request=(create-partitions|alter-quotas) size=(?!10000)\\d{5}",
-                    ".*errorCode: POLICY_VIOLATION / (NONE|UNKNOWN_TOPIC_OR_PARTITION)"),
+                    "large request=(create-partitions|alter-quotas) size=(?!10000)\\d{5}"
+                            + "|large request=create-topics size=10000",
+                    ".*errorCode(#\\d+)?: POLICY_VIOLATION / (NONE|UNKNOWN_TOPIC_OR_PARTITION)"),
             Allowance.of("can omit aborted transactions", FIELD, "fetch", "unusedAbort.*: listed / absent"),
             Allowance.of("instead of null", FIELD, "fetch", "unusedAbort.*: null / absent"),
             Allowance.of(
