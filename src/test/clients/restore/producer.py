@@ -4,7 +4,7 @@ import sys
 import threading
 import time
 
-from confluent_kafka import KafkaException, Producer
+from confluent_kafka import KafkaError, KafkaException, Producer
 
 bootstrap, name = sys.argv[1:]
 
@@ -19,8 +19,8 @@ def create(client, **config):
 
 
 def send(counter):
-    """Ignores the first failures, as an application may, so that the library gets to send batches again in a new epoch."""
-    producer, failures = create(name, **{"enable.idempotence": True}), []
+    """Outlasts a deletion and its first failures, so that the library starts its sequence again and tries new epochs."""
+    producer, failures = create(name, **{"enable.idempotence": True, "topic.metadata.refresh.interval.ms": 500}), []
 
     def delivered(error, message):
         if error:
@@ -32,7 +32,11 @@ def send(counter):
     try:
         while len(failures) < 20:
             count = next(counter)
-            producer.produce("orders", f"{name}:{count}", partition=count % 2, on_delivery=delivered)
+            try:
+                producer.produce("orders", f"{name}:{count}", partition=count % 2, on_delivery=delivered)
+            except KafkaException as error:
+                if error.args[0].code() not in (KafkaError._UNKNOWN_TOPIC, KafkaError._UNKNOWN_PARTITION):
+                    raise
             producer.poll(0)
             time.sleep(0.02)
     except (KafkaException, SystemError) as error:

@@ -34,8 +34,7 @@ public record RestoredProducers(Vertx vertx, ClientRegistry clients, ClusterView
                                 .flatMap(List::stream)
                                 .toList())
                         .map(names -> "These producers of " + topic
-                                + " need a restart if their sends fail with PRODUCER_FENCED,"
-                                + " as those of librdkafka and franz-go usually do: " + names + "."));
+                                + " need a restart if their sends fail with PRODUCER_FENCED: " + names + "."));
     }
 
     /** Returns this broker's clients that a restored partition has rejected since a time. A Produce response has this error for no other reason. */

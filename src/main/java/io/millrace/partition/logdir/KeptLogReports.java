@@ -11,8 +11,8 @@ import io.millrace.common.PartitionId;
 import io.millrace.common.TopicId;
 import io.millrace.common.text.FileErrorMessages;
 import io.millrace.log.directory.KeptLogs;
-import io.millrace.log.directory.KeptTransactions;
 import io.millrace.log.directory.LogManager;
+import io.millrace.log.producer.KeptTransactions;
 import io.millrace.metadata.ClusterView;
 import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Future;
@@ -72,7 +72,7 @@ public final class KeptLogReports {
         try {
             KeptLogs.Entry entry =
                     logs.disposal().kept().find(partition).orElseThrow(() -> new IOException("the log is gone"));
-            return Outcome.done(List.copyOf(KeptTransactions.openProducers(entry)));
+            return Outcome.done(List.copyOf(KeptTransactions.openProducers(entry.directory(), entry.log())));
         } catch (IOException unreadable) {
             return Outcome.refused(OperationError.Reason.STORAGE_ERROR, FileErrorMessages.describe(unreadable));
         }

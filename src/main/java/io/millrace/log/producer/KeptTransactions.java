@@ -1,4 +1,4 @@
-package io.millrace.log.directory;
+package io.millrace.log.producer;
 
 import io.millrace.common.KeptLog;
 import io.millrace.log.file.LogFiles;
@@ -20,14 +20,14 @@ public final class KeptTransactions {
     private KeptTransactions() {}
 
     /** Returns their producer IDs. Reads only the segments from {@link KeptLog#openTransactionOffset} on. */
-    public static Set<Long> openProducers(KeptLogs.Entry entry) throws IOException {
+    public static Set<Long> openProducers(Path directory, KeptLog log) throws IOException {
         NavigableMap<Long, Path> segments = new TreeMap<>();
-        try (Stream<Path> files = Files.list(entry.directory())) {
+        try (Stream<Path> files = Files.list(directory)) {
             files.filter(file -> file.toString().endsWith(LogFiles.RECORDS))
                     .forEach(file -> LogFiles.offsetOf(file.getFileName().toString())
                             .ifPresent(offset -> segments.put(offset, file)));
         }
-        long first = Objects.requireNonNullElse(segments.floorKey(entry.log().openTransactionOffset()), 0L);
+        long first = Objects.requireNonNullElse(segments.floorKey(log.openTransactionOffset()), 0L);
         Set<Long> open = new HashSet<>();
         for (Path segment : segments.tailMap(first).values()) {
             scan(segment, open);
