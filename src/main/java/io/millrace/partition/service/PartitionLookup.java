@@ -34,17 +34,21 @@ final class PartitionLookup {
      * TopicId#ZERO}.
      */
     Optional<HostedPartition> hosted(TopicId topicId, String topic, int partition) {
-        if (!topicId.equals(TopicId.ZERO)) {
-            return wasRenamed(topicId, topic) ? Optional.empty() : hostedPartitions.find(topicId, partition);
-        }
-        return cluster.image()
-                .topic(topic)
-                .flatMap(registration -> hostedPartitions.find(registration.id(), partition));
+        ClusterImage image = cluster.image();
+        Optional<HostedPartition> found = topicId.equals(TopicId.ZERO)
+                ? image.topic(topic).flatMap(registration -> hostedPartitions.find(registration.id(), partition))
+                : hostedPartitions.find(topicId, partition);
+        return found.isPresent() && wasRenamed(image, found.get().topicId(), topic) ? Optional.empty() : found;
     }
 
-    /** A caller within the broker may hold the name and the storage ID of a topic that has since been restored under another name. */
-    private boolean wasRenamed(TopicId topicId, String topic) {
-        ClusterImage image = cluster.image();
+    /**
+     * Returns whether a request may be meant for a topic as it was before a restore under another name. A broker opens the restored
+     * partitions before it publishes the image that has their new ID, and a caller within the broker may hold the old name.
+     */
+    private boolean wasRenamed(ClusterImage image, TopicId topicId, String topic) {
+        if (!cluster.newestImage().publicId(topicId).equals(image.publicId(topicId))) {
+            return true;
+        }
         return !topic.isEmpty()
                 && !image.publicId(topicId).equals(topicId)
                 && image.topic(topic)
@@ -58,7 +62,7 @@ final class PartitionLookup {
         boolean byId = !topicId.equals(TopicId.ZERO);
         Optional<TopicRegistration> registration =
                 byId ? cluster.image().topic(topicId) : cluster.image().topic(topic);
-        if (registration.isEmpty() || wasRenamed(topicId, topic)) {
+        if (registration.isEmpty() || wasRenamed(cluster.image(), topicId, topic)) {
             return byId && topic.isEmpty()
                     ? new OperationError(
                             OperationError.Reason.UNKNOWN_TOPIC_ID, "topic ID " + topicId + " does not exist")
