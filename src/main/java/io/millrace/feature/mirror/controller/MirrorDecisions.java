@@ -3,6 +3,7 @@ package io.millrace.feature.mirror.controller;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
+import io.millrace.common.TopicId;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.topic.ScheduleSettings;
 import io.millrace.common.memory.HeapAccount;
@@ -43,6 +44,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Evaluates changes to mirror links and mirror topics. Immutable. */
 public final class MirrorDecisions {
@@ -301,6 +303,14 @@ public final class MirrorDecisions {
         if (badName.isPresent()) {
             return Outcome.refused(Reason.INVALID_TOPIC, badName.get());
         }
+        Optional<TopicRegistration> owner = renamedOwner(image, topic.id());
+        if (owner.isPresent()) {
+            return Outcome.refused(
+                    Reason.TOPIC_ALREADY_EXISTS,
+                    ("%s cannot be mirrored, because its topic ID belongs to %s in this cluster, and one of the two was restored under"
+                                    + " another name. Exclude it from the link, or purge %2$s here.")
+                            .formatted(topic.name(), owner.get().name()));
+        }
         if (image.deletions().keepsLogs(topic.id())) {
             // The mirror needs the ID of the deleted topic. A later sync creates it, once the old logs are erased.
             return Outcome.done(SoftDeleteDecisions.eraseLogs(state, topic.id()));
@@ -317,6 +327,19 @@ public final class MirrorDecisions {
                         new TopicCreated(new TopicRegistration(
                                 topic.id(), topic.name(), configSync.initialConfigs(image, topic), partitions)),
                         new MirrorTopicChanged(topic.id(), mirrorOf(link, topic))));
+    }
+
+    /** Returns the existing or restorable topic whose logs or public ID a new mirror with this ID would take over. */
+    private static Optional<TopicRegistration> renamedOwner(ClusterImage image, TopicId id) {
+        TopicId swapped = image.storageId(id);
+        return Stream.of(id, swapped)
+                .flatMap(stored -> image
+                        .topic(stored)
+                        .or(() -> swapped.equals(id)
+                                ? Optional.empty()
+                                : image.deletions().findRestorable(stored))
+                        .stream())
+                .findFirst();
     }
 
     private static MirrorTopic mirrorOf(String link, SourceTopic topic) {

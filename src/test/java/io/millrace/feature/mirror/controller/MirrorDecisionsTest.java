@@ -20,6 +20,7 @@ import io.millrace.metadata.MetadataChange.TopicDeleted;
 import io.millrace.metadata.MirrorImage;
 import io.millrace.metadata.MirrorLink;
 import io.millrace.metadata.NameFilter;
+import io.millrace.metadata.RestoreState;
 import io.millrace.metadata.SoftDeletedTopic;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.Controller;
@@ -206,6 +207,32 @@ class MirrorDecisionsTest {
 
         assertThat(next.image().topic(ID)).isEmpty();
         assertThat(next.image().deletions().awaitsErasure(ID, 1)).isTrue();
+    }
+
+    @Test
+    void aMirrorNeverTakesTheLogsOrTheIdOfATopicThatWasRestoredUnderAnotherName() {
+        TopicId publicId = new TopicId(8, 8);
+        TopicRegistration copy = new TopicRegistration(
+                ID,
+                "orders-before",
+                Map.of(),
+                topic(mirror(linked, orders(ID, 1, Map.of()))).partitions());
+        ClusterState withOldId = linked.apply(List.of(new TopicCreated(copy)));
+        ClusterState renamed = withOldId.apply(
+                List.of(new MetadataChange.RestoreStateChanged(ID, RestoreState.renamedAt(List.of(0L), publicId))));
+        List<TopicSelector> selected = List.of(new TopicSelector.ByName(copy.name()));
+        ClusterState deleted =
+                renamed.apply(controller.deleteTopics(renamed, selected).changes());
+        ClusterState purged =
+                renamed.apply(controller.deleteTopics(renamed, selected, true).changes());
+
+        assertThat(refusal(withOldId, orders(ID, 1, Map.of()))).contains("purge orders-before");
+        for (TopicId id : List.of(ID, publicId)) {
+            assertThat(refusal(renamed, orders(id, 1, Map.of()))).contains("purge orders-before");
+            assertThat(refusal(deleted, orders(id, 1, Map.of()))).contains("purge orders-before");
+        }
+        ClusterState mirrored = mirror(purged, orders(publicId, 1, Map.of()));
+        assertThat(mirrored.image().publicId(topic(mirrored).id())).isEqualTo(publicId);
     }
 
     @Test
