@@ -2,6 +2,7 @@ package io.millrace.metadata.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.KeptLog;
 import io.millrace.common.Outcome;
 import io.millrace.common.PartitionId;
 import io.millrace.common.TopicId;
@@ -25,6 +26,7 @@ import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
 import io.millrace.security.access.ResourcePattern;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -227,6 +229,26 @@ class SoftDeleteDecisionsTest {
                 .isEqualTo("t2");
         assertThat(restore(kept, "v").reply().orElseThrow().warnings())
                 .containsExactly("The view v is not restored, because its name is in use.");
+    }
+
+    @Test
+    void aReplicaThatLacksACommitMarkerIsNotInTheRestoredIsr() {
+        List<Integer> brokers = List.of(1, 2, 3);
+        List<MetadataChange> changes = new ArrayList<>();
+        brokers.forEach(
+                node -> changes.add(new BrokerRegistered(new BrokerRegistration(node, List.of(), Optional.empty()))));
+        changes.add(new TopicCreated(new TopicRegistration(
+                ID, "t", Map.of(), List.of(new PartitionRegistration(0, 1, 5, 0, brokers, brokers)))));
+        ClusterState kept = delete(ClusterState.empty(1).apply(changes), "t");
+        KeptLog committed = new KeptLog(new PartitionId(ID, 0), 0, 2, 1, 5, 100, -1, true);
+        KeptLog open = new KeptLog(new PartitionId(ID, 0), 0, 1, 1, 5, 50, 0, true);
+        Map<Integer, List<KeptLog>> logs = Map.of(1, List.of(committed), 2, List.of(open), 3, List.of(committed));
+
+        TopicRestorePlan plan = restore(kept, new RestoreTopic("t", Optional.empty(), Optional.empty(), logs, false))
+                .reply()
+                .orElseThrow();
+
+        assertThat(plan.topic().partitions().get(0).isr()).containsExactly(1, 3);
     }
 
     @Test

@@ -144,12 +144,19 @@ public record TopicRestorePlan(
                 before.leaderEpoch() + 1,
                 before.nextPartitionEpoch(),
                 replicas,
-                complete.isEmpty()
-                        ? List.of(leader.nodeId())
-                        : complete.stream().map(Replica::nodeId).toList(),
+                complete.isEmpty() ? List.of(leader.nodeId()) : inSync(leader, complete),
                 reassigns ? before.adding() : List.of(),
                 reassigns ? before.removing() : List.of(),
                 new ElectionState(List.of(), before.uncleanEpoch(), List.of(), List.of()));
+    }
+
+    /** A replica that lacks a transaction marker of the leader would abort that transaction if it became the leader. */
+    private static List<Integer> inSync(Replica leader, List<Replica> complete) {
+        return complete.stream()
+                .filter(replica -> replica.log().openTransactionOffset() < 0
+                        || replica.log().endOffset() >= leader.log().endOffset())
+                .map(Replica::nodeId)
+                .toList();
     }
 
     private static String describeLoss(PartitionRegistration before, Set<Integer> responded, Optional<Replica> best) {
