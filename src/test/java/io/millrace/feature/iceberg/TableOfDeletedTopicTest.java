@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.testkit.Await;
 import io.millrace.testkit.HttpNode;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,16 +61,54 @@ class TableOfDeletedTopicTest {
         }
     }
 
+    @Test
+    void staysIfItsRestoredTopicLacksRecords(@TempDir Path home) throws Exception {
+        try (HttpNode node = HttpNode.start(home)) {
+            for (String topic : List.of("orders", "whole")) {
+                makeTopic(node, topic);
+                Await.untilAsserted(
+                        "the table has the rows",
+                        () -> assertThat(node.http()
+                                        .get("/iceberg/v1/namespaces/topics/tables/" + topic)
+                                        .body())
+                                .contains("\"total-records\":\"3\""));
+                node.http().delete("/admin/topics/" + topic);
+            }
+        }
+        try (Stream<Path> files = Files.walk(home)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                if (home.relativize(file).toString().startsWith("orders-0")) {
+                    Files.delete(file);
+                }
+            }
+        }
+        try (HttpNode node = HttpNode.start(home)) {
+            assertThat(node.http()
+                            .post("/admin/deleted-topics/orders/restore?as=part&allow_missing=true", "{}")
+                            .body())
+                    .contains("no broker has its log");
+
+            node.http().post("/admin/deleted-topics/whole/restore?as=all", "{}");
+            Await.until("the other table is dropped", () -> !list(node).contains("\"name\":\"whole\""));
+
+            assertThat(list(node)).contains("\"name\":\"orders\"");
+        }
+    }
+
     private static void makeTopic(HttpNode node) {
-        node.http().createTopic("orders", 1);
+        makeTopic(node, "orders");
+    }
+
+    private static void makeTopic(HttpNode node, String topic) {
+        node.http().createTopic(topic, 1);
         node.http()
                 .send(
                         "PATCH",
-                        "/admin/topics/orders/configs",
+                        "/admin/topics/" + topic + "/configs",
                         "application/json",
                         "{\"configs\":{\"table.enable\":\"true\"}}");
-        node.http().produceNumbers("orders", 0, 3);
-        node.http().get("/iceberg/v1/namespaces/topics/tables/orders");
+        node.http().produceNumbers(topic, 0, 3);
+        node.http().get("/iceberg/v1/namespaces/topics/tables/" + topic);
     }
 
     private static String list(HttpNode node) {

@@ -162,7 +162,7 @@ public final class TableMaintenance {
         }
         // The topic was restored under another name. Its table cannot be renamed, because the name is part of its
         // files' locations.
-        return hasAllRecords(topic.get())
+        return hasAllRecords(topic.get(), table.head())
                 .compose(replaceable -> replaceable
                         ? shards.submit(table.head().name(), new TableCommand.Drop(table.topic()))
                                 .map(Outcome::flatten)
@@ -175,9 +175,9 @@ public final class TableMaintenance {
     }
 
     /** Returns whether a new table of a topic is going to have every row of an earlier one. */
-    private Future<Boolean> hasAllRecords(TopicRegistration topic) {
+    private Future<Boolean> hasAllRecords(TopicRegistration topic, TableHead table) {
         TopicConfig config = configs.apply(topic);
-        return !config.table().enabled() || config.cleanupCompact()
+        return !config.table().enabled() || config.cleanupCompact() || !wasRestoredWhole(topic, table)
                 ? Future.succeededFuture(false)
                 : Future.all(topic.partitions().stream()
                                 .map(partition -> ports.records()
@@ -185,6 +185,17 @@ public final class TableMaintenance {
                                         .map(TableUpdater::valueOrThrow))
                                 .toList())
                         .map(starts -> starts.<Long>list().stream().allMatch(start -> start == 0));
+    }
+
+    /** A restore with {@code --allow-missing} may lack records of which the table has the only copy. */
+    private boolean wasRestoredWhole(TopicRegistration topic, TableHead table) {
+        List<Long> restoredEnds =
+                cluster.image().deletions().states().of(topic.id()).renameOffsets();
+        return table.endOffsets().entrySet().stream()
+                .allMatch(end -> end.getKey() < restoredEnds.size()
+                        && end.getValue().offset() <= restoredEnds.get(end.getKey())
+                        && topic.partitions().get(end.getKey()).uncleanEpoch()
+                                <= end.getValue().leaderEpoch());
     }
 
     private Future<?> tidy(TopicTable table, Optional<TopicRegistration> topic) {
