@@ -185,7 +185,9 @@ final class ShareGroups {
         startSession(group, member.memberId(), decisionBuilder);
         boolean full = heartbeat.memberEpoch() == ShareGroupHeartbeat.JOIN_EPOCH
                 || heartbeat.subscribedTopicNames().isPresent();
-        boolean tell = full || !member.assigned().equals(before);
+        boolean tell = full
+                || !member.assigned().equals(before)
+                || catalog.anyRenamed(before.byTopic().keySet());
         decisionBuilder.respond(
                 replyTo,
                 new ShareGroupHeartbeat.Reply(

@@ -60,6 +60,16 @@ class ConsumerGroupTest {
     }
 
     @Test
+    void sendsTheAssignmentAgainIfATopicWasRestoredUnderAnotherNameBetweenTwoHeartbeats() {
+        first.subscribedTo("orders", "orders-before").beat();
+        assertThat(first.ping().reply().assignment()).isEmpty();
+
+        topics.restoreAs("orders", "orders-before");
+
+        assertThat(first.ping().reply().assignment()).isPresent();
+    }
+
+    @Test
     void givesPartitionsToANewMemberOnlyWhenTheOldOneHasGivenThemUp() {
         first.beat();
         second.beat();

@@ -3,13 +3,16 @@ package io.millrace.coordinator.group;
 import io.millrace.common.TopicId;
 import io.millrace.coordinator.group.common.TopicCatalog;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Topics by hand; each has an id made of its number. */
 final class FakeTopics implements TopicCatalog {
     private final Map<String, Topic> topics = new LinkedHashMap<>();
+    private final Set<TopicId> renamed = new HashSet<>();
     private long created;
     private long version;
 
@@ -27,6 +30,18 @@ final class FakeTopics implements TopicCatalog {
     void remove(String name) {
         version++;
         topics.remove(name);
+    }
+
+    void restoreAs(String name, String newName) {
+        Topic topic = byName(name).orElseThrow();
+        remove(name);
+        topics.put(newName, new Topic(topic.id(), newName, topic.partitionCount()));
+        renamed.add(topic.id());
+    }
+
+    @Override
+    public boolean anyRenamed(Set<TopicId> ids) {
+        return ids.stream().anyMatch(renamed::contains);
     }
 
     @Override

@@ -29,6 +29,14 @@ public interface TopicCatalog {
         return false;
     }
 
+    /**
+     * Returns whether one of the topics was restored under another name. Its public ID may have changed between two heartbeats, which
+     * an assignment does not show, so a member gets such an assignment in every response.
+     */
+    default boolean anyRenamed(Set<TopicId> ids) {
+        return false;
+    }
+
     /** Returns a deleted topic that can be restored. */
     default Optional<Topic> restorable(TopicId id) {
         return Optional.empty();

@@ -52,9 +52,10 @@ public final class ConsumerHeartbeats {
         } else if (enrolled instanceof Outcome.Done<ConsumerMember> member) {
             PartitionSet before = member.value().assignment().assigned();
             ConsumerMember after = reconcile(group, member.value(), owned, decisionBuilder);
-            boolean tell =
-                    isFullRequest(heartbeat) || !after.assignment().assigned().equals(before);
-            decisionBuilder.respond(replyTo, reply(group.groupId(), after, tell));
+            boolean withAssignment = isFullRequest(heartbeat)
+                    || !after.assignment().assigned().equals(before)
+                    || catalog.anyRenamed(before.byTopic().keySet());
+            decisionBuilder.respond(replyTo, reply(group.groupId(), after, withAssignment));
         }
     }
 

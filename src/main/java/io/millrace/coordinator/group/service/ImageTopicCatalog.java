@@ -56,6 +56,13 @@ public final class ImageTopicCatalog implements TopicCatalog, ImageListener {
     }
 
     @Override
+    public boolean anyRenamed(Set<TopicId> ids) {
+        ClusterImage image = topics.image();
+        return !image.deletions().states().swappedIds().isEmpty()
+                && ids.stream().anyMatch(id -> !image.publicId(id).equals(id));
+    }
+
+    @Override
     public Optional<Topic> restorable(TopicId id) {
         return topics.image().deletions().findRestorable(id).map(ImageTopicCatalog::topic);
     }
