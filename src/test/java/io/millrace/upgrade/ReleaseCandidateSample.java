@@ -32,13 +32,32 @@ record ReleaseCandidateSample(FatJarNode node) {
     private static final String RETRIES = TOPICS + "retries/queues/retriers";
     private static final String FAILURES = TOPICS + "failures/queues/failers";
 
+    /** Writes the sample to brokers of 1.0.0-rc1, where a transaction can end after the deletion of its topic. */
     void write() throws Exception {
         try (ClientSession session = new ClientSession(node)) {
-            writeDelayedJobs(session);
-            writeFailedJob(session);
-            writeCheckpoint(session);
+            writeJobsAndCheckpoint(session);
             writeInterruptedTransactions(session);
         }
+    }
+
+    /** Writes the same content to brokers of this version, where the deletion aborts the open transaction. */
+    void writeAfterUpgrade() throws Exception {
+        try (ClientSession session = new ClientSession(node)) {
+            writeJobsAndCheckpoint(session);
+            session.create("interrupted", 1, Map.of());
+            KafkaProducer<String, String> producer = session.producer(Map.of("transactional.id", "committer"));
+            producer.initTransactions();
+            begin(producer, "interrupted", "committed");
+            producer.commitTransaction();
+            begin(producer, "interrupted", "aborted");
+            session.admin().deleteTopics(List.of("interrupted")).all().get();
+        }
+    }
+
+    private void writeJobsAndCheckpoint(ClientSession session) throws Exception {
+        writeDelayedJobs(session);
+        writeFailedJob(session);
+        writeCheckpoint(session);
     }
 
     /** Restores the deleted topic, so it runs once, and within a day of {@link #write} by the broker's clock. */

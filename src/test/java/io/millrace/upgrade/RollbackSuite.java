@@ -98,7 +98,7 @@ final class RollbackSuite {
             assertThat(command(0, "status").contains("return to version " + ChangeKind.ROLLBACK_VERSION))
                     .isEqualTo(HAS_NEW_FORMATS);
             writeContent();
-            new ReleaseCandidateSample(first).write();
+            new ReleaseCandidateSample(first).writeAfterUpgrade();
             ApplicationSample upgraded = new ApplicationSample(first, "upgraded");
             String tokenUpgraded = upgraded.write();
 
