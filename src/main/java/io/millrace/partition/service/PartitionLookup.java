@@ -35,6 +35,11 @@ final class PartitionLookup {
      */
     Optional<HostedPartition> hosted(TopicId topicId, String topic, int partition) {
         ClusterImage image = cluster.image();
+        if (topic.isEmpty() && image.deletions().keepsLogs(topicId)) {
+            // A restore may already have opened it, but the request was not authorized, because this image lacks the
+            // name.
+            return Optional.empty();
+        }
         Optional<HostedPartition> found = topicId.equals(TopicId.ZERO)
                 ? image.topic(topic).flatMap(registration -> hostedPartitions.find(registration.id(), partition))
                 : hostedPartitions.find(topicId, partition);

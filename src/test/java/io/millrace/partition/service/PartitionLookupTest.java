@@ -10,8 +10,10 @@ import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.MetadataChange.RestoreStateChanged;
 import io.millrace.metadata.MetadataChange.TopicCreated;
+import io.millrace.metadata.MetadataChange.TopicSoftDeleted;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.RestoreState;
+import io.millrace.metadata.SoftDeletedTopic;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.waiting.PartitionSnapshot;
@@ -72,6 +74,22 @@ class PartitionLookupTest {
             assertThat(applied.hosted(id, "orders", 0)).isEmpty();
             assertThat(applied.hosted(id, "", 0)).isPresent();
             assertThat(applied.hosted(TopicId.ZERO, "orders-before", 0)).isPresent();
+        }
+    }
+
+    @Test
+    void aRestoredTopicIsNotFoundByIdBeforeItsNameCanBeAuthorized(@TempDir Path dir) throws IOException {
+        TopicId id = new TopicId(1, 1);
+        ClusterImage restored = withTopic(id, "orders").image();
+        SoftDeletedTopic kept = new SoftDeletedTopic(restored.topic(id).orElseThrow(), 0, true, 1);
+        ClusterImage deleted = ClusterState.empty(1)
+                .apply(List.of(new TopicSoftDeleted(id, Optional.of(kept))))
+                .image();
+        try (HostedNode node = new HostedNode(dir, 1, new GatedDisk())) {
+            node.register("orders", id, 1, TERM, Map.of());
+
+            assertThat(new PartitionLookup(node.directory, new Images(deleted, restored)).hosted(id, "", 0))
+                    .isEmpty();
         }
     }
 

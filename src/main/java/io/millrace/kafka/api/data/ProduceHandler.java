@@ -86,8 +86,9 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
                         allowed ? rejection(context.apiVersion(), topic, records) : Optional.of(UNAUTHORIZED);
                 refusals.add(refusal);
                 if (refusal.isEmpty()) {
+                    // The image that replaces this ID may be published before the service looks the partition up.
                     commands.add(new AppendCommand(
-                            TopicIds.storageId(cluster.image(), topic.topicId()),
+                            TopicIds.storageId(cluster.newestImage(), topic.topicId()),
                             topic.name(),
                             partition.index(),
                             records));

@@ -3,6 +3,7 @@ package io.millrace.kafka.api.data;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.OperationError;
+import io.millrace.common.TopicId;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.BrokerRegistration.Endpoint;
@@ -10,9 +11,12 @@ import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.MetadataChange.BrokerRegistered;
 import io.millrace.metadata.MetadataChange.PartitionChanged;
+import io.millrace.metadata.MetadataChange.RestoreStateChanged;
 import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.RestoreState;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.CreateTopic;
+import io.millrace.partition.service.AppendCommand;
 import io.millrace.testkit.FakeDataServices;
 import io.millrace.testkit.FakeMetadata;
 import io.millrace.testkit.FakeRequestContext;
@@ -52,6 +56,24 @@ class HintedProduceHandlerTest {
                         .currentLeader())
                 .isEqualTo(new LeaderIdAndEpoch().setLeaderId(2).setLeaderEpoch(1));
         assertThat(answer.nodeEndpoints().find(2).host()).isEqualTo("two");
+    }
+
+    @Test
+    void theIdFromBeforeARestoreUnderAnotherNameIsRetiredOnceTheRestoreIsCommitted() {
+        TopicId storageId = new TopicId(1, 1);
+        ClusterImage before = metadata.image();
+        metadata.apply(new RestoreStateChanged(storageId, RestoreState.renamedAt(List.of(0L), new TopicId(2, 2))));
+
+        new ProduceHandler(services, new Changing(before, metadata.image()))
+                .handle(
+                        new FakeRequestContext(13),
+                        SampleRequests.produce(13, "t", new Uuid(1, 1), SampleRequests.batch()))
+                .await();
+
+        assertThat(services.appends)
+                .extracting(AppendCommand::topicId)
+                .isNotEmpty()
+                .doesNotContain(storageId);
     }
 
     private ProduceResponseData produce(ClusterView view) {
