@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -201,8 +202,10 @@ final class InSyncReplicas {
      * @param joinOffset the offset that a follower must reach to join, covering both the high watermark and the epoch
      *     start offset
      * @param deletedBefore the offset below which a follower must have deleted its records to join
+     * @param lagMaxMs supplies how long a follower may lag before it leaves the ISR
      */
-    Optional<IsrProposal> propose(long leaderEnd, long joinOffset, long deletedBefore, long nowMs, long lagMaxMs) {
+    Optional<IsrProposal> propose(
+            long leaderEnd, long joinOffset, long deletedBefore, long nowMs, IntToLongFunction lagMaxMs) {
         if (nowMs < backoffUntilMs) {
             return Optional.empty();
         }
@@ -229,12 +232,13 @@ final class InSyncReplicas {
         return Optional.of(proposed);
     }
 
-    private List<IsrMember> wanted(long leaderEnd, long joinOffset, long deletedBefore, long nowMs, long lagMaxMs) {
+    private List<IsrMember> wanted(
+            long leaderEnd, long joinOffset, long deletedBefore, long nowMs, IntToLongFunction lagMaxMs) {
         List<IsrMember> wanted = new ArrayList<>(followers.size() + 1);
         wanted.add(new IsrMember(registration.leader(), IsrMember.ANY_EPOCH));
         for (FollowerProgress follower : followers) {
             if (registration.isr().contains(follower.nodeId())) {
-                if (!follower.isLagging(leaderEnd, nowMs, lagMaxMs)) {
+                if (!follower.isLagging(leaderEnd, nowMs, lagMaxMs.applyAsLong(follower.nodeId()))) {
                     wanted.add(new IsrMember(follower.nodeId(), IsrMember.ANY_EPOCH));
                 }
             } else if (mayJoin(follower, joinOffset, deletedBefore) && !excluded.test(follower.nodeId())) {

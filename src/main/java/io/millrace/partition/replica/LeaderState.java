@@ -28,10 +28,14 @@ public final class LeaderState {
     public static final short ACKS_LEADER = 1;
     public static final short ACKS_ALL = -1;
 
+    /** A demoted follower that stays in a small ISR for redundancy leaves it once it lags for this long. */
+    private static final long DEMOTED_LAG_MAX_MS = 2_000;
+
     private final long epochStartOffset;
     private final HighWatermark highWatermark;
     private final InSyncReplicas isr;
     private final IntSupplier minInSyncReplicas;
+    private final IntPredicate demoted;
     private long acknowledgedEnd;
     private long logEnd;
 
@@ -62,6 +66,7 @@ public final class LeaderState {
                 epochStartOffset);
         this.epochStartOffset = epochStartOffset;
         this.minInSyncReplicas = minInSyncReplicas;
+        this.demoted = demoted;
         this.highWatermark = new HighWatermark(highWatermark);
         this.isr = new InSyncReplicas(
                 topicId, registration, follower -> demoted.test(follower) && canSpareDemoted(), nowMs);
@@ -215,7 +220,12 @@ public final class LeaderState {
 
     /** Returns the ISR change to propose now, if any. Its outcome must be reported to {@link #onOutcome}. */
     public Optional<IsrProposal> propose(long nowMs, long lagMaxMs) {
-        return isr.propose(logEnd, joinOffset(), deletedBefore, nowMs, lagMaxMs);
+        return isr.propose(logEnd, joinOffset(), deletedBefore, nowMs, follower -> lagMaxMsOf(follower, lagMaxMs));
+    }
+
+    private long lagMaxMsOf(int follower, long configuredMs) {
+        boolean dispensable = demoted.test(follower) && isr.count() > requiredIsr();
+        return dispensable ? Math.min(configuredMs, DEMOTED_LAG_MAX_MS) : configuredMs;
     }
 
     private long joinOffset() {

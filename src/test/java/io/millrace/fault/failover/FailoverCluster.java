@@ -9,23 +9,31 @@ import io.millrace.testkit.NetworkNamespaces;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.TopicPartition;
 
 /** Three brokers with default timeouts, each in its own network. Broker 1 is the oldest member, and so leads the quorum. */
 final class FailoverCluster implements AutoCloseable {
     static final String TOPIC = "failover";
     static final int PARTITIONS = 12;
+
+    /** Has two replicas and the default {@code min.insync.replicas}, with one partition for each leader and follower. */
+    static final String PAIRS_TOPIC = "pairs";
+
+    private static final int PAIRS = 6;
     private static final int DISK_MEGABYTES = 1_000;
 
     final NetworkNamespaces networks = NetworkNamespaces.create(3);
     final FatJarCluster brokers;
     private final Path home;
     private final Map<Integer, VolatileDisk> disks = new HashMap<>();
+    private final List<TopicPartition> partitions = new ArrayList<>();
 
     FailoverCluster(Path home, Map<String, String> overrides) throws Exception {
         this.home = home;
@@ -56,10 +64,25 @@ final class FailoverCluster implements AutoCloseable {
         Map<Integer, List<Integer>> assignment = new HashMap<>();
         for (int partition = 0; partition < PARTITIONS; partition++) {
             assignment.put(partition, List.of(leaderOf(partition), leaderOf(partition + 1), leaderOf(partition + 2)));
+            partitions.add(new TopicPartition(TOPIC, partition));
         }
         Map<String, String> configs = new HashMap<>(topicConfigs);
         configs.put("min.insync.replicas", "2");
         brokers.createTopics(new NewTopic(TOPIC, assignment).configs(configs));
+    }
+
+    void createPairsTopic() throws Exception {
+        Map<Integer, List<Integer>> assignment = new HashMap<>();
+        for (int partition = 0; partition < PAIRS; partition++) {
+            assignment.put(partition, List.of(leaderOf(partition), leaderOf(partition + 1 + partition / 3)));
+            partitions.add(new TopicPartition(PAIRS_TOPIC, partition));
+        }
+        brokers.createTopics(new NewTopic(PAIRS_TOPIC, assignment));
+    }
+
+    /** Starts clients for all topics that have been created. */
+    TimedLoad startLoad() {
+        return new TimedLoad(brokers.bootstrap(), List.copyOf(partitions));
     }
 
     /** Returns the number of a port on which a broker listens for the others. */

@@ -80,7 +80,7 @@ public final class FailoverSuite {
                 cluster.mountDisk(victim);
             }
             cluster.start(Map.of());
-            try (TimedLoad load = new TimedLoad(cluster.brokers.bootstrap())) {
+            try (TimedLoad load = cluster.startLoad()) {
                 return Objects.requireNonNull(FAULTS.get(name.replace(CONTROLLER, "")))
                         .measure(new FailoverRun(cluster, load, victim));
             }

@@ -37,6 +37,7 @@ final class LinkRun implements AutoCloseable {
 
     private static final Pattern ELECTED = Pattern.compile("Broker (\\d+) leads the metadata quorum in term (\\d+)");
     private static final List<Integer> BROKERS = List.of(1, 2, 3);
+    private static final List<String> TOPICS = List.of(FailoverCluster.TOPIC, FailoverCluster.PAIRS_TOPIC);
 
     /** Keeps the load within the records that it can track. */
     private static final int MAX_CUTS = 16;
@@ -72,11 +73,12 @@ final class LinkRun implements AutoCloseable {
         try {
             BROKERS.forEach(id -> cluster.brokers.node(id).setOutputListener(this::onOutput));
             cluster.start(Map.of());
+            cluster.createPairsTopic();
         } catch (Exception | AssertionError failed) {
             cluster.close();
             throw failed;
         }
-        load = new TimedLoad(cluster.brokers.bootstrap());
+        load = cluster.startLoad();
     }
 
     private void onOutput(String line) {
@@ -114,7 +116,7 @@ final class LinkRun implements AutoCloseable {
             reported.addAll(brokenLinks());
             cluster.networks.unfilter(victim);
         });
-        cluster.brokers.awaitInSync(FailoverCluster.TOPIC);
+        TOPICS.forEach(cluster.brokers::awaitInSync);
         int end = load.position();
         load.awaitDelivery();
 
@@ -126,10 +128,11 @@ final class LinkRun implements AutoCloseable {
         try (Admin admin = Clients.admin(cluster.brokers.bootstrap())) {
             Await.slowlyUntil("the preferred replicas lead", Await.PATIENCE, () -> {
                 admin.electLeaders(ElectionType.PREFERRED, null).partitions().get();
-                return admin.describeTopics(List.of(FailoverCluster.TOPIC)).allTopicNames().get().values().stream()
+                return admin.describeTopics(TOPICS).allTopicNames().get().values().stream()
                         .flatMap(topic -> topic.partitions().stream())
-                        .allMatch(partition -> partition.isr().size() == BROKERS.size()
-                                && partition.replicas().get(0).equals(partition.leader()));
+                        .allMatch(partition ->
+                                partition.isr().size() == partition.replicas().size()
+                                        && partition.replicas().get(0).equals(partition.leader()));
             });
         }
         load.awaitDelivery();

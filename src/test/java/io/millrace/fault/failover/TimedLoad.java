@@ -6,6 +6,7 @@ import io.millrace.testkit.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -17,6 +18,7 @@ import java.util.stream.LongStream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.IntegerDeserializer;
 import org.apache.kafka.common.serialization.IntegerSerializer;
 import org.jspecify.annotations.Nullable;
@@ -32,13 +34,16 @@ final class TimedLoad implements AutoCloseable {
     private final long startNanos = System.nanoTime();
     private final AtomicLongArray acknowledgedMs = new AtomicLongArray(MAX_RECORDS);
     private final AtomicLongArray readMs = new AtomicLongArray(MAX_RECORDS);
-    private final AtomicLongArray lastOffsets = new AtomicLongArray(FailoverCluster.PARTITIONS);
+    private final Map<TopicPartition, Long> lastOffsets = new ConcurrentHashMap<>();
     private final ExecutorService threads = Executors.newFixedThreadPool(2);
+    private final List<TopicPartition> partitions;
     private final List<Future<?>> clients;
     private volatile @Nullable Exception sendFailure;
     private volatile boolean closed;
 
-    TimedLoad(String bootstrap) {
+    /** @param partitions the partitions to write to in turn */
+    TimedLoad(String bootstrap, List<TopicPartition> partitions) {
+        this.partitions = partitions;
         clients = List.of(threads.submit(() -> produce(bootstrap)), threads.submit(() -> consume(bootstrap)));
     }
 
@@ -49,12 +54,12 @@ final class TimedLoad implements AutoCloseable {
                 new IntegerSerializer())) {
             for (int next = 0; !closed; next++) {
                 int number = next;
+                TopicPartition target = partitionOf(number);
                 Await.passing(Duration.ofMillis(Math.max(0, dueMs(number) - nowMs())));
                 var unused = producer.send(
-                        new ProducerRecord<>(FailoverCluster.TOPIC, number % FailoverCluster.PARTITIONS, null, number),
-                        (sent, failure) -> {
+                        new ProducerRecord<>(target.topic(), target.partition(), null, number), (sent, failure) -> {
                             if (failure == null) {
-                                lastOffsets.set(sent.partition(), sent.offset());
+                                lastOffsets.put(target, sent.offset());
                                 acknowledgedMs.set(number, nowMs());
                             } else {
                                 sendFailure = failure;
@@ -68,7 +73,8 @@ final class TimedLoad implements AutoCloseable {
         Map<String, Object> config =
                 Map.of("bootstrap.servers", bootstrap, "group.id", "failover", "auto.offset.reset", "earliest");
         try (var consumer = new KafkaConsumer<>(config, new IntegerDeserializer(), new IntegerDeserializer())) {
-            consumer.subscribe(List.of(FailoverCluster.TOPIC));
+            consumer.subscribe(
+                    partitions.stream().map(TopicPartition::topic).distinct().toList());
             while (!closed) {
                 consumer.poll(Duration.ofMillis(100))
                         .forEach(record -> readMs.compareAndSet(record.value(), 0, nowMs()));
@@ -82,7 +88,7 @@ final class TimedLoad implements AutoCloseable {
     }
 
     long lastAcknowledgedOffset(int partition) {
-        return lastOffsets.get(partition);
+        return lastOffsets.getOrDefault(new TopicPartition(FailoverCluster.TOPIC, partition), 0L);
     }
 
     /** Waits until every record that is due has been acknowledged and read. */
@@ -109,12 +115,17 @@ final class TimedLoad implements AutoCloseable {
     /** Returns the waits for an acknowledgment, on the partitions whose original leader matches. */
     LongStream produceWaitsMs(int from, int to, IntPredicate leader) {
         return IntStream.range(from, to)
-                .filter(number -> leader.test(FailoverCluster.leaderOf(number % FailoverCluster.PARTITIONS)))
+                .filter(number ->
+                        leader.test(FailoverCluster.leaderOf(partitionOf(number).partition())))
                 .mapToLong(number -> acknowledgedMs.get(number) - dueMs(number));
     }
 
     LongStream consumeWaitsMs(int from, int to) {
         return IntStream.range(from, to).mapToLong(number -> readMs.get(number) - dueMs(number));
+    }
+
+    private TopicPartition partitionOf(int number) {
+        return partitions.get(number % partitions.size());
     }
 
     private static long dueMs(int number) {

@@ -90,6 +90,29 @@ class LeaderStateTest {
     }
 
     @Test
+    void removesTheOnlyFollowerEarlyIfItIsDemotedAndLags() {
+        LeaderState leader = leader(List.of(LEADER, 3), 100, 100);
+        leader.onLocalProgress(110, 110, 0);
+        assertThat(leader.propose(2_001, LAG_MAX_MS)).isEmpty();
+
+        demoted = 3;
+
+        assertThat(leader.propose(2_000, LAG_MAX_MS)).isEmpty();
+        assertThat(leader.propose(2_001, LAG_MAX_MS).orElseThrow().isr()).containsExactly(staying(LEADER));
+    }
+
+    @Test
+    void givesADemotedFollowerTheWholeLagTimeIfTheMinimumIsrNeedsIt() {
+        demoted = 3;
+        minIsr = 2;
+        LeaderState leader = leader(List.of(LEADER, 3), 100, 100);
+
+        leader.onLocalProgress(110, 110, 0);
+
+        assertThat(leader.propose(LAG_MAX_MS, LAG_MAX_MS)).isEmpty();
+    }
+
+    @Test
     void waitsForTheSlowestInSyncFollower() {
         LeaderState leader = leader(List.of(LEADER, 2, 3), 0, 100);
         leader.onLocalProgress(100, 100, 0);
