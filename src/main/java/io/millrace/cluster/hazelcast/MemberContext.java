@@ -4,6 +4,9 @@ import com.hazelcast.instance.impl.DefaultNodeContext;
 import com.hazelcast.instance.impl.Node;
 import com.hazelcast.instance.impl.NodeExtension;
 import com.hazelcast.internal.cluster.Joiner;
+import com.hazelcast.internal.server.Server;
+import com.hazelcast.internal.server.tcp.LocalAddressRegistry;
+import com.hazelcast.internal.server.tcp.ServerSocketRegistry;
 
 /** Plugs Millrace's custom components into a Hazelcast member. Immutable. */
 final class MemberContext extends DefaultNodeContext {
@@ -21,8 +24,12 @@ final class MemberContext extends DefaultNodeContext {
     }
 
     @Override
-    public Joiner createJoiner(Node node) {
+    public Server createServer(Node node, ServerSocketRegistry sockets, LocalAddressRegistry addresses) {
+        return MemberServer.create(node, sockets, addresses);
+    }
 
+    @Override
+    public Joiner createJoiner(Node node) {
         return settings.seeds().isEmpty()
                 ? super.createJoiner(node)
                 : new SeedJoiner(

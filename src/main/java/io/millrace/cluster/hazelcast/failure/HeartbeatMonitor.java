@@ -40,6 +40,7 @@ public final class HeartbeatMonitor {
     private final Clock clock;
     private final FailureDetector detector;
     private final SuspectHeartbeats suspectHeartbeats;
+    private final EvictionGuard evictionGuard;
     private volatile long term;
     private volatile int factor = 1;
     private volatile Set<Integer> silent = Set.of();
@@ -62,6 +63,7 @@ public final class HeartbeatMonitor {
         this.clock = clock;
         this.config = config;
         this.suspectHeartbeats = new SuspectHeartbeats(node);
+        this.evictionGuard = new EvictionGuard(node);
         this.detector = new FailureDetector(config, clock.monotonicMs());
     }
 
@@ -141,7 +143,7 @@ public final class HeartbeatMonitor {
             Member member = Objects.requireNonNull(others.get(suspect));
             String reason = "no heartbeat has arrived for " + timeoutMs() + " ms";
             log.warn("Suspecting that the broker at {} has failed: {}", member.getAddress(), reason);
-            cluster.suspectMember(member, reason, true);
+            evictionGuard.suspect(member.getAddress(), () -> cluster.suspectMember(member, reason, true));
         }
         suspectHeartbeats.maybeSend(suspectedMembers, clock.monotonicMs());
     }
