@@ -34,6 +34,8 @@ final class PartitionHistory {
     private final SimulatedCluster cluster;
     private final TreeMap<Long, Commit> commits = new TreeMap<>();
     private final Map<Payload, Long> offsets = new HashMap<>();
+    private final Map<Payload, Long> transactionalProducers = new HashMap<>();
+    private final Set<Long> abortedByRestore = new HashSet<>();
 
     /** The number of copies that a commit needs, by the metadata version from which it applies. */
     private final TreeMap<Long, Integer> minCopies = new TreeMap<>();
@@ -293,7 +295,8 @@ final class PartitionHistory {
             StoredRecord found = present.get(offset);
             boolean cleaned = found == null
                     && compacted
-                    && !commit.payload().survivesCompaction()
+                    && (!commit.payload().survivesCompaction()
+                            || abortedByRestore.contains(transactionalProducers.get(commit.payload())))
                     && awaited.getOrDefault(commit.payload(), Long.MAX_VALUE) > offset
                     && offset < log.logEnd().offset();
             if (commit.leaderEpoch() < beforeEpoch
@@ -303,6 +306,15 @@ final class PartitionHistory {
             }
         });
         return missing;
+    }
+
+    /** A restore aborts an open transaction with a marker in epoch 0, and a client's marker has epoch 1. */
+    void trackTransaction(StoredRecord record) {
+        if (record.payload().type() == Payload.Type.COMMITTED) {
+            transactionalProducers.put(record.payload(), record.producerId());
+        } else if (record.payload().type() == Payload.Type.MARKER && record.producerEpoch() == 0) {
+            abortedByRestore.add(record.producerId());
+        }
     }
 
     /** Checks that a new leader has every committed record. Returns whether some were lost with an excuse, and forgets those. */

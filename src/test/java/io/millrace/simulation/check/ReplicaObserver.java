@@ -98,6 +98,7 @@ final class ReplicaObserver {
         if (highWatermark > before.highWatermark().offset()) {
             StoredRecord.read(replica.log(), checkedEnd, highWatermark).forEach((offset, record) -> {
                 history.commit(broker, now.leaderEpoch(), offset, record.payload());
+                history.trackTransaction(record);
                 record.trackIn(awaited);
             });
             checkedEnd = highWatermark;
