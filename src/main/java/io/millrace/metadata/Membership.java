@@ -39,6 +39,9 @@ public interface Membership {
         return Set.of();
     }
 
+    /** Records the brokers that currently do not answer this one's health checks, and so do not prove that its network works. */
+    default void onUnanswered(Set<Integer> nodeIds) {}
+
     /** Registers a listener that is called after every membership change. It runs on any thread and must not block. */
     void onChange(Runnable listener);
 }

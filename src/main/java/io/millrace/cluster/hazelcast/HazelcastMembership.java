@@ -100,6 +100,11 @@ final class HazelcastMembership implements Membership, MembershipListener {
     }
 
     @Override
+    public void onUnanswered(Set<Integer> nodeIds) {
+        heartbeats.onUnanswered(nodeIds);
+    }
+
+    @Override
     public void onChange(Runnable listener) {
         listeners.add(listener);
     }

@@ -18,7 +18,8 @@ final class MemberServer {
     private MemberServer() {}
 
     static Server create(Node node, ServerSocketRegistry sockets, LocalAddressRegistry addresses) {
-        EvictionGuard guard = new EvictionGuard(node);
+        // Connections fail sooner than health checks do.
+        EvictionGuard guard = new EvictionGuard(node, member -> false);
         TcpServerContext context = new TcpServerContext(node, node.nodeEngine) {
             @Override
             public void removeEndpoint(Address member) {

@@ -78,6 +78,7 @@ public final class LinkStatus implements AlertSource {
             peers.restartSilences(members);
         }
         lastMembers = members;
+        connected().onUnanswered(peers.unansweredFor(timeoutMs() / 2));
 
         Set<Integer> before = unanswered;
         unanswered = peers.unansweredFor(normalTimeoutMs);

@@ -71,6 +71,21 @@ class SuspectedMembersTest {
 
     @Test
     void anOldestMemberThatCannotOpenConnectionsLeavesInsteadOfEvicting() {
+        refuseNewConnections(2);
+        refuseNewConnections(3);
+
+        assertThatTheOldestLeaves(() ->
+                member(1).getServer().getContext().removeEndpoint(member(3).getThisAddress()));
+    }
+
+    @Test
+    void anOldestMemberThatGetsNoResponsesLeavesInsteadOfEvicting() {
+        nodes.get(0).membership().onUnanswered(Set.of(2, 3));
+
+        assertThatTheOldestLeaves(() -> suspect(3, 1));
+    }
+
+    private void assertThatTheOldestLeaves(Runnable disconnectMember3) {
         Set<UUID> dropped = ConcurrentHashMap.newKeySet();
         member(2).getClusterService().addMembershipListener(new MembershipAdapter() {
             @Override
@@ -79,10 +94,8 @@ class SuspectedMembersTest {
             }
         });
         UUID oldest = member(1).getThisUuid();
-        refuseNewConnections(2);
-        refuseNewConnections(3);
 
-        member(1).getServer().getContext().removeEndpoint(member(3).getThisAddress());
+        disconnectMember3.run();
 
         Await.until("member 2 has dropped a member", () -> !dropped.isEmpty());
         assertThat(dropped).containsExactly(oldest);

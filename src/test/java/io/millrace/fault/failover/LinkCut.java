@@ -19,7 +19,7 @@ record LinkCut(Ports ports, Direction direction, boolean rejects, boolean hitsQu
         MEMBERSHIP(List.of(Port.MEMBERSHIP), Direction.OUT, Direction.IN),
         MESSAGES(List.of(Port.MESSAGES), Direction.OUT, Direction.IN),
         REPLICATION(List.of(Port.REPLICATION), Direction.OUT, Direction.IN),
-        ALL(List.of(Port.values()), Direction.OUT),
+        ALL(List.of(Port.values()), Direction.OUT, Direction.IN),
         DATA(List.of(Port.MESSAGES, Port.REPLICATION), Direction.BOTH);
 
         @SuppressWarnings("ImmutableEnumChecker") // List.of

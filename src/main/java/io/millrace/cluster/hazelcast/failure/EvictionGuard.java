@@ -9,11 +9,12 @@ import com.hazelcast.spi.impl.executionservice.ExecutionService;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.List;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps an oldest member that cannot open connections from splitting the others. Two members share one connection, which
+ * Keeps an oldest member that cannot open or accept connections from splitting the others. Two members share one connection, which
  * either may have opened. Such a member therefore loses some peers and still reaches others, which would follow it in
  * evicting healthy brokers. It leaves the cluster instead, and the others stay together.
  *
@@ -24,9 +25,12 @@ public final class EvictionGuard {
     private static final int CONNECT_TIMEOUT_MS = 1_000;
 
     private final Node node;
+    private final Predicate<Member> unanswered;
 
-    public EvictionGuard(Node node) {
+    /** @param unanswered tests whether a member does not answer health checks, as when it cannot connect to this one */
+    public EvictionGuard(Node node, Predicate<Member> unanswered) {
         this.node = node;
+        this.unanswered = unanswered;
     }
 
     /** Runs the action that suspects a member, unless this member is the oldest and must leave instead. Does not block. */
@@ -45,18 +49,17 @@ public final class EvictionGuard {
     }
 
     private boolean reachesNobodyElse(Address suspect) {
-        List<Address> others = node.getClusterService().getMembers().stream()
-                .filter(member -> !member.localMember())
-                .map(Member::getAddress)
-                .filter(address -> !address.equals(suspect))
+        List<Member> others = node.getClusterService().getMembers().stream()
+                .filter(member -> !member.localMember() && !member.getAddress().equals(suspect))
                 .toList();
-        return !others.isEmpty() && others.stream().noneMatch(EvictionGuard::acceptsConnections);
+        return !others.isEmpty()
+                && others.stream().filter(unanswered.negate()).noneMatch(EvictionGuard::acceptsConnections);
     }
 
     /** The kernel accepts a connection even for a paused process, so load does not affect the result. */
-    private static boolean acceptsConnections(Address member) {
+    private static boolean acceptsConnections(Member member) {
         try (Socket socket = new Socket()) {
-            socket.connect(member.getInetSocketAddress(), CONNECT_TIMEOUT_MS);
+            socket.connect(member.getAddress().getInetSocketAddress(), CONNECT_TIMEOUT_MS);
             return true;
         } catch (IOException unreachable) {
             return false;
@@ -70,8 +73,7 @@ public final class EvictionGuard {
         if (cluster.getSize() > 1
                 && cluster.updateMembers(
                         alone, cluster.getThisAddress(), cluster.getThisUuid(), cluster.getThisUuid())) {
-            log.warn(
-                    "Cannot open a connection to any other broker. If they are running, check the network and the firewalls");
+            log.warn("Cannot reach any other broker. If they are running, check the network and the firewalls");
         }
     }
 }

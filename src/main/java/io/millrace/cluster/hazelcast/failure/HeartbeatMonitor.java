@@ -45,6 +45,7 @@ public final class HeartbeatMonitor {
     private volatile int factor = 1;
     private volatile Set<Integer> silent = Set.of();
     private volatile Set<Integer> suspected = Set.of();
+    private volatile Set<Integer> unanswered = Set.of();
 
     /**
      * Creates a monitor that has not started.
@@ -63,7 +64,11 @@ public final class HeartbeatMonitor {
         this.clock = clock;
         this.config = config;
         this.suspectHeartbeats = new SuspectHeartbeats(node);
-        this.evictionGuard = new EvictionGuard(node);
+        this.evictionGuard = new EvictionGuard(
+                node,
+                member -> nodeIds.apply(member)
+                        .filter(id -> unanswered.contains(id))
+                        .isPresent());
         this.detector = new FailureDetector(config, clock.monotonicMs());
     }
 
@@ -110,6 +115,11 @@ public final class HeartbeatMonitor {
     /** Records the highest term of the metadata quorum that this broker knows. */
     public void onTerm(long highestTerm) {
         term = highestTerm;
+    }
+
+    /** Records the node IDs of the members that do not answer health checks. */
+    public void onUnanswered(Set<Integer> nodeIds) {
+        unanswered = Set.copyOf(nodeIds);
     }
 
     /** An exception would cancel all later checks. */
