@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class JsonOptionCoverageTest {
     /** These commands perform an action, and print only its plan, its progress or a confirmation. */
     private static final List<String> ACTIONS = List.of("""
-            start, dev-cluster, load-classes, restore, completion, produce, debug bundle, log-dir recover, log-dir reset-metadata,
+            start, dev-cluster, load-classes, restore, restore release, completion, produce, debug bundle, log-dir recover, log-dir reset-metadata,
             acl grant, acl revoke, role grant, role revoke, role delete, user delete, token revoke, quota set, quota delete,
             broker drain, broker remove, broker replace-disk, broker retire, cluster ca, cluster init, cluster finalize, cluster recover, partition elect,
             topic create, topic alter, topic delete, table drop, transaction abort, group delete,

@@ -133,7 +133,7 @@ class ConsumerHubTest {
     private static void createAll(ConsumerHub hub) {
         for (int number = 0; number < CONSUMERS; number++) {
             create(hub, "g", JsonObject.of("name", "c" + number))
-                    .restore(List.of("orders"), JsonObject.of("places", new JsonArray()));
+                    .restore(List.of("orders"), JsonObject.of("places", new JsonArray(), "ends", new JsonArray()));
         }
     }
 
