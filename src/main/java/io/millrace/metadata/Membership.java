@@ -39,6 +39,11 @@ public interface Membership {
         return Set.of();
     }
 
+    /** Returns the former members that this broker keeps reaching, and that have not rejoined. */
+    default Set<Integer> excluded() {
+        return Set.of();
+    }
+
     /** Records the brokers that currently do not answer this one's health checks, and so do not prove that its network works. */
     default void onUnanswered(Set<Integer> nodeIds) {}
 

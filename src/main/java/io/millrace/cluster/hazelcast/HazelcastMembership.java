@@ -31,6 +31,9 @@ final class HazelcastMembership implements Membership, MembershipListener {
     /** The address of each broker when it last left. */
     private final Map<Integer, InetSocketAddress> departedAddresses = new ConcurrentHashMap<>();
 
+    /** How many probes in a row each of those addresses has answered since then. */
+    private final Map<InetSocketAddress, Integer> answeredProbes = new ConcurrentHashMap<>();
+
     HazelcastMembership(Cluster cluster, HeartbeatMonitor heartbeats) {
         this.heartbeats = heartbeats;
         this.cluster = cluster;
@@ -122,6 +125,26 @@ final class HazelcastMembership implements Membership, MembershipListener {
                 .collect(Collectors.toSet());
     }
 
+    /** Returns whether a broker that has left answers on its membership port. Blocks. */
+    boolean probeDeparted(InetSocketAddress address, Optional<MemberTls> tls) {
+        if (MemberProbe.of(address, tls) != MemberProbe.ANSWERED) {
+            answeredProbes.remove(address);
+            return false;
+        }
+        answeredProbes.merge(address, 1, Integer::sum);
+        return true;
+    }
+
+    @Override
+    public Set<Integer> excluded() {
+        Set<Integer> members = members().keySet();
+        // A broker that restarts may answer one probe before it joins.
+        return departedAddresses.entrySet().stream()
+                .filter(left -> !members.contains(left.getKey()) && answeredProbes.getOrDefault(left.getValue(), 0) > 1)
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
     /** Returns the addresses of the brokers that left and have not rejoined. */
     Set<InetSocketAddress> departed() {
         Set<InetSocketAddress> departed = new HashSet<>(departedAddresses.values());
@@ -139,6 +162,7 @@ final class HazelcastMembership implements Membership, MembershipListener {
 
     @Override
     public void memberRemoved(MembershipEvent event) {
+        answeredProbes.remove(event.getMember().getSocketAddress());
         nodeIdOf(event.getMember())
                 .ifPresent(nodeId ->
                         departedAddresses.put(nodeId, event.getMember().getSocketAddress()));

@@ -202,7 +202,7 @@ public final class HazelcastNode implements AutoCloseable {
                         clock,
                         splitPatience,
                         why -> terminateAndRestart(vertx, why),
-                        address -> MemberProbe.of(address, tls) == MemberProbe.ANSWERED)
+                        address -> membership.probeDeparted(address, tls))
                 .start();
         new StuckPromotionDetector(
                         () -> isRunning() && StuckPromotionDetector.isPromoting(instance),

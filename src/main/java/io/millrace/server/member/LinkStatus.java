@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -99,15 +100,16 @@ public final class LinkStatus implements AlertSource {
                 && connected().members().keySet().stream().limit(1).anyMatch(suspected::contains);
     }
 
-    /** Returns the broken links. Those to brokers that have left the membership are included, although they may be down. */
+    /** Returns the broken links. Those to former members that do not answer are included, although they may be down. */
     public List<BrokenLink> broken() {
         Set<Integer> members = connected().members().keySet();
         Set<Integer> suspected = connected().suspected();
+        Set<Integer> excluded = connected().excluded();
         Set<Integer> blocked = blockedReplicationPorts.get();
         List<BrokenLink> links = new ArrayList<>();
         for (int peer : new TreeSet<>(cluster.newestImage().brokers().keySet())) {
             boolean isMember = members.contains(peer);
-            if (!isMember || suspected.contains(peer)) {
+            if (isMember ? suspected.contains(peer) : !excluded.contains(peer)) {
                 links.add(new BrokenLink(nodeId, peer, Port.MEMBERSHIP));
             }
             if (isMember && unanswered.contains(peer)) {
@@ -124,12 +126,26 @@ public final class LinkStatus implements AlertSource {
     @Override
     public List<LocalAlert> current() {
         Set<Integer> members = connected().members().keySet();
-        String links = broken().stream()
-                .filter(link -> members.contains(link.to()))
+        String links = Stream.concat(broken().stream().filter(link -> members.contains(link.to())), evictions(members))
                 .map(BrokenLink::describe)
                 .collect(Collectors.joining(" "));
         return links.isEmpty()
                 ? List.of()
                 : List.of(new LocalAlert("broker_link_broken", links + " " + BrokenLink.REMEDY, Map.of(), false));
+    }
+
+    /**
+     * The oldest member cannot tell a broker that it has evicted from one that is down. Another member of the majority can,
+     * because it still reaches that broker.
+     */
+    private Stream<BrokenLink> evictions(Set<Integer> members) {
+        boolean isMajority =
+                2 * members.size() > cluster.newestImage().brokers().size();
+        return members.stream()
+                .limit(1)
+                .filter(oldest -> isMajority && oldest != nodeId)
+                .flatMap(oldest -> connected().excluded().stream()
+                        .sorted()
+                        .map(evicted -> new BrokenLink(oldest, evicted, Port.MEMBERSHIP)));
     }
 }
