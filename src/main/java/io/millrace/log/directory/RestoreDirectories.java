@@ -7,17 +7,22 @@ import io.millrace.log.file.DestructionReason;
 import io.millrace.log.file.PartitionMetadataFile;
 import io.millrace.log.file.RecordDestruction;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** The log directories of a broker that has never run, while logs are restored into them. Confined to one thread. */
-public final class RestoreDirectories {
-    /** Marker file that exists until the restore completes. A restore that finds it starts over. */
+public final class RestoreDirectories implements AutoCloseable {
+    /** Marker file that exists until the restore completes. A running restore locks it, and one that finds it unlocked starts over. */
     private static final String UNFINISHED = "millrace-restore.unfinished";
 
     /**
@@ -29,6 +34,10 @@ public final class RestoreDirectories {
 
     private final List<Path> paths;
     private final Set<Path> created = new HashSet<>();
+
+    /** The locked marker of each directory that this restore has begun and not ended. */
+    private final Map<Path, FileChannel> markers = new HashMap<>();
+
     private int logs;
 
     public RestoreDirectories(List<Path> paths) {
@@ -78,11 +87,32 @@ public final class RestoreDirectories {
             if (Files.notExists(path)) {
                 created.add(Files.createDirectories(path));
             }
+            mark(path);
             Files.deleteIfExists(path.resolve(LogDirectory.CLEAN_SHUTDOWN_FILE));
-            Files.write(path.resolve(UNFINISHED), new byte[0]);
             FileReplacement.fsync(path);
             clear(path);
         }
+    }
+
+    /** A second restore would remove files of the first, which would then complete without them. */
+    private void mark(Path path) throws IOException {
+        FileChannel marker =
+                FileChannel.open(path.resolve(UNFINISHED), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        try {
+            if (LogDirectory.tryLock(marker) == null) {
+                throw new StorageException("Another restore into " + path.toAbsolutePath()
+                        + " is running. Wait until it has finished, or stop it.");
+            }
+        } catch (IOException failed) {
+            marker.close();
+            throw failed;
+        }
+        markers.put(path, marker);
+    }
+
+    private void unmark(Path path) throws IOException {
+        Files.delete(path.resolve(UNFINISHED));
+        Objects.requireNonNull(markers.remove(path)).close();
     }
 
     private static void clear(Path path) throws IOException {
@@ -99,9 +129,9 @@ public final class RestoreDirectories {
     /** Undoes a restore that has failed. */
     public void abort() throws IOException {
         for (Path path : paths) {
-            if (Files.exists(path.resolve(UNFINISHED))) {
+            if (markers.containsKey(path)) {
                 clear(path);
-                Files.delete(path.resolve(UNFINISHED));
+                unmark(path);
             }
             if (created.contains(path)) {
                 Files.delete(path);
@@ -122,8 +152,17 @@ public final class RestoreDirectories {
         SecureRandom random = new SecureRandom();
         for (Path path : paths) {
             new MetaProperties(clusterId, nodeId, TopicId.random(random).toString()).write(path);
-            Files.delete(path.resolve(UNFINISHED));
+            unmark(path);
             FileReplacement.fsync(path);
         }
+    }
+
+    /** Lets another restore start over in the directories that are still marked. */
+    @Override
+    public void close() throws IOException {
+        for (FileChannel marker : markers.values()) {
+            marker.close();
+        }
+        markers.clear();
     }
 }

@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.common.SystemClock;
 import io.millrace.log.LogFixture;
+import io.millrace.log.directory.RestoreDirectories;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.Clients;
 import io.millrace.testkit.CommittedReader;
@@ -102,6 +103,36 @@ class RestoreCommandTest {
 
         assertThat(contentHashes(home)).isEqualTo(before);
         assertThat(restored).doesNotExist();
+    }
+
+    @Test
+    void aRestoreLeavesARunningOneAloneAndReplacesAnInterruptedOne() throws Exception {
+        backUpOrders();
+        try (RestoreDirectories running = new RestoreDirectories(List.of(restored))) {
+            running.begin();
+            Path copied = Files.writeString(restored.resolve("copied"), "records");
+
+            assertThat(restore(1, restored)).contains("Another restore into " + restored);
+            assertThat(copied).exists();
+        }
+        assertThatThrownBy(() -> HttpNode.start(restored)).hasMessageContaining("did not complete");
+
+        restore(0, restored);
+
+        assertOrders(restored, 10);
+    }
+
+    @Test
+    void aRestoreDoesNotDeleteItsBackupWithTheFilesOfAnInterruptedOne() throws Exception {
+        backUpOrders();
+        try (RestoreDirectories interrupted = new RestoreDirectories(List.of(restored))) {
+            interrupted.begin();
+        }
+        Path moved = Files.move(target, restored.resolve("backup"));
+
+        assertThat(Backups.restore(1, moved, "--data", restored.toString())).contains("is inside the data directory");
+
+        verify(moved);
     }
 
     @Test

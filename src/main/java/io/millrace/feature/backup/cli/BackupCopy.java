@@ -59,6 +59,11 @@ final class BackupCopy {
         this.directories = new RestoreDirectories(this.logDirs);
         for (Path directory : this.logDirs) {
             BackupLocations.requireNoBackup(directory);
+            // A restore clears the directory of an interrupted one.
+            if (Files.exists(directory) && backup.root().toRealPath().startsWith(directory.toRealPath())) {
+                throw new BackupException("The backup " + backup.root() + " is inside the data directory " + directory
+                        + ". Move it elsewhere, or choose another data directory.");
+            }
         }
         directories.requireEmpty();
         spread();
@@ -130,6 +135,8 @@ final class BackupCopy {
                 failed.addSuppressed(left);
             }
             throw failed;
+        } finally {
+            directories.close();
         }
         for (int index = 0; index < logDirs.size(); index++) {
             handOver(logDirs.get(index), existing.get(index));

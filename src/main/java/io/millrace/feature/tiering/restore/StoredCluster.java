@@ -98,31 +98,33 @@ public final class StoredCluster implements AutoCloseable {
             throws IOException {
         Corrections corrections = new Corrections(restorePlan, provided);
         corrections.requireComplete();
-        RestoreDirectories directories = new RestoreDirectories(logDirs);
-        directories.requireEmpty();
-        directories.begin();
-        Map<PartitionId, RestoredLog> logs = new HashMap<>();
-        for (ReplicaPlan plan : restorePlan.logs()) {
-            Path directory = directories.add(plan.partition(), plan.topicId());
-            plan.backup().ifPresent(backup -> logs.put(key(plan), new RestoredLog(directory, backup)));
-        }
-        backups.orElseThrow().download(logs);
-        List<String> defects = new ArrayList<>();
-        for (ReplicaPlan plan : restorePlan.logs()) {
-            RestoredLog log = logs.get(key(plan));
-            if (log != null) {
-                log.finish(corrections.of(plan))
-                        .ifPresent(defect -> defects.add(plan.partition() + " failed verification: " + defect + "."));
+        try (RestoreDirectories directories = new RestoreDirectories(logDirs)) {
+            directories.requireEmpty();
+            directories.begin();
+            Map<PartitionId, RestoredLog> logs = new HashMap<>();
+            for (ReplicaPlan plan : restorePlan.logs()) {
+                Path directory = directories.add(plan.partition(), plan.topicId());
+                plan.backup().ifPresent(backup -> logs.put(key(plan), new RestoredLog(directory, backup)));
             }
+            backups.orElseThrow().download(logs);
+            List<String> defects = new ArrayList<>();
+            for (ReplicaPlan plan : restorePlan.logs()) {
+                RestoredLog log = logs.get(key(plan));
+                if (log != null) {
+                    log.finish(corrections.of(plan))
+                            .ifPresent(
+                                    defect -> defects.add(plan.partition() + " failed verification: " + defect + "."));
+                }
+            }
+            if (!defects.isEmpty() && !allowDefects) {
+                throw new IOException(
+                        defects.get(0) + " The restore is incomplete. To keep the logs that failed verification ("
+                                + defects.size() + " in total), run it again with --allow-missing.");
+            }
+            MetadataBackupCodec.initializeLog(logDirs.get(0), restorePlan.state());
+            directories.finish(restorePlan.state().image().clusterId(), restorePlan.nodeId());
+            return defects;
         }
-        if (!defects.isEmpty() && !allowDefects) {
-            throw new IOException(
-                    defects.get(0) + " The restore is incomplete. To keep the logs that failed verification ("
-                            + defects.size() + " in total), run it again with --allow-missing.");
-        }
-        MetadataBackupCodec.initializeLog(logDirs.get(0), restorePlan.state());
-        directories.finish(restorePlan.state().image().clusterId(), restorePlan.nodeId());
-        return defects;
     }
 
     private static PartitionId key(ReplicaPlan plan) {
