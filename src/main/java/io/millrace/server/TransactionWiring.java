@@ -16,6 +16,7 @@ import io.millrace.coordinator.transaction.TransactionEventCodec;
 import io.millrace.coordinator.transaction.TransactionSettings;
 import io.millrace.coordinator.transaction.TransactionSpill;
 import io.millrace.coordinator.transaction.service.HostedTransactionService;
+import io.millrace.coordinator.transaction.service.OutcomeListCloser;
 import io.millrace.coordinator.transaction.service.ProducerIdService;
 import io.millrace.coordinator.transaction.service.RoutedTransactionMarkers;
 import io.millrace.coordinator.transaction.service.RoutedTransactionVerification;
@@ -55,6 +56,7 @@ final class TransactionWiring {
     private final TransactionVerification verification;
     private final CoordinatorHosting<TransactionEvent> hosting;
     private final TransactionService service;
+    private final OutcomeListCloser outcomeLists;
 
     TransactionWiring(
             BrokerContext broker,
@@ -86,6 +88,7 @@ final class TransactionWiring {
                 new TransactionEffects(vertx, cluster, new RoutedTransactionMarkers(cluster, peers), producerIds),
                 COMMIT_TIMEOUT_MS,
                 this.config.loadBufferBytes());
+        this.outcomeLists = new OutcomeListCloser(vertx, cluster, cluster);
         this.hosting = hosts.of(kind);
         hosting.reserveForFailover(heap);
         this.service = new HostedTransactionService(hosting.directory(), cluster, producerIds, account.limitBytes());
@@ -93,7 +96,7 @@ final class TransactionWiring {
 
     /** Returns the image listeners, to be registered after partition hosting. */
     List<ImageListener> listeners() {
-        return List.of(hosting);
+        return List.of(outcomeLists, hosting);
     }
 
     /**
@@ -108,7 +111,7 @@ final class TransactionWiring {
     }
 
     Future<Void> stop() {
-
+        outcomeLists.stop();
         return hosting.stop().eventually(this::closeSpill);
     }
 

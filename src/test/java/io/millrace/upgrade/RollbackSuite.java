@@ -89,14 +89,17 @@ final class RollbackSuite {
         ids().forEach(id -> nodes.node(id).setJar(older));
         nodes.start(ids().toArray());
         nodes.createTopics(new NewTopic(TOPIC, PARTITIONS, (short) Math.min(count, 3)));
-        try (WatchedLoad load = new WatchedLoad(nodes.bootstrap(), TOPIC, PARTITIONS)) {
+        try (WatchedLoad load = new WatchedLoad(nodes.bootstrap(), TOPIC, PARTITIONS);
+                UnrecordedCommit unrecorded = new UnrecordedCommit(first)) {
             ApplicationSample beforeUpgrade = new ApplicationSample(first, "before");
             String tokenBefore = beforeUpgrade.write();
+            unrecorded.beginAndDeleteTopic();
 
             step("Upgrading");
             replaceAll(newer, false);
             assertThat(command(0, "status").contains("return to version " + ChangeKind.ROLLBACK_VERSION))
                     .isEqualTo(HAS_NEW_FORMATS);
+            unrecorded.commit();
             writeContent();
             new ReleaseCandidateSample(first).writeAfterUpgrade();
             ApplicationSample upgraded = new ApplicationSample(first, "upgraded");
@@ -108,6 +111,7 @@ final class RollbackSuite {
             assertThat(command(1, "finalize", "--yes")).contains("Upgrade the brokers first");
             checkContent();
             new ReleaseCandidateSample(first).check();
+            unrecorded.checkRestoreIsRejected();
             upgraded.check(tokenUpgraded);
             ApplicationSample rolledBack = new ApplicationSample(first, "back");
             String tokenBack = rolledBack.write();
