@@ -14,6 +14,7 @@ import io.millrace.feature.iceberg.runtime.RegistrySchemas;
 import io.millrace.feature.iceberg.runtime.TableAlert;
 import io.millrace.feature.iceberg.runtime.TableLag;
 import io.millrace.feature.iceberg.runtime.TableMaintenance;
+import io.millrace.feature.iceberg.runtime.TableMoves;
 import io.millrace.feature.iceberg.runtime.TableShards;
 import io.millrace.feature.iceberg.runtime.TableUpdateScheduler;
 import io.millrace.feature.iceberg.runtime.TableUpdater;
@@ -116,6 +117,8 @@ final class TableServices {
                 () -> node.scheduler().budget().pacerFor(logDir.toAbsolutePath().normalize()));
         BlockingPool translators = node.scheduler().pacedLane("The table writer", 1);
         DataFiles files = new DataFiles(folder, node.nodeId(), reads, peers, cluster);
+        TableMoves moves = new TableMoves(cluster, shards, peers);
+        TimedWait.await("the table rename handler to start", moves.serve());
         TableUpdater.Dependencies ports = new TableUpdater.Dependencies(
                 translators,
                 new TableRecords(records, offsets),
@@ -124,6 +127,7 @@ final class TableServices {
                 new RegistrySchemas(schemas),
                 RangeTranslator::new,
                 new FileReplicaPlacement(cluster, node.nodeId()),
+                moves,
                 random);
         TableUpdateScheduler begun = new TableUpdateScheduler(
                 node.vertx(),

@@ -2,13 +2,28 @@ package io.millrace.feature.iceberg;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.feature.iceberg.http.StoreClient;
 import io.millrace.testkit.Await;
+import io.millrace.testkit.Clients;
 import io.millrace.testkit.HttpNode;
+import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,40 +55,62 @@ class TableOfDeletedTopicTest {
     }
 
     @Test
-    void isBuiltAgainUnderTheNewNameOfItsRestoredTopicAndFreesTheOldOne(@TempDir Path home) throws Exception {
-        try (HttpNode node = HttpNode.start(home)) {
+    void followsItsTopicToANewNameWithTheRowsWhoseRecordsAreGone(@TempDir Path home) throws Exception {
+        String uuid;
+        try (HttpNode node = HttpNode.start(home);
+                Admin admin = Clients.admin(node.bootstrap())) {
             makeTopic(node);
-            Await.until("there is a table", () -> list(node).contains("\"name\":\"orders\""));
+            uuid = awaitRows(node, "orders", 3).getJsonObject("metadata").getString("table-uuid");
+            admin.deleteRecords(Map.of(new TopicPartition("orders", 0), RecordsToDelete.beforeOffset(3)))
+                    .all()
+                    .get();
             node.http().delete("/admin/topics/orders");
             makeTopic(node);
 
             node.http().post("/admin/deleted-topics/orders/restore?as=orders-before", "{}");
+            node.http().produceNumbers("orders-before", 3, 5);
 
-            for (String table : List.of("orders", "orders-before")) {
-                Await.untilAsserted(
-                        table + " has the rows of its own topic",
-                        () -> assertThat(node.http()
-                                        .get("/iceberg/v1/namespaces/topics/tables/" + table)
-                                        .body())
-                                .contains("\"total-records\":\"3\""));
+            awaitRows(node, "orders-before", 5);
+            Await.until("the old name has a table of its own", () -> !list(node).contains("deleted"));
+            awaitRows(node, "orders", 3);
+        }
+        try (HttpNode node = HttpNode.start(
+                        home,
+                        "authorizer.class.name",
+                        "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+                        "allow.everyone.if.no.acl.found",
+                        "true");
+                Admin admin = Clients.admin(node.bootstrap())) {
+            reserveForAnn(admin, "orders");
+            JsonObject loaded = awaitRows(node, "orders-before", 5);
+            String location = loaded.getJsonObject("metadata").getString("location");
+            assertThat(location).as("the location that delete files contain").endsWith("/orders/" + uuid);
+            List<String> files = new ArrayList<>(List.of(loaded.getString("metadata-location")));
+            try (Stream<Path> stored = Files.walk(home)) {
+                stored.filter(file -> file.toString().contains(uuid)
+                                && file.toString().endsWith(".parquet"))
+                        .forEach(file -> files.add(location + "/data/" + file.getFileName()));
             }
-            assertThat(list(node)).doesNotContain("deleted");
+            StoreClient store = StoreClient.of(loaded);
+            assertThat(files).hasSizeGreaterThan(2);
+            for (String file : files) {
+                assertThat(store.get(node.http().uri(), file).statusCode())
+                        .as(file)
+                        .isEqualTo(200);
+            }
+
+            reserveForAnn(admin, "orders-before");
+
+            assertThat(store.get(node.http().uri(), files.get(1)).statusCode()).isEqualTo(403);
         }
     }
 
     @Test
-    void staysIfItsRestoredTopicLacksRecords(@TempDir Path home) throws Exception {
+    void followsATopicThatWasRestoredWithoutItsRecords(@TempDir Path home) throws Exception {
         try (HttpNode node = HttpNode.start(home)) {
-            for (String topic : List.of("orders", "whole")) {
-                makeTopic(node, topic);
-                Await.untilAsserted(
-                        "the table has the rows",
-                        () -> assertThat(node.http()
-                                        .get("/iceberg/v1/namespaces/topics/tables/" + topic)
-                                        .body())
-                                .contains("\"total-records\":\"3\""));
-                node.http().delete("/admin/topics/" + topic);
-            }
+            makeTopic(node);
+            awaitRows(node, "orders", 3);
+            node.http().delete("/admin/topics/orders");
         }
         try (Stream<Path> files = Files.walk(home)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
@@ -88,27 +125,41 @@ class TableOfDeletedTopicTest {
                             .body())
                     .contains("no broker has its log");
 
-            node.http().post("/admin/deleted-topics/whole/restore?as=all", "{}");
-            Await.until("the other table is dropped", () -> !list(node).contains("\"name\":\"whole\""));
-
-            assertThat(list(node)).contains("\"name\":\"orders\"");
+            Await.untilAsserted(
+                    "the table has the new name",
+                    () -> assertThat(list(node))
+                            .contains("\"name\":\"part\"", "\"rows\":3")
+                            .doesNotContain("\"name\":\"orders\""));
         }
     }
 
-    private static void makeTopic(HttpNode node) {
-        makeTopic(node, "orders");
+    private static JsonObject awaitRows(HttpNode node, String table, int rows) {
+        return Await.until(
+                        table + " has " + rows + " rows",
+                        Await.PATIENCE,
+                        () -> node.http().get("/iceberg/v1/namespaces/topics/tables/" + table),
+                        loaded -> loaded.body().contains("\"total-records\":\"" + rows + "\""))
+                .json();
     }
 
-    private static void makeTopic(HttpNode node, String topic) {
-        node.http().createTopic(topic, 1);
+    private static void reserveForAnn(Admin admin, String topic) throws Exception {
+        admin.createAcls(List.of(new AclBinding(
+                        new ResourcePattern(ResourceType.TOPIC, topic, PatternType.LITERAL),
+                        new AccessControlEntry("User:ann", "*", AclOperation.READ, AclPermissionType.ALLOW))))
+                .all()
+                .get();
+    }
+
+    private static void makeTopic(HttpNode node) {
+        node.http().createTopic("orders", 1);
         node.http()
                 .send(
                         "PATCH",
-                        "/admin/topics/" + topic + "/configs",
+                        "/admin/topics/orders/configs",
                         "application/json",
                         "{\"configs\":{\"table.enable\":\"true\"}}");
-        node.http().produceNumbers(topic, 0, 3);
-        node.http().get("/iceberg/v1/namespaces/topics/tables/" + topic);
+        node.http().produceNumbers("orders", 0, 3);
+        node.http().get("/iceberg/v1/namespaces/topics/tables/orders");
     }
 
     private static String list(HttpNode node) {

@@ -116,6 +116,29 @@ public sealed interface TableCommand<R> extends Command<R> {
     record Drop(TopicId topic) implements TableCommand<Outcome<TopicTable>> {}
 
     /**
+     * Takes over the tables of a topic that was restored under another name. If this shard has them already, they only get that name.
+     *
+     * @param head with the new name
+     * @param contents see {@link TopicTable#contents}
+     */
+    record Adopt(TopicId topic, TableHead head, List<TableEvent> contents)
+            implements TableCommand<Outcome<TopicTable>> {
+        public Adopt {
+            contents = List.copyOf(contents);
+        }
+
+        /** Returns the error of a table that is waiting for this command. */
+        public static String describePending(String oldName, String newName) {
+            return "Table " + oldName + " is being renamed to " + newName
+                    + ", as its topic was restored under that name."
+                    + " Retry shortly. If that persists, the broker log has the reason.";
+        }
+    }
+
+    /** Forgets the tables of a topic after their adoption, if they still have the old name in this shard. Returns whether they had. */
+    record Release(TopicId topic, String oldName) implements TableCommand<Boolean> {}
+
+    /**
      * The output of a translation.
      *
      * @param reasons the number of rejected records by reason

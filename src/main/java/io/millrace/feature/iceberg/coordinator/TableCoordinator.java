@@ -9,11 +9,13 @@ import io.millrace.coordinator.Decision;
 import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.TimerKey;
+import io.millrace.feature.iceberg.coordinator.TableCommand.Adopt;
 import io.millrace.feature.iceberg.coordinator.TableCommand.Append;
 import io.millrace.feature.iceberg.coordinator.TableCommand.CleanUp;
 import io.millrace.feature.iceberg.coordinator.TableCommand.CreateTable;
 import io.millrace.feature.iceberg.coordinator.TableCommand.Drop;
 import io.millrace.feature.iceberg.coordinator.TableCommand.FindTable;
+import io.millrace.feature.iceberg.coordinator.TableCommand.Release;
 import io.millrace.feature.iceberg.coordinator.TableCommand.Replace;
 import io.millrace.feature.iceberg.coordinator.TableCommand.SetExpectedColumns;
 import io.millrace.feature.iceberg.coordinator.TableCommand.SkipOffsets;
@@ -73,6 +75,10 @@ public final class TableCoordinator implements Coordinator<TableEvent> {
             });
         } else if (command instanceof Drop drop) {
             return (R) drop(decisionBuilder, drop.topic());
+        } else if (command instanceof Adopt adopt) {
+            return (R) adopt(decisionBuilder, adopt);
+        } else if (command instanceof Release release) {
+            return (R) Boolean.valueOf(release(decisionBuilder, release));
         }
         return (R) all();
     }
@@ -93,38 +99,35 @@ public final class TableCoordinator implements Coordinator<TableEvent> {
         return tableStates.computeIfAbsent(uuid, TableState::new).version(head.createdMs());
     }
 
+    /** Returns why a topic cannot have a table with a name in this shard. */
+    private Optional<String> admissionError(TopicId topic, String name) {
+        if (topics.entrySet().stream()
+                .anyMatch(other ->
+                        !other.getKey().equals(topic) && other.getValue().name().equals(name))) {
+            return Optional.of("Table " + name
+                    + " already exists and belongs to a deleted topic with the same name. Drop it first: millrace"
+                    + " table drop " + name);
+        }
+        return topics.containsKey(topic) || topics.size() < MAX_TABLES
+                ? Optional.empty()
+                : Optional.of("Cannot create table " + name + ": its partition of __tables already has the maximum of "
+                        + MAX_TABLES + " tables. Drop tables that are no longer needed: millrace table drop NAME");
+    }
+
     private Outcome<TopicTable> createTable(DecisionBuilder<TableEvent> decisionBuilder, CreateTable createTable) {
-        Optional<TableHead> namesake = topics.entrySet().stream()
-                .filter(other -> !other.getKey().equals(createTable.topic()))
-                .map(Map.Entry::getValue)
-                .filter(head -> head.name().equals(createTable.name()))
-                .findFirst();
-        if (namesake.isPresent()) {
-            return Outcome.refused(
-                    Reason.INVALID_REQUEST,
-                    "Table " + createTable.name()
-                            + " already exists and belongs to a deleted topic with the same name. Drop it first: millrace"
-                            + " table drop " + createTable.name());
+        Optional<String> error = admissionError(createTable.topic(), createTable.name());
+        if (error.isPresent()) {
+            return Outcome.refused(Reason.INVALID_REQUEST, error.get());
         }
         TableHead existing = topics.get(createTable.topic());
         if (existing != null && !existing.name().equals(createTable.name())) {
-            return Outcome.refused(
-                    Reason.INVALID_REQUEST,
-                    "Topic " + createTable.name() + " still has the table " + existing.name()
-                            + " from before its restore. If that persists, drop it: millrace table drop "
-                            + existing.name());
+            return Outcome.refused(Reason.INVALID_REQUEST, Adopt.describePending(existing.name(), createTable.name()));
         }
         if (existing == null) {
-            if (topics.size() >= MAX_TABLES) {
-                return Outcome.refused(
-                        Reason.INVALID_REQUEST,
-                        "Cannot create table " + createTable.name()
-                                + ": its partition of __tables already has the maximum of " + MAX_TABLES
-                                + " tables. Drop tables that are no longer needed: millrace table drop NAME");
-            }
             decisionBuilder.emit(new TableEvent.TopicSet(
                     createTable.topic(),
                     new TableHead(
+                            createTable.name(),
                             createTable.name(),
                             createTable.rowsId(),
                             createTable.rejectedId(),
@@ -165,8 +168,14 @@ public final class TableCoordinator implements Coordinator<TableEvent> {
         if (table.isEmpty()) {
             return Outcome.refused(Reason.UNKNOWN_TOPIC_ID, "Topic " + topic + " has no table.");
         }
-        for (TableVersion version : List.of(table.get().rows(), table.get().rejected())) {
-            String uuid = version.uuid();
+        clear(decisionBuilder, table.get().head());
+        decisionBuilder.emit(new TableEvent.TopicSet(topic, null));
+        return Outcome.done(table.get());
+    }
+
+    private void clear(DecisionBuilder<TableEvent> decisionBuilder, TableHead head) {
+        for (String uuid : List.of(head.rows(), head.rejected())) {
+            TableVersion version = version(head, uuid);
             version.files()
                     .forEach(file -> decisionBuilder.emit(
                             new TableEvent.FileSet(uuid, file.file().name(), null)));
@@ -175,8 +184,36 @@ public final class TableCoordinator implements Coordinator<TableEvent> {
                             decisionBuilder.emit(new TableEvent.SnapshotSet(uuid, snapshot.sequence(), null)));
             version.schemas().keySet().forEach(id -> decisionBuilder.emit(new TableEvent.ColumnsSet(uuid, id, null)));
         }
-        decisionBuilder.emit(new TableEvent.TopicSet(topic, null));
-        return Outcome.done(table.get());
+    }
+
+    private Outcome<TopicTable> adopt(DecisionBuilder<TableEvent> decisionBuilder, Adopt adopt) {
+        TableHead head = adopt.head();
+        Optional<String> error = admissionError(adopt.topic(), head.name());
+        if (error.isPresent()) {
+            return Outcome.refused(Reason.INVALID_REQUEST, error.get());
+        }
+        TableHead existing = topics.get(adopt.topic());
+        if (existing == null) {
+            // A large table takes several appends, so an earlier attempt may have left a part. The head comes last.
+            clear(decisionBuilder, head);
+            adopt.contents().forEach(decisionBuilder::emit);
+            decisionBuilder.emit(new TableEvent.TopicSet(adopt.topic(), head));
+        } else if (existing.rows().equals(head.rows())) {
+            decisionBuilder.emit(new TableEvent.TopicSet(adopt.topic(), existing.withName(head.name())));
+        } else {
+            return Outcome.refused(
+                    Reason.INVALID_REQUEST,
+                    "Topic " + head.name() + " has a second table, " + existing.name()
+                            + ". Drop one of the two: millrace table drop NAME");
+        }
+        return Outcome.done(table(adopt.topic()).orElseThrow());
+    }
+
+    private boolean release(DecisionBuilder<TableEvent> decisionBuilder, Release release) {
+        TableHead head = topics.get(release.topic());
+        return head != null
+                && head.name().equals(release.oldName())
+                && drop(decisionBuilder, release.topic()) instanceof Outcome.Done<?>;
     }
 
     @Override

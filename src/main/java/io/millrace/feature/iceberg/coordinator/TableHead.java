@@ -10,6 +10,7 @@ import java.util.TreeMap;
  * The progress of materializing a topic as a table. Immutable.
  *
  * @param name the topic name
+ * @param firstName the name that the table was created with. It stays in the locations of its files, which delete files contain.
  * @param rows the UUID of the main table
  * @param rejected the UUID of the table of rejected records
  * @param createdMs when the tables were created
@@ -22,6 +23,7 @@ import java.util.TreeMap;
  */
 public record TableHead(
         String name,
+        String firstName,
         String rows,
         String rejected,
         long createdMs,
@@ -36,10 +38,26 @@ public record TableHead(
         schemas = Set.copyOf(schemas);
     }
 
+    public TableHead withName(String newName) {
+        return new TableHead(
+                newName,
+                firstName,
+                rows,
+                rejected,
+                createdMs,
+                committedMs,
+                lostOffsets,
+                lostMs,
+                isUpsert,
+                endOffsets,
+                schemas);
+    }
+
     /** Returns a copy with additional source schemas. */
     TableHead withSchemas(Set<String> more) {
         return new TableHead(
                 name,
+                firstName,
                 rows,
                 rejected,
                 createdMs,
@@ -53,13 +71,15 @@ public record TableHead(
 
     /** Returns a copy with new end offsets. */
     TableHead withEndOffsets(SortedMap<Integer, EndOffset> nowEnds, long nowMs) {
-        return new TableHead(name, rows, rejected, createdMs, nowMs, lostOffsets, lostMs, isUpsert, nowEnds, schemas);
+        return new TableHead(
+                name, firstName, rows, rejected, createdMs, nowMs, lostOffsets, lostMs, isUpsert, nowEnds, schemas);
     }
 
     /** Returns a copy whose end offsets skip lost records. */
     TableHead withLostOffsets(long offsets, SortedMap<Integer, EndOffset> nowEnds, long nowMs) {
         return new TableHead(
                 name,
+                firstName,
                 rows,
                 rejected,
                 createdMs,

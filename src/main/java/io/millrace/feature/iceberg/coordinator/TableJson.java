@@ -27,6 +27,9 @@ final class TableJson {
                 .put("lost_offsets", head.lostOffsets())
                 .put("lost_ms", head.lostMs())
                 .put("latest", head.isUpsert());
+        if (!head.firstName().equals(head.name())) {
+            json.put("first_name", head.firstName());
+        }
         head.schemas().stream().sorted().forEach(json.putArray("schemas")::add);
         ObjectNode ends = json.putObject("ends");
         head.endOffsets()
@@ -49,6 +52,7 @@ final class TableJson {
         json.path("schemas").forEach(schema -> schemas.add(schema.asText()));
         return new TableHead(
                 json.path("name").asText(),
+                json.path("first_name").asText(json.path("name").asText()),
                 json.path("rows").asText(),
                 json.path("rejected").asText(),
                 json.path("created_ms").longValue(),

@@ -225,7 +225,7 @@ public final class CatalogResource {
         String uuid = (meant.isRejected() ? table.rejected() : table.rows()).uuid();
         return schemas.require(request.permissions(), table)
                 .compose(allowed -> keys.issue(
-                        meant.topic(), uuid, request.permissions().caller(), holder -> schemas.allows(holder, table)));
+                        table.head(), uuid, request.permissions().caller(), holder -> schemas.allows(holder, table)));
     }
 
     private Future<ApiReply> renewLocally(ApiRequest request, boolean isRejected) {

@@ -83,17 +83,17 @@ public final class FileResource {
         HttpServerRequest request = context.request();
         request.pause();
         keys.authenticate(request, context.pathParam("topic"), context.pathParam("table"))
-                .compose(holder -> source(context, holder))
+                .compose(access -> source(context, access))
                 .compose(source -> new TableFileResponse(request, memory, source).send())
                 .onFailure(failure -> FileErrors.respond(request, failure));
     }
 
-    private Future<FileSource> source(RoutingContext context, CallerPermissions holder) {
+    private Future<FileSource> source(RoutingContext context, TableKeys.Access access) {
         String table = context.pathParam("table");
         String file = context.pathParam("file");
         return switch (context.pathParam("folder")) {
             case "data" -> Future.succeededFuture((position, maxBytes) -> files.read(table, file, position, maxBytes));
-            case "metadata" -> metadata(new MetadataFile(context.pathParam("topic"), table, file), holder);
+            case "metadata" -> metadata(new MetadataFile(access.topic(), table, file), access.holder());
             default -> Future.failedFuture(notFound(file));
         };
     }

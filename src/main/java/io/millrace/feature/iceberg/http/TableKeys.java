@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.millrace.common.Clock;
 import io.millrace.common.OperationError;
+import io.millrace.feature.iceberg.coordinator.TableHead;
 import io.millrace.feature.iceberg.http.FileKeys.CheckResult;
 import io.millrace.feature.iceberg.http.FileKeys.FileKey;
 import io.millrace.http.CallerPermissions;
@@ -37,6 +38,12 @@ public final class TableKeys {
      */
     private static final String PASSWORD_TAG = " password:";
 
+    /** Starts the entry that names the topic, if the table's location has an earlier name. */
+    private static final String TOPIC_TAG = " topic:";
+
+    /** The current name of a key's topic, and the permissions of its holder. */
+    record Access(String topic, CallerPermissions holder) {}
+
     private final Supplier<Future<String>> secret;
     private final Supplier<Users> users;
     private final AclAuthorizer authorizer;
@@ -66,18 +73,22 @@ public final class TableKeys {
      * @param seesSchemas whether the given permissions cover the table's schemas
      */
     Future<FileKey> issue(
-            String topic, String table, Caller who, Function<CallerPermissions, Future<Boolean>> seesSchemas) {
-        return holder(who, readPermission(topic), seesSchemas)
+            TableHead head, String table, Caller who, Function<CallerPermissions, Future<Boolean>> seesSchemas) {
+        return holder(who, readPermission(head.name()), seesSchemas)
                 .compose(holder -> secret.get()
                         .map(shared -> new FileKeys(shared)
                                 .issue(
-                                        new FileKeys.KeyScope(topic, table, withPasswordTag(holder, shared)),
+                                        new FileKeys.KeyScope(head.firstName(), table, withTags(holder, head, shared)),
                                         clock.nowMs() + KEY_TTL_MS)));
     }
 
-    private Caller withPasswordTag(Caller holder, String shared) {
+    private Caller withTags(Caller holder, TableHead head, String shared) {
         Set<String> groups = new HashSet<>(holder.groups());
         passwordTag(holder, shared).ifPresent(groups::add);
+        groups.removeIf(group -> group.startsWith(TOPIC_TAG));
+        if (!head.name().equals(head.firstName())) {
+            groups.add(TOPIC_TAG + head.name());
+        }
         return new Caller(holder.principal(), holder.host(), groups);
     }
 
@@ -90,10 +101,11 @@ public final class TableKeys {
                         + HexFormat.of().formatHex(FileKeys.hmac(shared.getBytes(UTF_8), stored), 0, Long.BYTES));
     }
 
-    /** Returns the holder without the password tag. Fails if the tag is not that of the current password. */
+    /** Returns the holder without the tags. Fails if the password tag is not that of the current password. */
     private Caller checkPasswordTag(Caller holder, String shared) {
         Set<String> groups = new HashSet<>(holder.groups());
         passwordTag(holder, shared).ifPresent(groups::remove);
+        groups.removeIf(group -> group.startsWith(TOPIC_TAG));
         if (groups.stream().anyMatch(group -> group.startsWith(PASSWORD_TAG))) {
             throw accessDenied(
                     "The user of this access key was deleted or has a new password. Reload the table to get a new key.");
@@ -123,25 +135,30 @@ public final class TableKeys {
         return RoutePermission.onTopic(Operation.READ, topic);
     }
 
-    /** Returns the permissions of the key's holder. Fails if the request has no currently valid key for the table. */
-    Future<CallerPermissions> authenticate(HttpServerRequest request, String topic, String table) {
+    /** Fails if the request has no currently valid key for the table, whose location starts with {@code firstName}. */
+    Future<Access> authenticate(HttpServerRequest request, String firstName, String table) {
         return secret.get().map(shared -> {
             SignedRequest signed = SignedRequest.of(request)
                     .orElseThrow(() -> accessDenied(
                             "Requests for table files must be signed with the access key that the catalog returns when"
                                     + " the table is loaded."));
             String host = request.remoteAddress().hostAddress();
-            CheckResult verdict = new FileKeys(shared).check(signed.keyId(), topic, table, host, clock.nowMs());
+            CheckResult verdict = new FileKeys(shared).check(signed.keyId(), firstName, table, host, clock.nowMs());
             Caller holder = verdict.holder().orElseThrow(() -> accessDenied(verdict.text()));
             if (!signed.isSignedWith(verdict.text())) {
                 throw accessDenied(
                         "The signature does not match the access key. If the request passes through a proxy, the"
                                 + " proxy must preserve the Host header.");
             }
+            String topic = holder.groups().stream()
+                    .filter(group -> group.startsWith(TOPIC_TAG))
+                    .map(tag -> tag.substring(TOPIC_TAG.length()))
+                    .findFirst()
+                    .orElse(firstName);
             CallerPermissions callerPermissions = CallerPermissions.of(checkPasswordTag(holder, shared), authorizer);
             callerPermissions.require(readPermission(topic));
             Problems.throwIfPresent(staleAclError.get());
-            return callerPermissions;
+            return new Access(topic, callerPermissions);
         });
     }
 

@@ -65,8 +65,9 @@ final class DataFileCleaner {
             return;
         }
         Map<String, Set<String>> referenced = references.tables().stream()
-                .collect(Collectors.toMap(
-                        TableFileSet::uuid, table -> table.sizes().keySet()));
+                .collect(Collectors.groupingBy(
+                        TableFileSet::uuid,
+                        Collectors.flatMapping(table -> table.sizes().keySet().stream(), Collectors.toSet())));
         Instant before = Instant.ofEpochMilli(clock.nowMs() - MIN_AGE_MS);
         int removed = 0;
         for (String table : uuids) {

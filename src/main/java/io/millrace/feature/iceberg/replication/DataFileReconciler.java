@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -102,9 +103,15 @@ public final class DataFileReconciler {
                         stored.serve(),
                         peers.serve(ReplicateDataFileRequest.KIND, this::replicate)));
         List<Long> timers = List.of(
-                repeat(INTERVAL_MS, "replicate data files", () -> run((uuids, references) -> reconcile(references))),
+                repeat(
+                        INTERVAL_MS,
+                        "replicate data files",
+                        () -> run(referenced::query, (uuids, references) -> reconcile(references))),
                 repeat(INTERVAL_MS, "check for missing data files", monitor::check),
-                repeat(ORPHAN_INTERVAL_MS, "delete unreferenced data files", () -> run(cleaner::deleteOrphans)));
+                repeat(
+                        ORPHAN_INTERVAL_MS,
+                        "delete unreferenced data files",
+                        () -> run(referenced::queryTwice, cleaner::deleteOrphans)));
         return () -> {
             isStopped = true;
             timers.forEach(vertx::cancelTimer);
@@ -134,10 +141,9 @@ public final class DataFileReconciler {
         void run(Set<String> storedUuids, References references) throws IOException;
     }
 
-    private Future<?> run(Round round) {
+    private Future<?> run(Function<Selection, Future<References>> query, Round round) {
         return rounds.run(() -> Set.copyOf(files.tables()))
-                .compose(uuids -> referenced
-                        .query(new Selection(nodeId, uuids))
+                .compose(uuids -> query.apply(new Selection(nodeId, uuids))
                         .compose(references -> rounds.run(() -> {
                             round.run(uuids, references);
                             return references;

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Queries the table coordinators for the files of their tables. Thread-safe because it has no state of its own. */
 final class ReferencedDataFiles {
@@ -56,6 +57,16 @@ final class ReferencedDataFiles {
         return selection.equals(Selection.ALL)
                 || selection.uuids().contains(table.uuid())
                 || FileReplicaPlacement.assigned(cluster.image(), table).contains(selection.nodeId());
+    }
+
+    /** Returns all that two successive queries find. One alone can miss a table that moves to another coordinator meanwhile. */
+    Future<References> queryTwice(Selection selection) {
+        return query(selection)
+                .compose(first -> query(selection)
+                        .map(second -> new References(
+                                first.isComplete() && second.isComplete(),
+                                Stream.concat(first.tables().stream(), second.tables().stream())
+                                        .toList())));
     }
 
     Future<References> query(Selection selection) {

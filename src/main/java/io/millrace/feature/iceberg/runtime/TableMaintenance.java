@@ -160,42 +160,20 @@ public final class TableMaintenance {
         if (topic.isEmpty() || topic.get().name().equals(table.head().name())) {
             return tidy(table, topic);
         }
-        // The topic was restored under another name. Its table cannot be renamed, because the name is part of its
-        // files' locations.
-        return hasAllRecords(topic.get(), table.head())
-                .compose(replaceable -> replaceable
-                        ? shards.submit(table.head().name(), new TableCommand.Drop(table.topic()))
-                                .map(Outcome::flatten)
-                                .map(TableUpdater::valueOrThrow)
-                                .onSuccess(dropped -> log.info(
-                                        "Dropped table {}, which is built again as {}",
-                                        table.head().name(),
-                                        topic.get().name()))
-                        : tidy(table, Optional.empty()).map(table));
-    }
-
-    /** Returns whether a new table of a topic is going to have every row of an earlier one. */
-    private Future<Boolean> hasAllRecords(TopicRegistration topic, TableHead table) {
-        TopicConfig config = configs.apply(topic);
-        return !config.table().enabled() || config.cleanupCompact() || !wasRestoredWhole(topic, table)
-                ? Future.succeededFuture(false)
-                : Future.all(topic.partitions().stream()
-                                .map(partition -> ports.records()
-                                        .logStartOffset(topic, partition.partition())
-                                        .map(TableUpdater::valueOrThrow))
-                                .toList())
-                        .map(starts -> starts.<Long>list().stream().allMatch(start -> start == 0));
-    }
-
-    /** A restore with {@code --allow-missing} may lack records of which the table has the only copy. */
-    private boolean wasRestoredWhole(TopicRegistration topic, TableHead table) {
-        List<Long> restoredEnds =
-                cluster.image().deletions().states().of(topic.id()).renameOffsets();
-        return table.endOffsets().entrySet().stream()
-                .allMatch(end -> end.getKey() < restoredEnds.size()
-                        && end.getValue().offset() <= restoredEnds.get(end.getKey())
-                        && topic.partitions().get(end.getKey()).uncleanEpoch()
-                                <= end.getValue().leaderEpoch());
+        String oldName = table.head().name();
+        String newName = topic.get().name();
+        return ports.moves().move(table, newName).compose(moved -> {
+            if (moved instanceof Outcome.Refused<?>) {
+                log.info(
+                        "Table {} cannot be renamed to {} yet: {}",
+                        oldName,
+                        newName,
+                        moved.error().message());
+                return tidy(table, Optional.empty()).map(table);
+            }
+            log.info("Renamed table {} to {}, as its topic was restored under that name", oldName, newName);
+            return Future.succeededFuture(table);
+        });
     }
 
     private Future<?> tidy(TopicTable table, Optional<TopicRegistration> topic) {

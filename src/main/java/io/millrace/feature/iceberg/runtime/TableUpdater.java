@@ -83,6 +83,7 @@ public final class TableUpdater {
             RegistrySchemas schemas,
             Translator translator,
             ReplicaPlacement replicaPlacement,
+            TableMoves moves,
             Supplier<UUID> random) {
         /** Returns the file factory for a topic's main table or its table of rejected records. */
         DataFileFactory newFiles(TopicTable table, TableVersion version) {
@@ -127,7 +128,9 @@ public final class TableUpdater {
                 TableIds.create(clock.nowMs(), ports.random().get()),
                 TableIds.create(clock.nowMs(), ports.random().get()),
                 job.settings().isLatest());
-        return shards.submit(name, begin)
+        return ports.moves()
+                .requireNoPendingMove(job.topic())
+                .compose(ready -> shards.submit(name, begin))
                 .map(TableUpdater::valueOrThrow)
                 .map(TableUpdater::valueOrThrow)
                 .compose(new TableMerges(ports.pool(), shards, ports)::splitDeletes)

@@ -132,7 +132,7 @@ public final class Tables {
 
     /** Returns the location of a topic's main table or its table of rejected records. */
     static String location(TopicTable table, TableVersion version) {
-        return LOCATION_PREFIX + table.head().name() + "/" + version.uuid();
+        return LOCATION_PREFIX + table.head().firstName() + "/" + version.uuid();
     }
 
     /** Drops a table. If tables are still enabled for the topic, a new one is created. */
