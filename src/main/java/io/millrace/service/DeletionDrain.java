@@ -138,7 +138,7 @@ public final class DeletionDrain implements TopicDrain {
                         .map(Outcome.done(true))));
     }
 
-    /** The new epoch fences the producer, as after a timeout. */
+    /** The new epoch makes the producer's commit fail, as after a timeout. */
     private static Future<?> abort(TransactionService coordinator, ListTransactions.Listed listed) {
         LOG.info(
                 "Aborting the transaction of '{}', because it has written to a topic that is deleted",

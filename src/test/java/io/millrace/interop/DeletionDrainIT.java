@@ -25,12 +25,12 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicCollection;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.InvalidTxnStateException;
 import org.apache.kafka.common.errors.ProducerFencedException;
 import org.apache.kafka.common.errors.UnknownTopicIdException;
 import org.apache.kafka.common.message.ProduceRequestData;
@@ -81,7 +81,7 @@ class DeletionDrainIT {
             delete("payments");
 
             assertThat(old.end(true)).isEqualTo(Errors.PRODUCER_FENCED);
-            assertThatThrownBy(producer::commitTransaction).isInstanceOf(KafkaException.class);
+            assertThatThrownBy(producer::commitTransaction).isInstanceOf(InvalidTxnStateException.class);
         }
         assertThat(restore("payments", "").body()).contains("\"missing\":[]");
         assertThat(read("payments")).containsExactly("committed");

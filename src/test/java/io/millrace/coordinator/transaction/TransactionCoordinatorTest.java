@@ -303,6 +303,7 @@ class TransactionCoordinatorTest {
         assertThat(driver.takeEffects())
                 .containsExactly(new WriteMarkers(ID, at(producer, 1), false, 2, List.of(A, B)));
         assertThat(driver.end(ID, producer, true, V1).refusal()).isEqualTo(Reason.PRODUCER_FENCED);
+        assertThat(driver.end(ID, producer, true, V2).refusal()).isEqualTo(Reason.INVALID_TXN_STATE);
     }
 
     @Test

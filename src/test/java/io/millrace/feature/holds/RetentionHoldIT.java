@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.testkit.Await;
 import io.millrace.testkit.Clients;
+import io.millrace.testkit.CommittedReader;
 import io.millrace.testkit.FatJarCluster;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.HttpProbe;
@@ -142,7 +143,7 @@ class RetentionHoldIT {
 
     @Test
     @RequiresFeature("tiering")
-    void keepsRemoteSegments(@TempDir Path home) throws Exception {
+    void keepsRemoteSegmentsAlsoAfterARestoreUnderAnotherName(@TempDir Path home) throws Exception {
         try (StoreServer store = new StoreServer(Files.createDirectory(home.resolve("store")))) {
             store.start();
             Map<String, String> settings = new HashMap<>(StoreServer.settings(store.url()));
@@ -165,9 +166,25 @@ class RetentionHoldIT {
                                 == 4);
                 topic.awaitState(0, 4L);
 
-                topic.commit("billing", 3);
+                topic.commit("billing", 1);
 
-                topic.awaitState(3, 1L);
+                topic.awaitState(1, 3L);
+
+                admin.deleteTopics(List.of("orders")).all().get();
+                admin.createTopics(List.of(HeldTopic.definition("orders", 1, "billing", Map.of())))
+                        .all()
+                        .get();
+                assertThat(topic.http()
+                                .post("/admin/deleted-topics/orders/restore?as=before", "{}")
+                                .body())
+                        .contains("\"missing\":[]");
+
+                HeldTopic restored = new HeldTopic(admin, topic.http(), "before");
+                restored.awaitState(1, 3L);
+                topic.awaitState(0, 0L);
+                assertThat(CommittedReader.read(node.bootstrap(), "before", 1)).hasSize(3);
+                restored.commit("billing", 3);
+                restored.awaitState(3, 1L);
             }
         }
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.log.file.LogFiles;
 import io.millrace.testkit.Await;
+import io.millrace.testkit.CommittedReader;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -131,6 +132,8 @@ class OfflineCommandsTest {
                 () -> broker.produce("found", 0, firstBatchOfAProducer("new")),
                 OptionalLong::isPresent);
         assertThat(offset).as("the offset after the abort marker").hasValue(5);
+        assertThat(CommittedReader.read(broker.bootstrap(), "found", 1))
+                .containsExactly("first", "second", "old", "new");
     }
 
     private static MemoryRecords firstBatchOfAProducer(String value) {
