@@ -62,7 +62,7 @@ final class MetadataWiring {
         Vertx vertx = broker.vertx();
         DeploymentOptions worker = new DeploymentOptions()
                 .setThreadingModel(ThreadingModel.WORKER)
-                .setWorkerPoolName("millrace-controller")
+                .setWorkerPoolName("millrace-controller-" + broker.nodeId())
                 .setWorkerPoolSize(1);
         String id = TimedWait.await(
                 "the controller to start and open the partitions",
