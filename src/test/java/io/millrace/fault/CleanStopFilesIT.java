@@ -39,6 +39,9 @@ class CleanStopFilesIT {
     private static final String EMPTY = "empty";
     private static final String EXPIRED = "expired";
 
+    /** Not compared, because Kafka deletes it when it opens the log. */
+    private static final String MANIFEST = "millrace.segments.deleted";
+
     /** What is not compared, and why. */
     private static final Map<String, String> DIFFERENT = Map.ofEntries(
             Map.entry(
@@ -87,7 +90,10 @@ class CleanStopFilesIT {
             Map<String, String> leftHere = stopCleanly(node);
 
             assertThat(leftHere).isEqualTo(left);
+            Path manifest = kafka.logDir().resolve(SEGMENTED + "-0").resolve(MANIFEST);
+            assertThat(manifest).exists();
             kafka.start();
+            assertThat(manifest).doesNotExist();
             expectAllAfterRetention(kafka);
         }
     }
@@ -155,7 +161,7 @@ class CleanStopFilesIT {
         try (Stream<Path> all = Files.walk(broker.logDir())) {
             for (Path file : all.filter(Files::isRegularFile).toList()) {
                 Path name = broker.logDir().relativize(file);
-                if (!DIFFERENT.containsKey(name.getName(0).toString())) {
+                if (!DIFFERENT.containsKey(name.getName(0).toString()) && !file.endsWith(MANIFEST)) {
                     files.put(name.toString(), content(file));
                 }
             }
