@@ -116,7 +116,7 @@ class HttpAlertsTest {
                 http.post("/admin/groups/gone/reset", "{\"topic\":\"left\",\"to\":\"earliest\"}");
 
                 Await.until("the mail is there", () -> !mailed.isEmpty());
-                Await.until("the webhook was told again", () -> posted.size() > 1);
+                Await.until("the webhook is notified again", () -> posted.size() > 1);
                 assertThat(mailed.get(0))
                         .contains("Subject: Millrace: 1 alert raised", "To: ops@example.org", "left-0");
                 JsonObject alert = posted.get(1).getJsonArray("alerts").getJsonObject(0);
@@ -149,8 +149,8 @@ class HttpAlertsTest {
                         .contains("webhook at 127.0.0.1", "mail server 127.0.0.1")
                         .doesNotContain("secret");
                 int before = posted.size();
-                JsonArray told = http.post("/admin/alerts/test", "").json().getJsonArray("results");
-                assertThat(told)
+                JsonArray results = http.post("/admin/alerts/test", "").json().getJsonArray("results");
+                assertThat(results)
                         .hasSize(2)
                         .allSatisfy(each -> assertThat(((JsonObject) each).getString("problem"))
                                 .isNull());
@@ -186,19 +186,19 @@ class HttpAlertsTest {
                         .all()
                         .get();
             }
-            Await.until("the disk is an alert", () -> told("firing").contains("disk_rejects_producers"));
+            Await.until("the disk is an alert", () -> notifiedAlerts("firing").contains("disk_rejects_producers"));
 
             nodes.stop(3);
 
-            Await.until("its broker is one", () -> told("firing").contains("broker_not_active"));
-            assertThat(told("resolved")).doesNotContain("disk_rejects_producers");
+            Await.until("its broker is one", () -> notifiedAlerts("firing").contains("broker_not_active"));
+            assertThat(notifiedAlerts("resolved")).doesNotContain("disk_rejects_producers");
         } finally {
             webhook.stop(0);
         }
     }
 
-    /** Kinds of alerts that the webhook was told to be in a state. */
-    private List<String> told(String status) {
+    /** Returns the alerts that the webhook has received with a status. */
+    private List<String> notifiedAlerts(String status) {
         return posted.stream()
                 .flatMap(post -> post.getJsonArray("alerts").stream())
                 .map(JsonObject.class::cast)

@@ -126,7 +126,7 @@ final class TopicDeleteCommand implements Callable<Integer> {
             http.delete("/admin/topics/" + BrokerHttpClient.urlEncode(name) + "?purge=true");
             console.printlnAndFlush("Deleted and purged topic " + name + ".");
         }
-        Set<String> left = restorable(http); // Brokers before version 1.0 purge only the existing topic.
+        Set<String> left = restorable(http); // The purge of a view leaves the deleted topics with its name.
         for (String name : deleted) {
             if (left.contains(name) || !existing.contains(name)) {
                 http.delete(DELETED + BrokerHttpClient.urlEncode(name));

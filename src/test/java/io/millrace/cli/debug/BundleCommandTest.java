@@ -110,7 +110,8 @@ class BundleCommandTest {
         }
 
         Map<String, String> contents = contents(file);
-        String[] facts = {"1 of 4 brokers", "Broker 2 did not respond", "Broker 3 is missing", "still starting", "metrics.txt"
+        String[] facts = {
+            "1 of 4 brokers", "Broker 2 did not respond", "Broker 3 is missing", "still starting", "metrics.txt"
         };
         assertThat(last.err()).contains(facts);
         assertThat(contents.get("summary.txt")).contains("INCOMPLETE").contains(facts);
