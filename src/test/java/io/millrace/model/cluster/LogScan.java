@@ -79,10 +79,11 @@ public final class LogScan {
         var response = request(wire, position);
         long before = position;
         Errors error = Errors.forCode(response.errorCode());
-        if (error == Errors.NONE) {
-            read(response);
-        } else if (error == Errors.OFFSET_OUT_OF_RANGE) {
+        // A follower that lacks the offset names its leader instead of returning the error.
+        if (error == Errors.OFFSET_OUT_OF_RANGE || response.preferredReadReplica() >= 0) {
             position = Math.max(position, startOfReplica(wire));
+        } else if (error == Errors.NONE) {
+            read(response);
         }
         Life.expect(
                 position > before,
