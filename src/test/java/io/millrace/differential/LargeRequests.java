@@ -19,6 +19,8 @@ public final class LargeRequests {
     static final Map<String, String> SETTINGS = Map.of(
             "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
             "super.users", "User:ANONYMOUS",
+            // As with the default of 50, the groups of one request do not all wait for one coordinator partition.
+            "offsets.topic.num.partitions", "4",
             "group.streams.initial.rebalance.delay.ms", "0",
             "log.retention.check.interval.ms", "300000",
             "log.cleaner.backoff.ms", "15000");
