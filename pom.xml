@@ -34,6 +34,9 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <vertx.version>5.2.3</vertx.version>
+    <!-- Patch releases of the Netty and the Jackson that this Vert.x is built with. -->
+    <netty.version>4.2.21.Final</netty.version>
+    <jackson.version>2.21.9</jackson.version>
     <!-- Members of different minor releases do not join each other: changing this takes a full restart of every cluster. -->
     <hazelcast.version>5.7.0</hazelcast.version>
     <kafka.version>4.4.0</kafka.version>
@@ -42,7 +45,7 @@
     <micrometer.version>1.17.2</micrometer.version>
     <!-- The one that micrometer-registry-prometheus is built with. -->
     <prometheus.version>1.7.0</prometheus.version>
-    <!-- The one that the Netty of this Vert.x names. -->
+    <!-- The one that this Netty names. -->
     <tcnative.version>2.0.85.Final</tcnative.version>
     <zstd.version>1.6.0-2</zstd.version>
     <lz4.version>1.16.0</lz4.version>
@@ -60,6 +63,7 @@
     <cronutils.version>9.2.1</cronutils.version>
     <picocli.version>4.7.7</picocli.version>
     <jose4j.version>0.9.7</jose4j.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <!-- Named again in http.console.BrowserLibraries, as paths. -->
     <preact.version>10.26.4</preact.version> <!-- Later webjars up to 10.28.0 have CVE-2026-22028. -->
     <htm.version>3.1.1</htm.version>
@@ -85,6 +89,20 @@
 
   <dependencyManagement>
     <dependencies>
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-bom</artifactId>
+        <version>${netty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>${jackson.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
       <dependency>
         <groupId>io.vertx</groupId>
         <artifactId>vertx-stack-depchain</artifactId>
@@ -266,6 +284,12 @@
       <groupId>org.bitbucket.b_c</groupId>
       <artifactId>jose4j</artifactId>
       <version>${jose4j.version}</version>
+    </dependency>
+    <!-- Builds certificates and decrypts private keys, where the JDK has no API for it. Loaded only then. -->
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+      <version>${bouncycastle.version}</version>
     </dependency>
     <!-- HTTP: routes, bodies, WebSockets. -->
     <dependency>
