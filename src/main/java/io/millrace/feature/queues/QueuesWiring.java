@@ -25,6 +25,8 @@ import io.millrace.feature.queues.kafka.ShareApis;
 import io.millrace.feature.queues.partition.LeaderCounts;
 import io.millrace.feature.queues.partition.ShareService;
 import io.millrace.feature.queues.routing.RoutedShares;
+import io.millrace.feature.queues.service.GroupCreation;
+import io.millrace.feature.queues.service.GroupDefaults;
 import io.millrace.feature.queues.service.ShareConsumer;
 import io.millrace.feature.queues.state.ShareOffsets;
 import io.millrace.feature.queues.state.ShareStateLifecycleHandler;
@@ -76,8 +78,8 @@ final class QueuesWiring implements BrokerFeature {
         broker.vertx()
                 .setPeriodic(ALERT_CHECK_MS, due -> deadLetters.deliveryLimits().clearOld());
         ShareService shares = coordination.serve(services, context.partitions(), deadLetters);
-        ShareOffsets offsets =
-                new ShareOffsets(services.groups(), services.cluster(), coordination.states(), services.logViews());
+        ShareOffsets offsets = new ShareOffsets(
+                creatingGroups(services), services.cluster(), coordination.states(), services.logViews());
         // A mirror also copies which DLQ records are resolved.
         context.extensions()
                 .provide(
@@ -96,7 +98,7 @@ final class QueuesWiring implements BrokerFeature {
         BrokerServices core = started().core();
         ShareApis.addTo(
                 apis,
-                core.groups(),
+                creatingGroups(core),
                 started().shares(),
                 started().offsets(),
                 core.cluster(),
@@ -125,7 +127,7 @@ final class QueuesWiring implements BrokerFeature {
                         HttpConsumerType.class,
                         new ShareConsumerType(
                                 new ShareConsumer.Dependencies(
-                                        http.mutatingServices().groups(),
+                                        creatingGroups(http.mutatingServices()),
                                         cluster,
                                         routed,
                                         group -> shares.configOf(group).sessionTimeoutMs(),
@@ -168,6 +170,10 @@ final class QueuesWiring implements BrokerFeature {
                         http.brokers()))
                 .addTo(routes);
         TimedWait.await("the queue request handlers to start", routed.serve());
+    }
+
+    private static GroupCreation creatingGroups(BrokerServices services) {
+        return new GroupCreation(services, GroupDefaults.SHARE_GROUP);
     }
 
     private Started started() {

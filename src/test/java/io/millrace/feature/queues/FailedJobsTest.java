@@ -15,9 +15,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -85,7 +87,7 @@ class FailedJobsTest {
     @Test
     void keepsRecordsAtTheDeliveryLimitUntilTheyAreRedriven() {
         String queue = create("outage", "mailers", 3);
-        fail(queue, "release", 15, new JsonObject());
+        fail(queue, "release", 15, JsonObject.of("delay_ms", 0, "reason", "timeout"));
         List<JsonObject> failed = awaitFailed(queue, 3);
 
         Answer redriven = http.post(queue + "redrive", "{\"all\":true}");
@@ -94,6 +96,7 @@ class FailedJobsTest {
                 .allSatisfy(job -> assertThat(job.getMap())
                         .containsEntry("topic", "outage")
                         .containsEntry("reason", "delivery-limit")
+                        .containsEntry("error", "timeout")
                         .containsEntry("delivery_count", 5));
         assertThat(redriven.json().getMap()).containsEntry("redriven", 3).containsEntry("complete", true);
         assertThat(records(http.get(queue + "failed"))).isEmpty();
@@ -154,7 +157,7 @@ class FailedJobsTest {
                 "application/json",
                 "{\"configs\":{\"errors.deadletterqueue.topic.name\":\"\"}}");
 
-        fail(queue, "release", 5, new JsonObject());
+        fail(queue, "release", 5, JsonObject.of("delay_ms", 0));
 
         assertThat(http.get(queue + "failed").status()).isEqualTo(409);
         Await.untilAsserted(
@@ -340,7 +343,7 @@ class FailedJobsTest {
     }
 
     @Test
-    void leavesAnExistingGroupWithoutADlq() {
+    void theGroupOfAKafkaClientGetsOnlyTheDlq() {
         String queue = create("earlier", "earlier", 1);
         try (var consumer = Clients.shareConsumer(node.bootstrap(), Map.of("group.id", "earlier"))) {
             consumer.subscribe(List.of("earlier"));
@@ -352,7 +355,57 @@ class FailedJobsTest {
 
         records(http.post(queue + "receive?wait_ms=0", ""));
 
+        assertThat(configs("earlier"))
+                .containsEntry("errors.deadletterqueue.topic.name", "dlq.queue.earlier")
+                .containsEntry("share.isolation.level", "read_uncommitted")
+                .containsEntry("share.retry.backoff.ms", "0");
+    }
+
+    @Test
+    void aNewQueueGetsTheDefaultsThatAreNotSet() {
+        String queue = create("preset", "preset", 1);
+        setConfig("preset", "share.retry.backoff.ms", "7");
+
+        records(http.post(queue + "receive?wait_ms=0", ""));
+
+        assertThat(configs("preset"))
+                .containsEntry("errors.deadletterqueue.topic.name", "dlq.queue.preset")
+                .containsEntry("share.isolation.level", "read_committed")
+                .containsEntry("share.retry.backoff.ms", "7");
+    }
+
+    @Test
+    void leavesAnExistingGroupWithoutADlq() {
+        String queue = create("existing", "existing", 1);
+        records(http.post(queue + "receive?wait_ms=0", ""));
+        setConfig("existing", "errors.deadletterqueue.topic.name", null);
+
+        records(http.post(create("existing-too", "existing", 1) + "receive?wait_ms=0", ""));
+
         assertThat(http.get(queue + "failed").body()).contains("no DLQ");
+    }
+
+    @Test
+    void showsTheLastReasonIfTheLastAttemptGivesNone() {
+        String queue = create("reasons", "reasons", 1);
+        fail(queue, "release", 3, JsonObject.of("delay_ms", 0, "reason", "first"));
+        fail(queue, "release", 1, JsonObject.of("delay_ms", 0, "reason", "last"));
+        fail(queue, "release", 1, new JsonObject());
+
+        assertThat(awaitFailed(queue, 1).get(0).getString("error")).isEqualTo("last");
+    }
+
+    private static void setConfig(String group, String key, @Nullable String value) {
+        String body = JsonObject.of("configs", new JsonObject().put(key, value)).encode();
+        assertThat(http.send("PATCH", "/admin/groups/" + group + "/configs", "application/json", body)
+                        .status())
+                .isEqualTo(200);
+    }
+
+    private static Map<String, String> configs(String group) {
+        return http.get("/admin/groups/" + group + "/configs").json().getJsonArray("configs").stream()
+                .map(JsonObject.class::cast)
+                .collect(Collectors.toMap(config -> config.getString("name"), config -> config.getString("value")));
     }
 
     @Test

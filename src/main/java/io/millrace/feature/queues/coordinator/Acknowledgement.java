@@ -6,7 +6,7 @@ package io.millrace.feature.queues.coordinator;
  * @param last the last offset, inclusive
  * @param backoffMs the backoff before released records are redelivered, or the duration of a renewed lock; {@link
  *     #AS_CONFIGURED} for the group's
- * @param error a human-readable reason for a rejection, or empty if the consumer gave none
+ * @param error a human-readable reason for a release or rejection, or empty if the consumer gave none
  */
 public record Acknowledgement(long first, long last, AcknowledgeType type, long backoffMs, String error) {
     /** Selects the group's configured backoff. */

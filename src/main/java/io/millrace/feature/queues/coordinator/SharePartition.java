@@ -2,6 +2,7 @@ package io.millrace.feature.queues.coordinator;
 
 import io.millrace.common.OperationError;
 import io.millrace.common.file.Pages;
+import io.millrace.feature.queues.coordinator.Acknowledgement.AcknowledgeType;
 import io.millrace.feature.queues.coordinator.OffsetRuns.Run;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +26,7 @@ public final class SharePartition {
     private static final int MAX_DELAYS_AT_ONCE = 5_000;
 
     private final ShareRecords records;
+    private final ReleaseReasons releaseReasons = new ReleaseReasons();
     private ShareLimits limits;
     private DeliveryLimitListener limitListener = (first, last) -> {};
 
@@ -180,6 +182,11 @@ public final class SharePartition {
             records.release(run, delivery.count() - 1, said.unsentDelayMs() > 0 ? nowMs + said.unsentDelayMs() : 0);
             return;
         }
+        if (said.type() == AcknowledgeType.RELEASE) {
+            releaseReasons.put(run.first(), run.last(), said.error());
+        } else if (said.type() != AcknowledgeType.RENEW) {
+            releaseReasons.remove(run.first(), run.last());
+        }
         switch (said.type()) {
             case RENEW ->
                 records.lock(run, delivery.count(), delivery.memberId(), nowMs + said.lockMs(limits.lockMs()));
@@ -199,7 +206,11 @@ public final class SharePartition {
         Delivery delivery = run.value();
         if (delivery.count() >= limits.maxDeliveries()) {
             limitListener.onLimitReached(run.first(), run.last());
-            markArchiving(run, new DeliveryFailure(false, delivery.memberId(), ""));
+            for (Run<String> reason : releaseReasons.take(run.first(), run.last())) {
+                markArchiving(
+                        run.within(reason.first(), reason.last()),
+                        new DeliveryFailure(false, delivery.memberId(), reason.value()));
+            }
             return;
         }
         records.release(run, delivery.count(), dueMs > nowMs ? dueMs : 0);
@@ -256,8 +267,9 @@ public final class SharePartition {
         return records.runs().size();
     }
 
+    /** Returns the heap of the delays and the reasons of released records. */
     public long delayHeapBytes() {
-        return records.delays().heapBytes();
+        return records.delays().heapBytes() + releaseReasons.heapBytes();
     }
 
     /** Returns whether the run limit is reached, so that no more gaps may be created. */

@@ -9,7 +9,7 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 
 /**
- * The DLQ that a queue of the application API gets without any setup. The group's config names it like any other DLQ, and the
+ * The DLQ that a new share group gets without any setup. The group's config names it like any other DLQ, and the
  * broker creates the topic when the first record fails. Stateless.
  */
 public final class AutomaticDlq {

@@ -19,7 +19,7 @@ import java.util.function.Function;
  * A client's acknowledgement of consecutive records. Immutable.
  *
  * @param delayMs the backoff of a release, or {@link Acknowledgement#AS_CONFIGURED}
- * @param reason the error that a rejection writes to the DLQ, or empty
+ * @param reason the error that a rejection or the last release writes to the DLQ, or empty
  */
 public record RangeAcknowledgement(
         TopicPartition partition, long first, long last, AcknowledgeType type, long delayMs, String reason) {
@@ -50,8 +50,8 @@ public record RangeAcknowledgement(
         if (type != AcknowledgeType.RELEASE && delayMs != Acknowledgement.AS_CONFIGURED) {
             throw invalid("delay_ms is only valid for type release, not " + typeName + ".");
         }
-        if (type != AcknowledgeType.REJECT && !reason.isEmpty()) {
-            throw invalid("reason is only valid for type reject, not " + typeName + ".");
+        if (type != AcknowledgeType.REJECT && type != AcknowledgeType.RELEASE && !reason.isEmpty()) {
+            throw invalid("reason is only valid for the types release and reject, not " + typeName + ".");
         }
         if (reason.length() > DeliveryFailure.MAX_ERROR_CHARS) {
             throw invalid("reason must not exceed " + DeliveryFailure.MAX_ERROR_CHARS + " characters.");

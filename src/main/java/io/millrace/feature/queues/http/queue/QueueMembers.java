@@ -6,9 +6,10 @@ import io.millrace.common.Outcome;
 import io.millrace.common.config.group.ShareConfig;
 import io.millrace.coordinator.group.command.ShareGroupHeartbeat;
 import io.millrace.coordinator.group.event.ClientIdentity;
-import io.millrace.feature.BrokerServices;
 import io.millrace.feature.HttpContext;
 import io.millrace.feature.queues.routing.RoutedShares;
+import io.millrace.feature.queues.service.GroupCreation;
+import io.millrace.feature.queues.service.GroupDefaults;
 import io.millrace.http.AsyncLoop;
 import io.millrace.http.PollDeadline;
 import io.millrace.http.ProblemCode;
@@ -145,9 +146,8 @@ final class QueueMembers {
                 CLIENT,
                 Optional.of(List.of(topic)),
                 !overrides.containsKey("share.auto.offset.reset"));
-        BrokerServices services = http.mutatingServices();
-        return new QueueCreation(services, configs)
-                .around(groupId, () -> services.groups().submit(groupId, heartbeat))
+        return new GroupCreation(http.mutatingServices(), GroupDefaults.QUEUE)
+                .submit(groupId, heartbeat)
                 .map(outcome -> {
                     if (outcome instanceof Outcome.Refused<?> refused
                             && refused.error().reason() == OperationError.Reason.GROUP_ID_NOT_FOUND) {

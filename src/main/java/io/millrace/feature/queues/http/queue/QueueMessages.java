@@ -60,7 +60,12 @@ final class QueueMessages {
             @Doc("The time until redelivery, in milliseconds, at most 24 hours. The default is the group's backoff")
             @Range(min = 0, max = Acknowledgement.MAX_BACKOFF_MS)
             @Nullable
-            Long delayMs) {}
+            Long delayMs,
+
+            @Doc("The error that the records show if they reach the delivery limit, truncated to "
+                    + DeliveryFailure.MAX_ERROR_CHARS + " characters")
+            @Nullable
+            String reason) {}
 
     record RejectReceipts(
             @Doc(RECEIPTS) @Required List<String> receipts,

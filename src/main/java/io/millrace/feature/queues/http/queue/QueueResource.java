@@ -120,7 +120,8 @@ public final class QueueResource {
                 .accepts(ReleaseReceipts.class)
                 .handleRaw(request -> {
                     ReleaseReceipts body = request.bodyAs(ReleaseReceipts.class);
-                    return acknowledge(request, body.receipts(), AcknowledgeType.RELEASE, body.delayMs(), null);
+                    return acknowledge(
+                            request, body.receipts(), AcknowledgeType.RELEASE, body.delayMs(), body.reason());
                 });
         acknowledgement(routes, "reject", "Rejects received records", ",\"reason\":\"no such customer\"", "")
                 .description(

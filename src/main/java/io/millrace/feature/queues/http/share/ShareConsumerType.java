@@ -72,7 +72,7 @@ public record ShareConsumerType(ShareConsumer.Dependencies dependencies, Payload
             @Doc("The backoff of a release") @Range(min = 0, max = Acknowledgement.MAX_BACKOFF_MS) @Nullable
             Long delayMs,
 
-            @Doc("The error that a rejection writes to the DLQ") @Nullable
+            @Doc("The error that a rejection, or the last release, writes to the DLQ") @Nullable
             String reason) {}
 
     record AcknowledgeResult(
