@@ -46,6 +46,7 @@ final class CodingRules {
             "feature.mirror.runtime.RecordVerifier",
             "feature.queues.dlq.DeadLetterWriter",
             "feature.queues.http.queue.QueueCountsResource",
+            "feature.queues.partition.JobDelays",
             "feature.queues.partition.SharePartitionLoader",
             "feature.queues.partition.ShareStateWriter",
             "feature.queues.state.ShareStateTrimmer",

@@ -5,6 +5,7 @@ import static io.millrace.security.access.Operation.WRITE;
 
 import io.millrace.common.EpochSeconds;
 import io.millrace.common.Outcome;
+import io.millrace.common.config.topic.ScheduleSettings;
 import io.millrace.common.text.EmbeddedMessage;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
@@ -33,6 +34,8 @@ import io.millrace.http.records.RecordProducer.RecordLocation;
 import io.millrace.http.records.RecordSyntax;
 import io.millrace.http.records.RequestIdentity;
 import io.millrace.http.spec.Param;
+import io.millrace.log.record.delay.DelayHeaders;
+import io.millrace.log.record.delay.InvalidHeaderException;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.service.TopicAutoCreation;
 import io.vertx.core.Future;
@@ -132,6 +135,7 @@ public final class AppProduceResource {
     private Future<ApiReply> produce(
             ApiRequest request, List<IncomingRecord> records, Function<List<ProducedRecord>, Object> body) {
         requireMilliseconds(records);
+        rejectDelayInHttpHeader(request);
         Optional<IdempotencyKey> key =
                 Optional.ofNullable(request.headers().get("idempotency-key")).map(IdempotencyKey::parse);
         String name = request.pathParameter("topic");
@@ -144,6 +148,9 @@ public final class AppProduceResource {
                             if (topic.isView()) {
                                 throw new RequestRejectedException(
                                         ProblemCode.UNPROCESSABLE, topic.viewMessage("produce to"));
+                            }
+                            if (ScheduleSettings.targetOf(topic.overrides()).isEmpty()) {
+                                requireValidDelays(records);
                             }
                             Future<Attempt> identified = key.map(present -> identify(request, topic, present, records))
                                     .orElse(Future.succeededFuture(Attempt.WITHOUT_KEY));
@@ -164,6 +171,30 @@ public final class AppProduceResource {
                                 ProblemCode.BAD_RECORD,
                                 "Timestamps are in milliseconds, so %s is in January 1970. Did you mean %s? Write it as %s."
                                         .formatted(timestamp, Instant.ofEpochSecond(timestamp), timestamp * 1_000)));
+            }
+        }
+    }
+
+    /** It would be ignored, and the job would run at once. */
+    private static void rejectDelayInHttpHeader(ApiRequest request) {
+        for (String name : List.of(DelayHeaders.AFTER, DelayHeaders.AT)) {
+            if (request.headers().get(name) != null) {
+                throw new RequestRejectedException(
+                        ProblemCode.BAD_PARAMETER,
+                        name + " is a header of the record, not of the request. Send it as ?header=" + name
+                                + "=VALUE, or in the 'headers' of a batch's record.");
+            }
+        }
+    }
+
+    /** Such a job would fail only when a worker reaches it. A schedule topic has its own validation. */
+    private static void requireValidDelays(List<IncomingRecord> records) {
+        for (int index = 0; index < records.size(); index++) {
+            try {
+                DelayHeaders.jobDueMs(records.get(index).headers(), 0);
+            } catch (InvalidHeaderException invalid) {
+                throw RecordSyntax.inRecord(
+                        index, new Problem(ProblemCode.BAD_RECORD, String.valueOf(invalid.getMessage())));
             }
         }
     }

@@ -144,7 +144,7 @@ public final class ProduceResource {
                     found.isEmpty()
                             ? "The records have scheduling fields, but no schedule topic delivers to '" + name
                                     + "'. Create one with: millrace topic create " + name + "-later -c schedule.target="
-                                    + name
+                                    + name + ". To delay a job of a queue, give it the header deliver-after instead."
                             : "Several schedule topics deliver to '" + name + "', including " + found.get(0) + " and "
                                     + found.get(1) + ". Produce to one of them.");
         }

@@ -34,6 +34,8 @@ final class ApiRequestParser {
             "host",
             "forwarded",
             "idempotency-key",
+            "deliver-after",
+            "deliver-at",
             "x-forwarded-host",
             "x-forwarded-proto",
             "x-forwarded-path",

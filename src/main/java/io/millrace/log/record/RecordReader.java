@@ -328,14 +328,42 @@ public final class RecordReader implements AutoCloseable {
         }
         List<RecordHeader> headers = new ArrayList<>(Math.min(count, 16));
         for (int index = 0; index < count; index++) {
-            int length = skipField(0);
-            String name = StandardCharsets.UTF_8
-                    .decode(bytes.slice(at - length, length))
-                    .toString();
-            length = skipField(-1);
-            headers.add(new RecordHeader(name, length < 0 ? null : bytes.slice(at - length, length)));
+            headers.add(finishHeader(skipField(0)));
         }
         return headers;
+    }
+
+    /** Decodes at most this many of the headers whose names start with an ASCII prefix. Allocates nothing for the others. */
+    public List<RecordHeader> headersStartingWith(String prefix, int max) throws CorruptRecordException {
+        List<RecordHeader> headers = List.of();
+        for (int count = headerCount(); count > 0 && headers.size() < max; count--) {
+            int length = skipField(0);
+            if (length >= prefix.length() && startsWith(at - length, prefix)) {
+                headers = headers.isEmpty() ? new ArrayList<>() : headers;
+                headers.add(finishHeader(length));
+            } else {
+                skipField(-1);
+            }
+        }
+        return headers;
+    }
+
+    private boolean startsWith(int position, String prefix) {
+        for (int index = 0; index < prefix.length(); index++) {
+            if (bytes.get(position + index) != prefix.charAt(index)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Decodes the header whose name has just been passed. */
+    private RecordHeader finishHeader(int nameLength) throws CorruptRecordException {
+        String name = StandardCharsets.UTF_8
+                .decode(bytes.slice(at - nameLength, nameLength))
+                .toString();
+        int length = skipField(-1);
+        return new RecordHeader(name, length < 0 ? null : bytes.slice(at - length, length));
     }
 
     /** Returns the number of headers without decoding them. */

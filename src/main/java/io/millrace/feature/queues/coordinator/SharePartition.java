@@ -156,6 +156,19 @@ public final class SharePartition {
         records.advance();
     }
 
+    /** Holds back records from the end offset on until {@code dueMs}. */
+    public void delayNew(long first, long last, long dueMs) {
+        records.extendTo(first);
+        records.release(new Run<>(first, last, Delivery.NEVER), 0, dueMs);
+    }
+
+    /** Rejects records from the end offset on without delivering them. */
+    public void rejectNew(long first, long last, String error) {
+        records.extendTo(first);
+        markArchiving(new Run<>(first, last, Delivery.NEVER), new DeliveryFailure(true, "", error));
+        records.advance();
+    }
+
     /** Applies a member's acknowledgments atomically. On error, none is applied. */
     public Optional<OperationError> acknowledge(String memberId, List<Acknowledgement> said, long nowMs) {
         for (Acknowledgement each : said) {

@@ -26,7 +26,7 @@ import java.util.Optional;
  * </pre>
  */
 public final class DeadLetterHeaders {
-    private static final String TOPIC = "__dlq.errors.topic";
+    public static final String TOPIC = "__dlq.errors.topic";
     private static final String PARTITION = "__dlq.errors.partition";
     private static final String OFFSET = "__dlq.errors.offset";
     private static final String GROUP = "__dlq.errors.group";

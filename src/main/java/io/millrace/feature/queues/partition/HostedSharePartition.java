@@ -48,6 +48,7 @@ final class HostedSharePartition {
     private final ShareStateWriter writes;
     private final ShareServices services;
     private final ShareDeadLetterWriter deadLetterWriter;
+    private final JobDelays delays;
     private final ShareFetcher fetcher;
     private final HostedShareGroup host;
 
@@ -66,6 +67,7 @@ final class HostedSharePartition {
         this.services = host.services();
         this.host = host;
         this.deadLetterWriter = new ShareDeadLetterWriter(host, this, partition, writes);
+        this.delays = new JobDelays(host, this, partition);
         this.fetcher = new ShareFetcher(host, this, partition, writes);
     }
 
@@ -75,6 +77,10 @@ final class HostedSharePartition {
 
     ShareFetcher fetcher() {
         return fetcher;
+    }
+
+    JobDelays delays() {
+        return delays;
     }
 
     TopicPartition source() {
@@ -98,12 +104,13 @@ final class HostedSharePartition {
         return new LeaderCounts.Report(partition.counts(), stats().archiving(), fetcher.bound());
     }
 
-    /** Like {@link #counts}, but applies retention first, and fails while a new leader does not know its high watermark. */
+    /** Like {@link #counts}, but applies retention and the delays of new jobs first, and fails while a new leader does not know its high watermark. */
     Future<Outcome<LeaderCounts.Report>> currentCounts() {
         return find(new OffsetQuery.Latest(FetchIsolation.HIGH_WATERMARK))
                 .compose(end -> end instanceof Outcome.Done<TimestampOffset>
                         ? syncLogStart()
                         : Future.succeededFuture(end.<Long>propagate()))
+                .compose(start -> delays.examineAhead().map(start))
                 .map(start -> abandoned
                         ? Outcome.refused(
                                 Reason.NOT_LEADER, "The leader of " + source() + " has changed. Retry the request.")

@@ -124,7 +124,8 @@ final class KeyOrderedReader {
     }
 
     private Future<Optional<OperationError>> read(long offset) {
-        return share.readNow(offset, READ_BYTES, isolation)
+        return share.delays()
+                .read(offset, RECORDS_PER_READ, READ_BYTES, isolation)
                 .compose(outcome -> outcome instanceof Outcome.Done<FetchedPartition> done
                         ? loadWithPermit(offset, done.value())
                         : Future.succeededFuture(Optional.of(outcome.error())));
@@ -156,11 +157,16 @@ final class KeyOrderedReader {
             return Future.succeededFuture(Optional.empty());
         }
         int maxRecords = Math.min(RECORDS_PER_READ, lookAheadLimit());
+        long endOffset = share.delays().examinedOffset();
         return host.services()
                 .keyWorkers()
                 .executeBlocking(
                         () -> SplitRecords.of(
-                                RecordSlice.copyOf(records), offset, fetched.abortedTransactions(), maxRecords),
+                                RecordSlice.copyOf(records),
+                                offset,
+                                endOffset,
+                                fetched.abortedTransactions(),
+                                maxRecords),
                         false)
                 .transform(split -> {
                     records.close();

@@ -14,10 +14,12 @@ import java.util.List;
  */
 final class ReadBatches {
     private final List<PositionedBatch> ranges = new ArrayList<>();
+    private final long endOffset;
     private long next;
     private int decodedRecords;
 
-    private ReadBatches(long fromOffset) {
+    private ReadBatches(long fromOffset, long endOffset) {
+        this.endOffset = endOffset;
         this.next = fromOffset;
     }
 
@@ -25,13 +27,14 @@ final class ReadBatches {
     record PositionedBatch(Batch batch, int endPosition) {}
 
     /**
-     * Returns consecutive ranges from the cursor's offset on.
+     * Returns consecutive ranges from the cursor's offset up to {@code endOffset}, which can be inside a batch.
      *
      * @param hidesMarkers true for a view, whose markers only end gaps
      */
-    static List<PositionedBatch> of(LogCursor cursor, boolean hidesMarkers, ShareFetchParams params)
+    static List<PositionedBatch> of(LogCursor cursor, long endOffset, boolean hidesMarkers, ShareFetchParams params)
             throws CorruptRecordException {
-        ReadBatches read = new ReadBatches(cursor.nextOffset());
+        ReadBatches read = new ReadBatches(cursor.nextOffset(), endOffset);
+        cursor.until(endOffset);
         while (read.decodedRecords < params.maxRecords() && cursor.nextBatch()) {
             RecordBatch batch = cursor.batch();
             if (cursor.isAborted() || batch.recordCount() == 0 || (hidesMarkers && batch.isControl())) {
@@ -58,17 +61,21 @@ final class ReadBatches {
 
     private void add(long first, long last, LogCursor cursor) {
         hideUntil(first, cursor);
-        append(new Batch(next, last, false, cursor.batch().isControl()), cursor);
+        append(last + 1, false, cursor);
     }
 
-    private void hideUntil(long endOffset, LogCursor cursor) {
-        if (endOffset > next) {
-            append(new Batch(next, endOffset - 1, true), cursor);
+    private void hideUntil(long offset, LogCursor cursor) {
+        append(offset, true, cursor);
+    }
+
+    private void append(long untilOffset, boolean hidden, LogCursor cursor) {
+        long end = Math.min(untilOffset, endOffset);
+        if (end > next) {
+            Batch range =
+                    new Batch(next, end - 1, hidden, !hidden && cursor.batch().isControl());
+            ranges.add(new PositionedBatch(
+                    range, cursor.position() + cursor.batch().sizeBytes()));
+            next = end;
         }
-    }
-
-    private void append(Batch range, LogCursor cursor) {
-        ranges.add(new PositionedBatch(range, cursor.position() + cursor.batch().sizeBytes()));
-        next = range.last() + 1;
     }
 }

@@ -16,7 +16,7 @@ import io.vertx.core.WorkerExecutor;
 
 /** The dependencies of each {@link HostedShareGroup}. Immutable.
  *
- * @param keyWorkers the threads that decompress and split batches for key-ordered groups
+ * @param keyWorkers the threads that decompress batches, to find delays and keys
  */
 public record ShareServices(
         Vertx vertx,

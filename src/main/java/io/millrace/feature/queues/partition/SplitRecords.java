@@ -37,15 +37,19 @@ final class SplitRecords {
     }
 
     /**
-     * Splits the batches of a read, leaving out transaction markers and aborted records.
+     * Splits the batches of a read that are below {@code endOffset}, leaving out transaction markers and aborted records.
      *
      * @throws CorruptRecordException if the first record is corrupt. A later one only ends the result.
      */
-    static SplitRecords of(ByteBuffer read, long firstOffset, List<AbortedTransaction> aborted, int maxRecords)
+    static SplitRecords of(
+            ByteBuffer read, long firstOffset, long endOffset, List<AbortedTransaction> aborted, int maxRecords)
             throws CorruptRecordException {
         SplitRecords split = new SplitRecords(firstOffset, maxRecords);
         // The copies get new checksums, so the consumer could not detect corruption.
-        LogCursor cursor = LogCursor.over(read, firstOffset).hiding(aborted).verifying();
+        LogCursor cursor = LogCursor.over(read, firstOffset)
+                .until(endOffset)
+                .hiding(aborted)
+                .verifying();
         try (cursor) {
             while (cursor.next() && !split.isFull()) {
                 split.copy(cursor.batch(), cursor.record());

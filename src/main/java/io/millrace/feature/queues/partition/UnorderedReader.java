@@ -56,7 +56,8 @@ final class UnorderedReader {
             return Future.succeededFuture(recent);
         }
         long from = partition.nextOffset().orElse(offset); // The kept batches may have had only gaps.
-        return share.readNow(from, readBytes(params), isolation)
+        return share.delays()
+                .read(from, params.maxRecords(), readBytes(params), isolation)
                 .compose(outcome -> outcome instanceof Outcome.Done<FetchedPartition> done
                         ? Future.succeededFuture(acquire(memberId, params, from, done.value(), params.exact()))
                         : share.onReadError(outcome.error()));
@@ -65,7 +66,8 @@ final class UnorderedReader {
     private Optional<ShareFetchResult> acquire(
             String memberId, ShareFetchParams params, long offset, FetchedPartition fetched, boolean mayKeep) {
         RecordSlice records = fetched.records();
-        try (LogCursor cursor = LogCursor.over(records, 0, offset).hiding(fetched.abortedTransactions())) {
+        long first = Math.max(offset, partition.nextOffset().orElse(offset)); // The read may have found delays.
+        try (LogCursor cursor = LogCursor.over(records, 0, first).hiding(fetched.abortedTransactions())) {
             share.logStartsAt(fetched.logStartOffset());
             if (mayKeep) {
                 recentRead.offer(
@@ -74,7 +76,8 @@ final class UnorderedReader {
                         HostedSharePartition.isolation(host.config()),
                         (long) bytesPerRecord * params.maxRecords());
             }
-            List<PositionedBatch> batches = ReadBatches.of(cursor, share.isView(), params);
+            List<PositionedBatch> batches =
+                    ReadBatches.of(cursor, share.delays().examinedOffset(), share.isView(), params);
             List<AcquiredRun> acquired = partition.acquire(
                     new AcquireRequest(
                             memberId,

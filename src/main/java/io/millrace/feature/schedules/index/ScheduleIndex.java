@@ -43,7 +43,7 @@ public final class ScheduleIndex implements LiveRecords {
     private final EarlyCancellations early;
     private long position;
 
-    /** The latest append time that has become a due time. */
+    /** The latest append time from which a due time follows. */
     private long latestAppendDueMs;
 
     private int lastEpoch = RecordBatch.NO_LEADER_EPOCH;
@@ -121,7 +121,7 @@ public final class ScheduleIndex implements LiveRecords {
         return decidedOffset;
     }
 
-    /** A record is live if it is pending, or if it holds the current due time of a pending record. Any thread. */
+    /** A record is live if it is pending, or if the due time of a pending record comes, or may be corrected, from it. Any thread. */
     @Override
     public boolean isLive(RecordReader record) throws CorruptRecordException {
         Optional<Progress> progress = Progress.read(record, record.headers());
@@ -130,7 +130,8 @@ public final class ScheduleIndex implements LiveRecords {
             return record.offset() >= decidedOffset
                     || pending.at(record.offset()).isPresent()
                     || (progress.isPresent()
-                            && progress.get().entries().stream().anyMatch(this::isCurrent));
+                            && (isInFuture(record.timestampMs())
+                                    || progress.get().entries().stream().anyMatch(this::isCurrent)));
         } finally {
             lock.unlock();
         }
@@ -250,7 +251,7 @@ public final class ScheduleIndex implements LiveRecords {
                     List<RecordHeader> headers = record.headers();
                     Optional<Progress> progress = Progress.read(record, headers);
                     if (progress.isPresent()) {
-                        apply(progress.get(), openOffset);
+                        apply(progress.get(), record.timestampMs(), openOffset);
                     } else {
                         apply(record, headers, openOffset);
                     }
@@ -259,10 +260,13 @@ public final class ScheduleIndex implements LiveRecords {
         }
     }
 
-    private void apply(Progress progress, long openOffset) throws IOException {
+    private void apply(Progress progress, long appendTimeMs, long openOffset)
+            throws IOException, CorruptRecordException {
         for (Progress.Entry entry : progress.entries()) {
             if (entry.nextDueMs().isPresent()) {
-                pending.reschedule(entry.offset(), entry.nextDueMs().getAsLong());
+                DueRecord next = new DueRecord(entry.nextDueMs().getAsLong(), entry.offset());
+                boolean keep = trust(appendTimeMs) || pending.at(entry.offset()).isEmpty();
+                pending.reschedule(entry.offset(), keep ? next.dueMs() : correctedDueMs(next));
             } else {
                 remove(entry.offset(), openOffset);
             }
@@ -290,18 +294,28 @@ public final class ScheduleIndex implements LiveRecords {
         }
     }
 
-    /** A record that was already due when it was appended does not wait for an append time in the future. */
+    /** Neither a repeating record nor one that was already due when it was appended waits for an append time in the future. */
     private long dueMs(RecordReader record, List<RecordHeader> headers, Instruction.Deliver deliver) {
-        if (deliver.dueMs() != record.timestampMs() || deliver.repetition().isPresent()) {
+        boolean followsClock =
+                deliver.dueMs() == record.timestampMs() || deliver.repetition().isPresent();
+        if (!followsClock || trust(record.timestampMs())) {
             return deliver.dueMs();
         }
-        if (!isInFuture(deliver.dueMs())) {
-            latestAppendDueMs = Math.max(latestAppendDueMs, deliver.dueMs());
-            return deliver.dueMs();
+        return ScheduleHeaders.parse(headers, record.value() != null, wallClockMs.getAsLong())
+                .fold(now -> ((Instruction.Deliver) now).dueMs(), noLaterTime -> deliver.dueMs());
+    }
+
+    private long correctedDueMs(DueRecord due) throws IOException, CorruptRecordException {
+        return RecordLoader.load(log, List.of(due)).get(0).correctedDueMs(wallClockMs.getAsLong());
+    }
+
+    /** Returns whether an append time agrees with the clock, and if so remembers it for {@link #isAheadOfClock}. */
+    private boolean trust(long appendTimeMs) {
+        if (isInFuture(appendTimeMs)) {
+            return false;
         }
-        return ((Instruction.Deliver) ScheduleHeaders.parse(headers, record.value() != null, wallClockMs.getAsLong())
-                        .orElseThrow())
-                .dueMs();
+        latestAppendDueMs = Math.max(latestAppendDueMs, appendTimeMs);
+        return true;
     }
 
     private boolean isInFuture(long appendTimeMs) {

@@ -2,6 +2,7 @@ package io.millrace.feature.schedules.index;
 
 import io.millrace.common.Outcome;
 import io.millrace.feature.schedules.timing.Instruction;
+import io.millrace.feature.schedules.timing.Repetition;
 import io.millrace.feature.schedules.timing.ScheduleHeaders;
 import io.millrace.log.record.Compression;
 import io.millrace.log.record.CorruptRecordException;
@@ -39,6 +40,24 @@ public record ScheduledRecord(
     /** Returns what the record requests. It was valid when it was produced, but this JVM may not know its time zone. */
     public Outcome<Instruction.Deliver> instruction() {
         return ScheduleHeaders.parse(headers, value != null, appendTimeMs).map(Instruction.Deliver.class::cast);
+    }
+
+    /**
+     * Returns the due time to use instead of one that was set while the clock was ahead. If that skips only one repetition, it
+     * stays, because that repetition has been delivered early.
+     */
+    long correctedDueMs(long nowMs) {
+        Outcome<Instruction> parsed = ScheduleHeaders.parse(headers, value != null, Math.min(appendTimeMs, nowMs));
+        if (!(parsed instanceof Outcome.Done<Instruction> done
+                && done.value() instanceof Instruction.Deliver deliver)) {
+            return nowMs;
+        }
+        if (deliver.repetition().isEmpty()) {
+            return Math.max(nowMs, deliver.dueMs());
+        }
+        Repetition repetition = deliver.repetition().get();
+        long nextMs = repetition.nextAfter(Math.max(nowMs, deliver.dueMs() - 1)).orElse(due.dueMs());
+        return repetition.nextAfter(nextMs).orElse(Long.MAX_VALUE) < due.dueMs() ? nextMs : due.dueMs();
     }
 
     /** Returns the approximate heap size. */

@@ -1,5 +1,6 @@
 package io.millrace.feature.schedules.timing;
 
+import io.millrace.log.record.delay.TimeText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -6,6 +6,8 @@ import com.cronutils.model.time.ExecutionTime;
 import com.cronutils.parser.CronParser;
 import io.millrace.common.text.Amounts;
 import io.millrace.common.text.EmbeddedMessage;
+import io.millrace.log.record.delay.DelayHeaders;
+import io.millrace.log.record.delay.InvalidHeaderException;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -94,7 +96,7 @@ final class CronRepetition implements Repetition {
 
     private static InvalidHeaderException invalid(String expression, String cause) {
         return new InvalidHeaderException(
-                ScheduleHeaders.CRON,
+                DelayHeaders.CRON,
                 expression,
                 "is not a cron expression. " + cause
                         + " Use minute, hour, day of month, month and day of week, optionally preceded by the second, such as '0 9 * * MON-FRI'.");

@@ -11,11 +11,12 @@ public interface Repetition {
     /** Returns a short description, such as {@code every PT1H}. */
     String describe();
 
-    /** A fixed interval. Due times count from the first one, so late deliveries do not shift them. Immutable. */
+    /** A fixed interval. Due times are whole intervals from the first one, so neither a late delivery nor a
+     * corrected clock shifts them. Immutable. */
     record Every(long firstMs, long intervalMs) implements Repetition {
         @Override
         public OptionalLong nextAfter(long timeMs) {
-            return OptionalLong.of(timeMs < firstMs ? firstMs : timeMs + intervalMs - (timeMs - firstMs) % intervalMs);
+            return OptionalLong.of(timeMs + intervalMs - Math.floorMod(timeMs - firstMs, intervalMs));
         }
 
         @Override

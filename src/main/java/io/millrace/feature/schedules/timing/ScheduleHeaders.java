@@ -1,11 +1,17 @@
 package io.millrace.feature.schedules.timing;
 
+import static io.millrace.log.record.delay.DelayHeaders.AFTER;
+import static io.millrace.log.record.delay.DelayHeaders.AT;
+import static io.millrace.log.record.delay.DelayHeaders.CRON;
+import static io.millrace.log.record.delay.DelayHeaders.EVERY;
+
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.config.topic.ScheduleSettings;
 import io.millrace.log.record.RecordHeader;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
+import io.millrace.log.record.delay.DelayHeaders;
+import io.millrace.log.record.delay.InvalidHeaderException;
+import io.millrace.log.record.delay.TimeText;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -22,10 +28,6 @@ public final class ScheduleHeaders {
     /** Marks the broker's own records in a schedule topic. */
     public static final String PROGRESS = "__schedule.progress";
 
-    static final String AT = "deliver-at";
-    static final String AFTER = "deliver-after";
-    static final String EVERY = "deliver-every";
-    static final String CRON = "deliver-cron";
     static final String ZONE = "deliver-zone";
     static final String PARTITION = ScheduleSettings.PARTITION_HEADER;
     public static final String ID = "schedule-id";
@@ -34,7 +36,6 @@ public final class ScheduleHeaders {
     private static final Set<String> NAMES = Set.of(AT, AFTER, EVERY, CRON, ZONE, ID, CANCEL);
     private static final Pattern RESERVED = Pattern.compile("\\s*deliver[-_.]", Pattern.CASE_INSENSITIVE);
     private static final long MIN_INTERVAL_MS = 100;
-    private static final int MAX_VALUE_BYTES = 1_024;
 
     private ScheduleHeaders() {}
 
@@ -77,7 +78,7 @@ public final class ScheduleHeaders {
             return Outcome.done(OptionalInt.empty());
         }
         try {
-            String text = text(found.get(0));
+            String text = DelayHeaders.text(found.get(0));
             if (found.size() > 1 || !TimeText.isNumber(text) || TimeText.number(text) > Integer.MAX_VALUE) {
                 throw new InvalidHeaderException(PARTITION, text, "must be a partition number, and must occur once.");
             }
@@ -101,8 +102,8 @@ public final class ScheduleHeaders {
         for (RecordHeader header : headers) {
             if (!NAMES.contains(header.key())) {
                 rejectMisleadingName(header.key());
-            } else if (values.put(header.key(), text(header)) != null) {
-                throw new InvalidHeaderException("The header " + header.key() + " occurs more than once. Set it once.");
+            } else {
+                DelayHeaders.put(values, header);
             }
         }
         return values;
@@ -130,31 +131,6 @@ public final class ScheduleHeaders {
         }
     }
 
-    private static String text(RecordHeader header) throws InvalidHeaderException {
-        ByteBuffer value = header.value();
-        if (value != null && value.remaining() > MAX_VALUE_BYTES) {
-            throw new InvalidHeaderException(
-                    "The header " + header.key() + " is longer than " + MAX_VALUE_BYTES + " bytes. Shorten it.");
-        }
-        byte[] bytes = new byte[value == null ? 0 : value.remaining()];
-        if (value != null) {
-            value.get(value.position(), bytes);
-        }
-        String text = new String(bytes, StandardCharsets.UTF_8).strip();
-        if (text.isEmpty()) {
-            throw new InvalidHeaderException(
-                    "The header " + header.key() + " is empty. Set a value or remove the header.");
-        }
-        for (int index = 0; index < text.length(); index++) {
-            char character = text.charAt(index);
-            if ((character < ' ' && character != '\t') || character == '\uFFFD') {
-                throw new InvalidHeaderException("The header " + header.key()
-                        + " is not UTF-8 text. Send it as text, with numbers in decimal digits.");
-            }
-        }
-        return text;
-    }
-
     private static Instruction instruction(Map<String, String> values, boolean hasValue, long appendTimeMs)
             throws InvalidHeaderException {
         String cancel = values.get(CANCEL);
@@ -171,8 +147,7 @@ public final class ScheduleHeaders {
             requireAlone(values, "A record with schedule-id and a null value");
             return new Instruction.CancelId(id);
         }
-        rejectBoth(values, AT, AFTER);
-        rejectBoth(values, EVERY, CRON);
+        DelayHeaders.rejectBoth(values, EVERY, CRON);
         if (values.containsKey(ZONE) && !values.containsKey(CRON)) {
             throw new InvalidHeaderException(
                     "The header deliver-zone applies only to deliver-cron. Remove it, and give deliver-at a UTC offset if you use it.");
@@ -186,7 +161,7 @@ public final class ScheduleHeaders {
 
     private static Instruction deliver(Map<String, String> values, Optional<String> id, long appendTimeMs)
             throws InvalidHeaderException {
-        OptionalLong start = start(values, appendTimeMs);
+        OptionalLong start = DelayHeaders.startMs(values, appendTimeMs);
         String every = values.get(EVERY);
         String expression = values.get(CRON);
         if (every != null) {
@@ -197,9 +172,12 @@ public final class ScheduleHeaders {
                         every,
                         "is less than " + MIN_INTERVAL_MS + " ms. A number without a unit is in milliseconds.");
             }
-            Repetition repetition = new Repetition.Every(start.orElse(appendTimeMs + intervalMs), intervalMs);
+            long firstMs = start.orElse(appendTimeMs + intervalMs);
+            Repetition repetition = new Repetition.Every(firstMs, intervalMs);
             return new Instruction.Deliver(
-                    id, repetition.nextAfter(appendTimeMs - 1).orElseThrow(), Optional.of(repetition));
+                    id,
+                    repetition.nextAfter(Math.max(firstMs, appendTimeMs) - 1).orElseThrow(),
+                    Optional.of(repetition));
         }
         long earliestMs = Math.max(appendTimeMs, start.orElse(appendTimeMs));
         if (expression == null) {
@@ -212,27 +190,11 @@ public final class ScheduleHeaders {
         return new Instruction.Deliver(id, dueMs, Optional.of(cron));
     }
 
-    private static OptionalLong start(Map<String, String> values, long appendTimeMs) throws InvalidHeaderException {
-        String at = values.get(AT);
-        if (at != null) {
-            return OptionalLong.of(TimeText.timeMs(AT, at));
-        }
-        String after = values.get(AFTER);
-        return after == null ? OptionalLong.empty() : OptionalLong.of(appendTimeMs + TimeText.durationMs(AFTER, after));
-    }
-
     private static void requireAlone(Map<String, String> values, String subject) throws InvalidHeaderException {
         if (values.size() > 1) {
             throw new InvalidHeaderException(
                     subject + " cancels a pending record, so it cannot have other scheduling headers. It has "
                             + String.join(", ", new TreeSet<>(values.keySet())) + ".");
-        }
-    }
-
-    private static void rejectBoth(Map<String, String> values, String one, String other) throws InvalidHeaderException {
-        if (values.containsKey(one) && values.containsKey(other)) {
-            throw new InvalidHeaderException(
-                    "The headers " + one + " and " + other + " cannot be combined. Remove one of them.");
         }
     }
 }

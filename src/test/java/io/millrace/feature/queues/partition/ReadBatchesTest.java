@@ -45,11 +45,14 @@ class ReadBatchesTest {
                         .build())
                 .toList());
         try (LogCursor cursor = LogCursor.over(log, 0, partition.nextOffset().orElseThrow())) {
-            List<AcquireRequest.Batch> ranges =
-                    ReadBatches.of(cursor, false, new ShareFetchParams(0, 1, 1 << 20, maxRecords, maxRecords, exact))
-                            .stream()
-                            .map(ReadBatches.PositionedBatch::batch)
-                            .toList();
+            List<AcquireRequest.Batch> ranges = ReadBatches.of(
+                            cursor,
+                            Long.MAX_VALUE,
+                            false,
+                            new ShareFetchParams(0, 1, 1 << 20, maxRecords, maxRecords, exact))
+                    .stream()
+                    .map(ReadBatches.PositionedBatch::batch)
+                    .toList();
             return partition.acquire(new AcquireRequest("member", ranges, maxRecords, exact, maxRecords), 0);
         }
     }

@@ -36,7 +36,7 @@ class SplitRecordsTest {
     @ParameterizedTest
     @EnumSource(Compression.class)
     void copiesARecordWithoutTheRestOfItsBatch(Compression compression) throws CorruptRecordException {
-        SplitRecords split = SplitRecords.of(batch(compression, 100, 10), 40, List.of(), 1);
+        SplitRecords split = SplitRecords.of(batch(compression, 100, 10), 40, Long.MAX_VALUE, List.of(), 1);
 
         assertThat(split.keys().endOffset()).isEqualTo(41);
         RecordBatch copy =
@@ -55,7 +55,7 @@ class SplitRecordsTest {
 
     @Test
     void limitsTheDecompressedBytes() throws CorruptRecordException {
-        SplitRecords split = SplitRecords.of(batch(Compression.LZ4, 10, 600_000), 0, List.of(), 1_000);
+        SplitRecords split = SplitRecords.of(batch(Compression.LZ4, 10, 600_000), 0, Long.MAX_VALUE, List.of(), 1_000);
 
         assertThat(split.batches()).containsOnlyKeys(0L, 1L);
         assertThat(split.keys().endOffset()).isEqualTo(2);
@@ -66,6 +66,7 @@ class SplitRecordsTest {
         ByteBuffer batch = batch(Compression.NONE, 1, 100);
         batch.put(batch.limit() - 50, (byte) 1);
 
-        assertThatThrownBy(() -> SplitRecords.of(batch, 0, List.of(), 1)).isInstanceOf(CorruptRecordException.class);
+        assertThatThrownBy(() -> SplitRecords.of(batch, 0, Long.MAX_VALUE, List.of(), 1))
+                .isInstanceOf(CorruptRecordException.class);
     }
 }

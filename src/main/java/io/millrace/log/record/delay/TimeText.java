@@ -1,4 +1,4 @@
-package io.millrace.feature.schedules.timing;
+package io.millrace.log.record.delay;
 
 import io.millrace.common.Clock;
 import io.millrace.common.text.Durations;
@@ -9,7 +9,7 @@ import java.time.OffsetDateTime;
 import java.util.Optional;
 
 /** Parses the times and durations in headers. Fractions of a millisecond are rounded up, so nothing is early. Stateless. */
-final class TimeText {
+public final class TimeText {
     /** Earlier times are in 1973 or before if they are milliseconds, and until the year 5138 if they are seconds. */
     private static final long MIN_EPOCH_MS = 100_000_000_000L;
 
@@ -19,7 +19,7 @@ final class TimeText {
     private TimeText() {}
 
     /** Parses milliseconds since the epoch, or an RFC 3339 time. */
-    static long timeMs(String header, String text) throws InvalidHeaderException {
+    public static long timeMs(String header, String text) throws InvalidHeaderException {
         if (isNumber(text)) {
             long timeMs = number(text);
             if (timeMs < MIN_EPOCH_MS) {
@@ -27,7 +27,7 @@ final class TimeText {
                         header,
                         text,
                         "is too small for milliseconds since the epoch. If it is in seconds, multiply it by 1000."
-                                + (header.equals(ScheduleHeaders.AT) ? " For a delay, use deliver-after." : ""));
+                                + (header.equals(DelayHeaders.AT) ? " For a delay, use deliver-after." : ""));
             }
             if (timeMs > MAX_MS) {
                 throw new InvalidHeaderException(
@@ -49,7 +49,7 @@ final class TimeText {
     }
 
     /** Parses milliseconds, a number with a unit, or an ISO 8601 duration. */
-    static long durationMs(String header, String text) throws InvalidHeaderException {
+    public static long durationMs(String header, String text) throws InvalidHeaderException {
         if (isNumber(text)) {
             return Math.min(MAX_MS, number(text));
         }
@@ -70,7 +70,7 @@ final class TimeText {
         return Math.min(MAX_MS, duration.toMillis());
     }
 
-    static boolean isNumber(String text) {
+    public static boolean isNumber(String text) {
         for (int index = 0; index < text.length(); index++) {
             if (text.charAt(index) < '0' || text.charAt(index) > '9') {
                 return false;
@@ -80,7 +80,7 @@ final class TimeText {
     }
 
     /** Parses digits, saturating at the largest long. */
-    static long number(String digits) {
+    public static long number(String digits) {
         try {
             return Long.parseLong(digits);
         } catch (NumberFormatException tooLarge) {

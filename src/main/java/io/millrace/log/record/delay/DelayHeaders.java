@@ -1,0 +1,95 @@
+package io.millrace.log.record.delay;
+
+import io.millrace.log.record.RecordHeader;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+
+/** Reads the headers that say when a record is due. Their values are UTF-8 text. Stateless. */
+public final class DelayHeaders {
+    /** The start of all their names. */
+    public static final String PREFIX = "deliver-";
+
+    public static final String AT = "deliver-at";
+    public static final String AFTER = "deliver-after";
+    public static final String EVERY = "deliver-every";
+    public static final String CRON = "deliver-cron";
+
+    private static final int MAX_VALUE_BYTES = 1_024;
+
+    private DelayHeaders() {}
+
+    /** Returns whether share groups act on a header. */
+    public static boolean appliesToJobs(String name) {
+        return name.equals(AT) || name.equals(AFTER) || name.equals(EVERY) || name.equals(CRON);
+    }
+
+    /** Returns when a job of a share group is due, or empty if it has no delay. */
+    public static OptionalLong jobDueMs(List<RecordHeader> headers, long timestampMs) throws InvalidHeaderException {
+        Map<String, String> values = new HashMap<>();
+        for (RecordHeader header : headers) {
+            if (appliesToJobs(header.key())) {
+                put(values, header);
+            }
+        }
+        if (values.containsKey(EVERY) || values.containsKey(CRON)) {
+            throw new InvalidHeaderException(
+                    "The headers " + EVERY + " and " + CRON
+                            + " work only on a schedule topic. To repeat a job, create one whose schedule.target is this topic.");
+        }
+        return startMs(values, timestampMs);
+    }
+
+    /** Adds the text of a header, which must occur only once. */
+    public static void put(Map<String, String> values, RecordHeader header) throws InvalidHeaderException {
+        if (values.put(header.key(), text(header)) != null) {
+            throw new InvalidHeaderException("The header " + header.key() + " occurs more than once. Set it once.");
+        }
+    }
+
+    /** Returns the time that {@value #AT} or {@value #AFTER} names, or empty without either. */
+    public static OptionalLong startMs(Map<String, String> values, long appendTimeMs) throws InvalidHeaderException {
+        rejectBoth(values, AT, AFTER);
+        String at = values.get(AT);
+        if (at != null) {
+            return OptionalLong.of(TimeText.timeMs(AT, at));
+        }
+        String after = values.get(AFTER);
+        return after == null ? OptionalLong.empty() : OptionalLong.of(appendTimeMs + TimeText.durationMs(AFTER, after));
+    }
+
+    public static String text(RecordHeader header) throws InvalidHeaderException {
+        ByteBuffer value = header.value();
+        if (value != null && value.remaining() > MAX_VALUE_BYTES) {
+            throw new InvalidHeaderException(
+                    "The header " + header.key() + " is longer than " + MAX_VALUE_BYTES + " bytes. Shorten it.");
+        }
+        byte[] bytes = new byte[value == null ? 0 : value.remaining()];
+        if (value != null) {
+            value.get(value.position(), bytes);
+        }
+        String text = new String(bytes, StandardCharsets.UTF_8).strip();
+        if (text.isEmpty()) {
+            throw new InvalidHeaderException(
+                    "The header " + header.key() + " is empty. Set a value or remove the header.");
+        }
+        for (int index = 0; index < text.length(); index++) {
+            char character = text.charAt(index);
+            if ((character < ' ' && character != '\t') || character == '\uFFFD') {
+                throw new InvalidHeaderException("The header " + header.key()
+                        + " is not UTF-8 text. Send it as text, with numbers in decimal digits.");
+            }
+        }
+        return text;
+    }
+
+    public static void rejectBoth(Map<String, String> values, String one, String other) throws InvalidHeaderException {
+        if (values.containsKey(one) && values.containsKey(other)) {
+            throw new InvalidHeaderException(
+                    "The headers " + one + " and " + other + " cannot be combined. Remove one of them.");
+        }
+    }
+}
