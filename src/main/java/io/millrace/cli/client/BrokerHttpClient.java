@@ -15,8 +15,12 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
+import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.ConnectException;
+import java.net.HttpURLConnection;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -35,14 +39,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.SSLSocketFactory;
 import org.apache.kafka.common.config.SslConfigs;
 
 /** A client for a broker's HTTP API, for operations that the Kafka protocol lacks. Immutable. */
@@ -200,27 +202,33 @@ public final class BrokerHttpClient {
         // Brokers ignore the upgrade to HTTP/2.
         HttpClient.Builder client =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT);
-        List<KeySource> trusted = trustedCertificates();
-        if (address.startsWith("https") && !trusted.isEmpty()) {
-            try {
-                List<X509Certificate> authorities = new ArrayList<>();
-                for (KeySource source : trusted) {
-                    authorities.addAll(source.trustedCertificates());
-                }
-                SSLContext context = SSLContext.getInstance("TLS");
-                context.init(null, KeyStores.trustManagers(authorities).getTrustManagers(), null);
-                client.sslContext(context);
-            } catch (UnusableKeysException | GeneralSecurityException unusable) {
-                String key = settings.containsKey(SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG)
-                        ? SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG
-                        : SslConfigs.SSL_TRUSTSTORE_CERTIFICATES_CONFIG;
-                String problem = String.valueOf(unusable.getMessage());
-                throw CommandFailure.usage(
-                        "Failed to load the trusted CA certificates: " + problem,
-                        problem.contains("SSL_CERT_FILE") ? unusable : new InvalidSetting(key, problem));
-            }
-        }
+        sslContext().ifPresent(client::sslContext);
         return client.build();
+    }
+
+    /** Returns empty if the JDK's default applies. */
+    private Optional<SSLContext> sslContext() {
+        List<KeySource> trusted = trustedCertificates();
+        if (!address.startsWith("https") || trusted.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            List<X509Certificate> authorities = new ArrayList<>();
+            for (KeySource source : trusted) {
+                authorities.addAll(source.trustedCertificates());
+            }
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, KeyStores.trustManagers(authorities).getTrustManagers(), null);
+            return Optional.of(context);
+        } catch (UnusableKeysException | GeneralSecurityException unusable) {
+            String key = settings.containsKey(SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG)
+                    ? SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG
+                    : SslConfigs.SSL_TRUSTSTORE_CERTIFICATES_CONFIG;
+            String problem = String.valueOf(unusable.getMessage());
+            throw CommandFailure.usage(
+                    "Failed to load the trusted CA certificates: " + problem,
+                    problem.contains("SSL_CERT_FILE") ? unusable : new InvalidSetting(key, problem));
+        }
     }
 
     /** URL-encodes a path segment. */
@@ -255,52 +263,58 @@ public final class BrokerHttpClient {
         return read(send("DELETE", path, ""), response);
     }
 
-    /** Sends GET requests on one connection, and returns their bodies. Confined to one thread. */
+    /** Sends GET requests for large bodies. Blocking sockets need a third of the CPU time of {@link HttpClient}. Thread-safe. */
     public final class Downloads {
-        private final HttpClient client = client();
+        /** Connections are reused only with the same factory. */
+        private final Optional<SSLSocketFactory> sockets = sslContext().map(SSLContext::getSocketFactory);
 
-        /** Sends a request, and returns at once. */
-        public Download start(String path) {
-            HttpRequest request = request("GET", path, "");
-            return new Download(path, request, client.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray()));
-        }
-    }
-
-    /** A request in progress. Confined to one thread. */
-    public final class Download {
-        private final String path;
-        private final HttpRequest request;
-        private final Future<HttpResponse<byte[]>> pending;
-
-        private Download(String path, HttpRequest request, Future<HttpResponse<byte[]>> pending) {
-            this.path = path;
-            this.request = request;
-            this.pending = pending;
-        }
-
-        /** Waits for the body. An error response fails the command, unless {@code onError} throws something else. */
-        public byte[] body(Consumer<Response> onError) throws InterruptedException {
+        /**
+         * Reads a body into an array. An error response fails the command, unless {@code onError} throws something else.
+         *
+         * @return the size of the body, or one more than fits
+         */
+        public int read(String path, byte[] destination, Consumer<Response> onError) {
             try {
-                HttpResponse<byte[]> response =
-                        pending.get(request.timeout().orElseThrow().toMillis(), TimeUnit.MILLISECONDS);
-                if (response.statusCode() / 100 != SUCCESS) {
-                    Response error =
-                            new Response(response.statusCode(), Json.decodeValue(Buffer.buffer(response.body())));
-                    onError.accept(error);
-                    requireSuccess(error);
+                HttpURLConnection connection = open(request("GET", path, ""));
+                int status = connection.getResponseCode();
+                if (status / 100 != SUCCESS) {
+                    try (InputStream body = connection.getErrorStream()) {
+                        Response error = new Response(
+                                status,
+                                Json.decodeValue(Buffer.buffer(body == null ? new byte[0] : body.readAllBytes())));
+                        onError.accept(error);
+                        requireSuccess(error);
+                    }
                 }
-                return response.body();
-            } catch (TimeoutException late) {
+                try (InputStream body = connection.getInputStream()) {
+                    int sizeBytes = body.readNBytes(destination, 0, destination.length) + (body.read() < 0 ? 0 : 1);
+                    if (sizeBytes <= destination.length && sizeBytes < connection.getContentLengthLong()) {
+                        throw new EOFException("the connection was closed");
+                    }
+                    return sizeBytes;
+                }
+            } catch (SocketTimeoutException late) {
                 throw CommandFailure.failed(describe(new HttpTimeoutException(path), Optional.empty()), late);
-            } catch (ExecutionException failed) {
-                throw CommandFailure.failed(
-                        describe(
-                                failed.getCause() instanceof IOException cause ? cause : new IOException(failed),
-                                Optional.empty()),
-                        failed);
+            } catch (IOException failed) {
+                throw CommandFailure.failed(describe(failed, Optional.empty()), failed);
             } catch (DecodeException notJson) {
                 throw notABrokerError();
             }
+        }
+
+        private HttpURLConnection open(HttpRequest request) throws IOException {
+            HttpURLConnection connection =
+                    (HttpURLConnection) request.uri().toURL().openConnection();
+            if (connection instanceof HttpsURLConnection secure) {
+                sockets.ifPresent(secure::setSSLSocketFactory);
+            }
+            connection.setInstanceFollowRedirects(false);
+            connection.setConnectTimeout((int) CONNECT_TIMEOUT.toMillis());
+            connection.setReadTimeout((int)
+                    Math.min(Integer.MAX_VALUE, request.timeout().orElseThrow().toMillis()));
+            connection.setRequestProperty("Accept", "*/*");
+            request.headers().map().forEach((name, values) -> connection.setRequestProperty(name, values.get(0)));
+            return connection;
         }
     }
 

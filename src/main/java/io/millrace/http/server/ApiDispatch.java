@@ -261,7 +261,8 @@ final class ApiDispatch {
                 .otherwise(failure -> replyTo(failure, request, errorFormat))
                 .andThen(ready -> latency.record(SystemClock.INSTANCE.nowNanos() - startNanos))
                 .andThen(ready -> reading.release())
-                .compose(reply -> write(context.response(), route, errorFormat, reply))
+                .compose(reply -> write(context.response(), route, errorFormat, reply)
+                        .andThen(sent -> BorrowedBody.release(reply.body())))
                 .onComplete(sent -> {
                     memory.releaseMultiplexed(headBytes);
                     responseDeliveryTracker.end(sent.succeeded() && sent.result() < REFUSED);

@@ -333,6 +333,18 @@ class BackupCommandTest {
     }
 
     @Test
+    void waitsForABrokerThatHasMemoryForOnlyOneResponse() throws Exception {
+        try (HttpNode node = HttpNode.start(data, "http.max.buffered.bytes", "1048576")) {
+            createTopic(node.bootstrap(), "orders", 1, Map.of());
+            produce(node.bootstrap(), "orders", values(0, 200, 100_000));
+
+            backUp(http(node), target);
+        }
+        assertThat(Files.mismatch(target.resolve(SEGMENT), data.resolve(SEGMENT)))
+                .isEqualTo(-1);
+    }
+
+    @Test
     void aReadOnlyApiGivesNoBackup() throws Exception {
         try (HttpNode node = HttpNode.start(data, "http.read.only", "true")) {
             assertThat(failure(http(node), target)).contains("read-only");

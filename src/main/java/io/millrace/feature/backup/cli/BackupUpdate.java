@@ -6,12 +6,13 @@ import io.millrace.feature.backup.source.BackupResource;
 import io.millrace.feature.backup.source.SnapshotListing;
 import io.millrace.log.backup.BackupDirectory;
 import io.millrace.log.backup.BackupException;
+import io.millrace.log.backup.DurableAppender;
 import io.millrace.log.backup.Manifest;
 import io.millrace.log.backup.OlderStates;
 import io.millrace.log.backup.Progress;
 import io.millrace.log.backup.SharedFiles;
 import io.millrace.log.backup.Verification;
-import java.io.FileOutputStream;
+import io.millrace.log.record.BatchStreamCheck;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -25,18 +26,20 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /** Copies what a backup lacks of a snapshot. If that snapshot is lost, another continues with what has been copied. Confined to its command. */
 final class BackupUpdate implements AutoCloseable {
-    /** A large writeback would delay the fsyncs of a broker on the same disk. */
-    private static final int FSYNC_BYTES = 8 << 20;
-
     /** @param unmodified whether nothing is known to have written to the file since its checksum was computed */
     private record Copy(Manifest.Entry entry, Path file, boolean unmodified) {}
+
+    /** @param prefix the copy that the file begins with, whose checksum {@code crc} continues */
+    private record Transfer(SnapshotListing.File wanted, ReadAhead.Range range, Optional<Copy> prefix, CRC32C crc) {}
 
     private final BackupDirectory backup;
     private final Optional<Manifest> previous;
     private final FileStore disk;
+    private final DurableAppender appender;
     private final Map<String, Copy> copies = new HashMap<>();
     private final boolean retainsPrevious;
     private boolean begun;
@@ -50,6 +53,7 @@ final class BackupUpdate implements AutoCloseable {
         this.backup = backup;
         this.previous = backup.manifest();
         this.disk = Files.getFileStore(backup.root());
+        this.appender = new DurableAppender(disk);
         this.retainsPrevious = retainsPrevious;
     }
 
@@ -91,11 +95,33 @@ final class BackupUpdate implements AutoCloseable {
                         .sum(),
                 clock,
                 report);
-        List<Manifest.Entry> entries = new ArrayList<>();
-        Corruption corruption = new Corruption(backup, previous, listing);
+        Manifest.Entry[] listed = new Manifest.Entry[listing.files().size()];
+        List<Transfer> transfers = new ArrayList<>();
         for (int index = 0; index < listing.files().size(); index++) {
-            entries.add(update(snapshot, index, corruption, progress));
+            SnapshotListing.File wanted = listing.files().get(index);
+            Copy copy = copies.get(wanted.name());
+            if (copy != null && copy.unmodified() && isCurrent(copy, wanted)) {
+                listed[index] = copy.entry();
+                progress.add(wanted.sizeBytes());
+            } else {
+                Transfer transfer = plan(snapshot, index, copy);
+                transfers.add(transfer);
+                progress.add(transfer.range().start());
+            }
         }
+        Corruption corruption = new Corruption(backup, previous, listing);
+        List<ReadAhead.Range> ranges = transfers.stream().map(Transfer::range).toList();
+        try (ReadAhead parts = new ReadAhead(snapshot, ranges)) {
+            for (Transfer transfer : transfers) {
+                listed[transfer.range().file()] = update(transfer, parts, corruption, (bytes, sizeBytes) -> {
+                    requireSpace(listing, sizeBytes);
+                    copiedBytes += sizeBytes;
+                    progress.add(sizeBytes);
+                });
+            }
+        }
+        appender.fsync();
+        List<Manifest.Entry> entries = new ArrayList<>(List.of(listed));
         entries.addAll(corruption.addedFiles());
         return new Result(new Manifest(listing.source(), listing.timeMs(), listing.logs(), entries), corruption);
     }
@@ -171,27 +197,29 @@ final class BackupUpdate implements AutoCloseable {
         }
     }
 
-    private Manifest.Entry update(RemoteSnapshot snapshot, int index, Corruption corruption, Progress progress)
+    private static Transfer plan(RemoteSnapshot snapshot, int index, @Nullable Copy copy)
             throws IOException, InterruptedException {
         SnapshotListing.File wanted = snapshot.listing().files().get(index);
-        Copy copy = copies.remove(wanted.name());
-        if (copy != null && copy.unmodified() && isCurrent(copy, wanted)) {
-            copies.put(wanted.name(), copy);
-            progress.add(wanted.sizeBytes());
-            return copy.entry();
+        Optional<CRC32C> crc = copy == null ? Optional.empty() : prefixChecksum(snapshot, index, copy);
+        Optional<Copy> prefix = Optional.ofNullable(copy).filter(known -> crc.isPresent());
+        long start = prefix.map(known -> known.entry().sizeBytes()).orElse(0L);
+        return new Transfer(
+                wanted, new ReadAhead.Range(index, start, wanted.sizeBytes()), prefix, crc.orElseGet(CRC32C::new));
+    }
+
+    private Manifest.Entry update(Transfer transfer, ReadAhead parts, Corruption corruption, ReadAhead.Sink beforeWrite)
+            throws IOException, InterruptedException {
+        SnapshotListing.File wanted = transfer.wanted();
+        copies.remove(wanted.name());
+        Path file = transfer.prefix().isPresent()
+                ? prepareAppend(transfer.prefix().get(), wanted)
+                : backup.stage(wanted.name());
+        boolean hasValidBatches = append(transfer, file, parts, beforeWrite);
+        if (BackupDirectory.isSegment(file) && !hasValidBatches) {
+            return corruption.repair(wanted, file);
         }
-        Optional<CRC32C> prefix = copy == null ? Optional.empty() : prefixChecksum(snapshot, index, copy);
-        long start = copy != null && prefix.isPresent() ? copy.entry().sizeBytes() : 0;
-        Path file = copy != null && prefix.isPresent() ? prepareAppend(copy, wanted) : backup.stage(wanted.name());
-        CRC32C crc = prefix.orElseGet(CRC32C::new);
-        progress.add(start);
-        append(snapshot, index, file, start, crc, progress);
-        Optional<Manifest.Entry> repaired =
-                BackupDirectory.isSegment(file) ? corruption.check(wanted, file, start) : Optional.empty();
-        if (repaired.isPresent()) {
-            return repaired.get();
-        }
-        var entry = new Manifest.Entry(wanted.name(), wanted.sizeBytes(), (int) crc.getValue(), wanted.version());
+        var entry = new Manifest.Entry(
+                wanted.name(), wanted.sizeBytes(), (int) transfer.crc().getValue(), wanted.version());
         copies.put(wanted.name(), new Copy(entry, file, true));
         return entry;
     }
@@ -234,33 +262,36 @@ final class BackupUpdate implements AutoCloseable {
                 .filter(crc -> (int) crc.getValue() == copy.entry().crc());
     }
 
-    private void append(RemoteSnapshot snapshot, int index, Path file, long start, CRC32C crc, Progress progress)
+    /** Returns whether the new bytes are valid batches. */
+    private boolean append(Transfer transfer, Path file, ReadAhead parts, ReadAhead.Sink beforeWrite)
             throws IOException, InterruptedException {
-        SnapshotListing.File wanted = snapshot.listing().files().get(index);
-        if (start > 0 && start == wanted.sizeBytes()) {
-            return;
+        if (transfer.prefix().isPresent()
+                && transfer.range().start() == transfer.range().endExclusive()) {
+            return true;
         }
-        try (FileOutputStream out = new FileOutputStream(file.toFile(), true)) {
-            snapshot.read(index, start, bytes -> {
-                requireSpace(snapshot.listing(), bytes.length);
-                crc.update(bytes);
-                out.write(bytes);
-                if (copiedBytes / FSYNC_BYTES != (copiedBytes + bytes.length) / FSYNC_BYTES) {
-                    out.getFD().sync();
-                }
-                copiedBytes += bytes.length;
-                progress.add(bytes.length);
+        BatchStreamCheck batches = new BatchStreamCheck();
+        try (DurableAppender.File out = appender.open(file)) {
+            parts.read(transfer.range(), (bytes, length) -> {
+                beforeWrite.write(bytes, length);
+                transfer.crc().update(bytes, 0, length);
+                batches.update(bytes, length);
+                out.write(bytes, length);
             });
-            out.getFD().sync();
+            out.flush();
         }
+        return batches.isValid();
     }
 
     /** Undoes the update, unless it is committed. */
     @Override
     public void close() throws IOException {
-        if (begun) {
-            backup.recover();
-            new OlderStates(backup).keepOnly(Integer.MAX_VALUE);
+        try {
+            appender.close();
+        } finally {
+            if (begun) {
+                backup.recover();
+                new OlderStates(backup).keepOnly(Integer.MAX_VALUE);
+            }
         }
     }
 }

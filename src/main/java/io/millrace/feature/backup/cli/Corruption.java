@@ -3,6 +3,7 @@ package io.millrace.feature.backup.cli;
 import io.millrace.common.file.FileRanges;
 import io.millrace.feature.backup.source.SnapshotListing;
 import io.millrace.log.backup.BackupDirectory;
+import io.millrace.log.backup.BackupException;
 import io.millrace.log.backup.Manifest;
 import io.millrace.log.backup.SegmentRepair;
 import io.millrace.log.backup.Verification;
@@ -21,7 +22,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Finds the corrupt segments of one snapshot, and keeps their valid batches. Confined to its command. */
+/** Keeps the valid batches of the corrupt segments of one snapshot. Confined to its command. */
 final class Corruption {
     /** No file of a broker has this version, so the next backup compares the segment again. */
     private static final String REPAIRED = "repaired";
@@ -55,29 +56,28 @@ final class Corruption {
         return omissions;
     }
 
-    /** Checks the batches of a copied segment from a position on. Returns the entry of a staged replacement if any is corrupt. */
-    Optional<Manifest.Entry> check(SnapshotListing.File segment, Path copy, long position) throws IOException {
-        long baseOffset = baseOffset(segment.name()).orElseThrow();
+    /** Returns the offset after the last batch that precedes a corrupt one. */
+    private static long corruptOffset(SnapshotListing.File segment, Path copy, long baseOffset) throws IOException {
         AtomicLong offset = new AtomicLong(baseOffset);
         try {
             new BatchScan()
                     .run(
                             (into, at) -> FileRanges.read(copy, at, into),
-                            position,
+                            0,
                             segment.sizeBytes(),
                             segment.name(),
                             (batch, at, bytes) -> offset.set(batch.nextOffset()));
-            return Optional.empty();
         } catch (CorruptChunkException corrupt) {
-            // Only the batch before the corrupt one tells the offset.
-            return position > 0
-                    ? check(segment, copy, 0)
-                    : Optional.of(repair(segment, copy, baseOffset, offset.get()));
+            return offset.get();
         }
+        throw new BackupException("The new bytes of " + copy
+                + " do not begin with a batch. Delete that file, and run the command again.");
     }
 
-    private Manifest.Entry repair(SnapshotListing.File segment, Path copy, long baseOffset, long corruptOffset)
-            throws IOException {
+    /** Stages a replacement for the copy of a segment that has a corrupt batch, and returns its entry. */
+    Manifest.Entry repair(SnapshotListing.File segment, Path copy) throws IOException {
+        long baseOffset = baseOffset(segment.name()).orElseThrow();
+        long corruptOffset = corruptOffset(segment, copy, baseOffset);
         String name = segment.name().substring(0, segment.name().indexOf('/'));
         Optional<Manifest.LogProgress> log = listing.logs().stream()
                 .filter(known -> known.name().equals(name))

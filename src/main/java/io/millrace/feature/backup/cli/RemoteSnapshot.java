@@ -7,10 +7,10 @@ import io.millrace.feature.backup.source.SnapshotListing;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.json.ApiJson;
 import io.vertx.core.buffer.Buffer;
-import java.io.IOException;
+import java.util.Arrays;
 import java.util.Set;
 
-/** A snapshot on the broker. Confined to its command. */
+/** A snapshot on the broker. Thread-safe. */
 final class RemoteSnapshot {
     /** The broker cannot complete this snapshot, but may complete another. */
     static final class RetriableException extends RuntimeException {
@@ -20,6 +20,14 @@ final class RemoteSnapshot {
             super(message);
         }
     }
+
+    private static final class BusyException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
+
+    private static final int MAX_CHECKSUM_JSON_BYTES = 1024;
+    private static final int MAX_BUSY_ATTEMPTS = 50;
+    private static final long BUSY_BACKOFF_MS = 20;
 
     private final BrokerHttpClient client;
     private final BrokerHttpClient.Downloads downloads;
@@ -52,35 +60,38 @@ final class RemoteSnapshot {
         return listing;
     }
 
-    /** Receives the consecutive parts of a file. */
-    interface Sink {
-        void write(byte[] bytes) throws IOException;
-    }
-
-    /** Reads a file from a position on. Each part is in transit while the previous one is written. */
-    void read(int file, long start, Sink sink) throws IOException, InterruptedException {
-        SnapshotListing.File wanted = listing.files().get(file);
-        byte[] received = new byte[0];
-        for (long at = start; at < wanted.sizeBytes(); at += received.length) {
-            int length = (int) Math.min(BackupResource.MAX_READ_BYTES, wanted.sizeBytes() - at);
-            BrokerHttpClient.Download next = request(file + "", at, length);
-            sink.write(received);
-            received = next.body(RemoteSnapshot::throwIfRetriable);
-            if (received.length != length) {
-                throw CommandFailure.failed("The broker sent " + received.length + " bytes of " + wanted.name()
-                        + " instead of " + length + ". Check any proxy in front of it.");
-            }
+    /** Reads a part of a file to the start of an array. */
+    void read(int file, long position, byte[] destination, int length) throws InterruptedException {
+        int received = download(file + "", position, length, destination);
+        if (received != length) {
+            throw CommandFailure.failed("The broker sent " + received + " bytes of "
+                    + listing.files().get(file).name() + " instead of " + length + ". Check any proxy in front of it.");
         }
-        sink.write(received);
     }
 
     long checksum(int file, long position, int length) throws InterruptedException {
-        byte[] json = request(file + "/checksum", position, length).body(RemoteSnapshot::throwIfRetriable);
-        return ApiJson.read(Buffer.buffer(json), BackupResource.Checksum.class).crc32c();
+        byte[] json = new byte[MAX_CHECKSUM_JSON_BYTES];
+        int received = download(file + "/checksum", position, length, json);
+        return ApiJson.read(Buffer.buffer(Arrays.copyOf(json, received)), BackupResource.Checksum.class)
+                .crc32c();
     }
 
-    private BrokerHttpClient.Download request(String resource, long position, int length) {
-        return downloads.start(path() + "/files/" + resource + "?position=" + position + "&length=" + length);
+    /** Waits while the broker has no memory for the response, which the command's other reads can cause. */
+    private int download(String resource, long position, int length, byte[] destination) throws InterruptedException {
+        String path = path() + "/files/" + resource + "?position=" + position + "&length=" + length;
+        for (int attempt = 1; ; attempt++) {
+            boolean mayWait = attempt < MAX_BUSY_ATTEMPTS;
+            try {
+                return downloads.read(path, destination, error -> {
+                    throwIfRetriable(error);
+                    if (mayWait && error.errorCode() == ProblemCode.OUT_OF_MEMORY.code()) {
+                        throw new BusyException();
+                    }
+                });
+            } catch (BusyException busy) {
+                Thread.sleep(BUSY_BACKOFF_MS * attempt);
+            }
+        }
     }
 
     void end(boolean complete) throws InterruptedException {

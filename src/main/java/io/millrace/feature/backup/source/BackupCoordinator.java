@@ -11,6 +11,7 @@ import io.millrace.feature.backup.source.BackupMessages.Part;
 import io.millrace.feature.backup.source.BackupMessages.Phase;
 import io.millrace.feature.backup.source.BackupMessages.Range;
 import io.millrace.feature.backup.source.BackupMessages.Step;
+import io.millrace.http.ApiReply;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
@@ -20,8 +21,6 @@ import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.controller.FeatureLevelDecisions;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -126,22 +125,27 @@ final class BackupCoordinator {
         nodes.forEach(node -> step(node, id, phase));
     }
 
-    Future<Buffer> read(int node, Range range) {
-        int partBytes = node == broker.nodeId() ? BackupResource.MAX_READ_BYTES : RELAYED_BYTES;
-        List<Future<ByteBuffer>> parts = new ArrayList<>();
-        for (int done = 0; done < range.length(); done += partBytes) {
-            Range part = new Range(
-                    range.id(), range.file(), range.position() + done, Math.min(partBytes, range.length() - done));
-            parts.add(peers.call(node, BackupMessages.READ, part, TIMEOUT_MS).map(BackupCoordinator::valueOf));
+    Future<ApiReply> read(int node, Range range) {
+        return node == broker.nodeId()
+                ? local.reply(range).map(BackupCoordinator::valueOf)
+                : relay(node, range, Buffer.buffer(range.length()))
+                        .map(body -> ApiReply.of(200, BackupResource.BINARY, body));
+    }
+
+    /** Asks for one part at a time, because the command has several requests in flight. */
+    private Future<Buffer> relay(int node, Range range, Buffer body) {
+        int done = body.length();
+        if (done >= range.length()) {
+            return Future.succeededFuture(body);
         }
-        return Future.all(parts).map(all -> {
-            Buffer body = Buffer.buffer(range.length());
-            parts.stream()
-                    .map(Future::result)
-                    .forEach(bytes ->
-                            body.appendBytes(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining()));
-            return body;
-        });
+        Range part = new Range(
+                range.id(), range.file(), range.position() + done, Math.min(RELAYED_BYTES, range.length() - done));
+        return peers.call(node, BackupMessages.READ, part, TIMEOUT_MS)
+                .map(BackupCoordinator::valueOf)
+                .compose(bytes -> relay(
+                        node,
+                        range,
+                        body.appendBytes(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining())));
     }
 
     Future<Long> checksum(int node, Range range) {

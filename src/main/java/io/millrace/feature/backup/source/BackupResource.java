@@ -10,7 +10,6 @@ import io.millrace.feature.BrokerContext;
 import io.millrace.feature.FeatureContext;
 import io.millrace.feature.backup.source.BackupMessages.Phase;
 import io.millrace.feature.backup.source.BackupMessages.Range;
-import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
@@ -33,6 +32,11 @@ public final class BackupResource {
     public static final String PATH = "/admin/backups";
     public static final int MAX_READ_BYTES = 1 << 20;
     public static final int MAX_CHECKSUM_BYTES = 8 << 20;
+
+    /** The reads that a command has in flight. */
+    public static final int CONCURRENT_READS = 4;
+
+    static final String BINARY = "application/octet-stream";
 
     private static final Logger log = LoggerFactory.getLogger(BackupResource.class);
 
@@ -102,10 +106,9 @@ public final class BackupResource {
                         onCluster(ALTER),
                         "Returns up to 1 MB of the file with this index in a backup's list")
                 .query(RANGE)
-                .produces("application/octet-stream")
+                .produces(BINARY)
                 .returns(String.class)
-                .handleRaw(request -> withRange(request, MAX_READ_BYTES, coordinator::read)
-                        .map(body -> ApiReply.of(200, "application/octet-stream", body)));
+                .handleRaw(request -> withRange(request, MAX_READ_BYTES, coordinator::read));
         routes.get(
                         PATH + "/{backup}/files/{file}/checksum",
                         onCluster(ALTER),

@@ -9,6 +9,8 @@ import io.millrace.feature.FeatureContext;
 import io.millrace.feature.backup.source.BackupMessages.Part;
 import io.millrace.feature.backup.source.BackupMessages.Range;
 import io.millrace.feature.backup.source.BackupMessages.Step;
+import io.millrace.http.ApiReply;
+import io.millrace.http.server.BorrowedBody;
 import io.millrace.metadata.controller.Decision;
 import io.millrace.partition.disk.DiskSpaceMonitor;
 import io.millrace.partition.waiting.BlockingPool;
@@ -47,6 +49,7 @@ final class LocalSnapshots {
     private final BlockingPool lane;
     private final Path primary;
     private final long timerId;
+    private final ReadBuffers buffers = new ReadBuffers();
 
     /** Bounded by the controller's queue, because each has a command. */
     private final Map<String, Barrier> barriers = new ConcurrentHashMap<>();
@@ -240,6 +243,20 @@ final class LocalSnapshots {
         return capture.snapshot()
                 .read(range, broker.scheduler().budget(), bytes, step -> {})
                 .map(done -> bytes.clear());
+    }
+
+    /** Reads a range for this broker's own HTTP port. */
+    Future<Outcome<ApiReply>> reply(Range range) {
+        return with(range.id(), capture -> {
+            ByteBuffer bytes = buffers.take(range.length());
+            Outcome<Boolean> read =
+                    capture.snapshot().read(range, broker.scheduler().budget(), bytes, step -> {});
+            if (read instanceof Outcome.Refused) {
+                buffers.release(bytes);
+            }
+            return read.map(done ->
+                    ApiReply.of(200, BackupResource.BINARY, BorrowedBody.of(bytes, () -> buffers.release(bytes))));
+        });
     }
 
     private Outcome<Long> checksum(SnapshotCapture capture, Range range) {
