@@ -15,6 +15,8 @@
   {{- if .Values.clusterTls.enabled }}
     {{- $_ := set $configs "cluster.tls.keystore.location" "/etc/millrace/cluster-tls" }}
     {{- $_ := set $configs "cluster.tls.truststore.location" "/etc/millrace/cluster-tls/ca.crt" }}
+  {{- else if .Values.auth.enabled }}
+    {{- $_ := set $configs "security.open.acknowledged" true }}
   {{- end }}
 {{- end }}
 {{- if .Values.tls.enabled }}

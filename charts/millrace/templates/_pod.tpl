@@ -41,6 +41,10 @@ resources:
 {{- end }}
 {{- end }}
 {{- end }}
+{{- if not (or (and .Values.auth.enabled .Values.auth.acls) (hasKey (.Values.config | default dict) "authorizer.class.name")) }}
+{{- /* Not in the config file, which the pods of the previous version also read during a rollout. */}}
+- {name: MILLRACE_AUTHORIZER_CLASS_NAME, value: none}
+{{- end }}
 {{- if .Values.declared }}
 - {name: MILLRACE_APPLY, value: /etc/millrace/config/resources.yaml}
 {{- end }}

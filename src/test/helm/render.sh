@@ -37,8 +37,11 @@ step 'Empty maps and lists, and no security'
 all=$(quietly with_values '{config: , podLabels: , podAnnotations: , affinity: , auth: {superUsers: }, serviceAccount: {annotations: }}')
 contains "$all" super.users=User:admin podAntiAffinity
 all=$(quietly render --set tls.enabled=false,clusterTls.enabled=false,auth.enabled=false)
-contains "$all" INTERNAL:PLAINTEXT 'scheme: HTTP}'
-lacks "$all" secretName
+contains "$all" INTERNAL:PLAINTEXT 'scheme: HTTP}' 'MILLRACE_AUTHORIZER_CLASS_NAME, value: none'
+lacks "$all" secretName security.open.acknowledged
+all=$(quietly render --set clusterTls.enabled=false)
+contains "$all" security.open.acknowledged=true
+lacks "$all" MILLRACE_AUTHORIZER_CLASS_NAME
 
 step 'OpenShift, and IP addresses in the certificate'
 contains "$all" 'runAsUser: 10001'

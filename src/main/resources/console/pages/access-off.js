@@ -8,5 +8,5 @@ export const isOff = (error) => error?.code === NO_ACCESS_CONTROL;
 
 /** Explains how to enable authorization. */
 export const NotControlled = () => html`<${Empty} title="Authorization is disabled">
-  All operations are allowed. To enforce ACLs and roles, add <code>--acls</code> to <code>millrace start --listen</code>. Without <code>--listen</code>, configure a super user and the authorizer on every broker, and restart the brokers:<br />
+  All operations are allowed. To enforce ACLs and roles, configure a super user and the authorizer on every broker, and restart the brokers:<br />
   <code>super.users=User:NAME</code><br /><code>authorizer.class.name=org.apache.kafka.metadata.<wbr />authorizer.StandardAuthorizer</code><//>`;

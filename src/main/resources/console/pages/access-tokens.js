@@ -75,7 +75,7 @@ function CreateDialog({ onDone, onClose }) {
     expires_in: form.lifetime.trim() || undefined,
     owner: form.owner.trim() || undefined,
   };
-  return html`<${PlanDialog} title="Create API token" action="Create token" inputs=${body} ready=${body.name !== '' && body.topics.length > 0 && body.groups?.length !== 0}
+  return html`<${PlanDialog} title="Create API token" action="Create token" inputs=${body} ready=${body.name !== '' && body.topics.length > 0}
       run=${(dryRun) => post('/admin/tokens', body, { dry_run: dryRun })} done="Token ${body.name} created." onDone=${onDone} onClose=${onClose}
       plan=${(plan) => html`<p>The token acts as <strong>${plan.owner}</strong>, never has more permissions, and expires at ${exactTime(plan.expires_ms)}.</p>
         ${plan.warnings?.map((warning) => html`<p key=${warning} class="loss"><${Icon} name="warning" /><span>${warning}</span></p>`)}`}>
@@ -84,7 +84,7 @@ function CreateDialog({ onDone, onClose }) {
       <${Field} label="Allows" kind="select" options=${OPERATIONS} ...${field('operations')} />
     </div>
     <${Field} label="Topics" ...${field('topics')} required hint="Separate names with commas. A name that ends with * is a prefix." />
-    ${reads && html`<${Field} label="Groups" ...${field('groups')} required hint="The queues and consumer groups whose offsets the token can move. Enter * for all." />`}
+    ${reads && html`<${Field} label="Groups" ...${field('groups')} placeholder="None" hint="The queues and consumer groups whose offsets the token can move. Enter * for all." />`}
     <div class="fields">
       <${Field} label="Expires in" ...${field('lifetime')} placeholder="30d" />
       <${Field} label="Owner" ...${field('owner')} placeholder="You" />

@@ -15,6 +15,7 @@ import io.millrace.server.config.ProcessEnvironment;
 import io.millrace.server.config.StartupConfig;
 import io.millrace.server.port.IneffectiveTlsConfigs;
 import io.millrace.server.port.PortSecurity;
+import io.millrace.server.port.UnauthenticatedPorts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -36,16 +37,16 @@ public final class BrokerConfigLoader {
                 new StartupConfig(ProcessEnvironment.ofThisProcess(Console.system()::printErr)), request, List.of());
     }
 
-    /** Like {@link #load(StartRequest)}, and lets the features check what only a starting broker needs. */
+    /** Like {@link #load(StartRequest)}, and checks what only a starting broker needs. */
     public static BrokerConfig loadForStart(StartupConfig startup, StartRequest request) {
-        return load(startup, request, featureChecks());
+        return load(startup, request, startupChecks());
     }
 
     /** Checks a configuration, including its keystores and JAAS configs, without starting a broker. */
     static ConfigCheck.Result check(StartRequest request) {
         Set<String> warnings = new LinkedHashSet<>();
         StartupConfig startup = new StartupConfig(ProcessEnvironment.ofThisProcess(warnings::add));
-        List<StartupConfig.Check> checks = new ArrayList<>(featureChecks());
+        List<StartupConfig.Check> checks = startupChecks();
         checks.add(config -> {
             checkSecurity(config);
             warnings.addAll(IneffectiveTlsConfigs.warnings(config));
@@ -75,10 +76,11 @@ public final class BrokerConfigLoader {
         }
     }
 
-    private static List<StartupConfig.Check> featureChecks() {
-        return Features.all().stream()
-                .<StartupConfig.Check>map(feature -> feature::validate)
-                .toList();
+    private static List<StartupConfig.Check> startupChecks() {
+        List<StartupConfig.Check> checks = new ArrayList<>();
+        checks.add(UnauthenticatedPorts::requireProtectedCluster);
+        Features.all().forEach(feature -> checks.add(feature::validate));
+        return checks;
     }
 
     private static BrokerConfig load(StartupConfig startup, StartRequest request, List<StartupConfig.Check> checks) {

@@ -47,6 +47,8 @@ class KafkaTakeoverIT {
                         home,
                         Map.of(
                                 "metadata.log.dir", KafkaPast.metadataDir(home).toString(),
+                                "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+                                "super.users", "User:ANONYMOUS",
                                 "log.retention.check.interval.ms", "200",
                                 "group.initial.rebalance.delay.ms", "0"))) {
             for (int life = 1; life < LIVES; life++) {

@@ -80,6 +80,12 @@ class FirstMinuteIT {
                     .contains("Created topic orders");
             assertThat(curl("-u", "admin:" + password)).contains("orders").endsWith(" 200");
             assertThat(curl()).endsWith(" 401");
+            String created = millrace("user", "create", "ann", "--json", "--command-config", login.toString());
+            Matcher generated = Pattern.compile("\"password\":\"([^\"]+)").matcher(created);
+            assertThat(generated.find()).isTrue();
+            assertThat(curl("-u", "ann:" + generated.group(1)))
+                    .doesNotContain("orders")
+                    .endsWith(" 200");
             try (Admin stranger = Admin.create(Map.of(
                     "bootstrap.servers",
                     "127.0.0.1:" + port,

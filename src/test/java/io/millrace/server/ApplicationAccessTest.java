@@ -111,7 +111,8 @@ class ApplicationAccessTest {
     void aRedriveAppendsACopyOnlyForACallerThatMayWrite() {
         node.change("POST", "/admin/topics", Map.of("topic_name", "jobs", "partitions_count", 1));
         String queue = "/api/v1/topics/jobs/queues/workers/";
-        String reader = token(root, Map.of("topics", List.of("jobs"), "operations", List.of("read")));
+        String reader = token(
+                root, Map.of("topics", List.of("jobs"), "operations", List.of("read"), "groups", List.of("workers")));
         send(root, "POST", "/api/v1/topics/jobs/records", "1");
         reject(queue);
         assertThat(redrive(reader, queue).getInteger("redriven")).isOne();
@@ -279,7 +280,6 @@ class ApplicationAccessTest {
             {"topics":["*.eu"]}                  | *.eu
             {"group":["g"]}                      | Unknown field
             {"groups":["g"]}                     | read
-            {"operations":["read"],"groups":[]}  | 1 to 100 groups
             {"expires_in":"3600"}                | duration
             {"expires_in":"8d"}                  | delegation.token.max.lifetime.ms
             """)
@@ -297,6 +297,21 @@ class ApplicationAccessTest {
         Await.until("the token is rejected", () -> produce(token) == 401);
 
         assertThat(send(token, "POST", RECORDS, "1").body()).contains("expired at");
+    }
+
+    @Test
+    @RequiresFeature("queues")
+    void aTokenWithoutGroupsCoversNoGroup() {
+        Answer created = create(root, Map.of("operations", List.of("read")));
+        String token = created.json().getString("token");
+
+        assertThat(created.json().getJsonArray("groups")).isEmpty();
+        assertThat(send(token, "POST", "/api/v1/topics/orders/queues/any/receive?wait_ms=0", "")
+                        .status())
+                .isEqualTo(403);
+        assertThat(send(token, "GET", "/api/v1/topics/orders/stream?group=any", "")
+                        .status())
+                .isEqualTo(403);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.millrace.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.common.config.key.AccessKeys;
 import io.millrace.testkit.Await;
@@ -28,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A broker without an authorizer allows everything, and must say so if access control seems to be intended. */
 class MissingAuthorizerTest {
     @Test
-    void warnsIfThereAreSuperUsersOrAcls(@TempDir Path data) throws Exception {
+    void ignoresAclsOnlyOnRequest(@TempDir Path data) throws Exception {
         assertThat(startupLog(data)).doesNotContain("no authorizer");
         assertThat(startupLog(data, "super.users", "User:ann"))
                 .contains("super.users is set, but this broker has no authorizer");
@@ -47,7 +48,10 @@ class MissingAuthorizerTest {
                     .get();
         }
 
-        assertThat(startupLog(data)).contains("The cluster has ACLs, but this broker has no authorizer");
+        assertThatThrownBy(() -> startupLog(data)).hasMessageContainingAll("has ACLs", "authorizer.class.name=none");
+        assertThatThrownBy(() -> startupLog(data, "authorizer.class.name", "")).hasMessageContaining("has ACLs");
+        assertThat(startupLog(data, "authorizer.class.name", "none"))
+                .contains("The cluster has ACLs, but this broker has no authorizer");
     }
 
     private static String startupLog(Path data, String... configs) throws IOException {
@@ -58,7 +62,7 @@ class MissingAuthorizerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", AccessKeys.STANDARD_AUTHORIZER})
+    @ValueSource(strings = {"", "none", AccessKeys.STANDARD_AUTHORIZER})
     void saysWhetherANewUserHasEveryPermission(String authorizer, @TempDir Path data) throws Exception {
         try (HttpNode node =
                 HttpNode.start(data, "authorizer.class.name", authorizer, "super.users", "User:ANONYMOUS")) {
@@ -68,7 +72,7 @@ class MissingAuthorizerTest {
 
             assertThat(command.awaitExit(Await.PATIENCE)).isZero();
             assertThat(List.of(command.story(), response))
-                    .allMatch(text -> text.contains("--acls") == authorizer.isEmpty());
+                    .allMatch(text -> text.contains("--acls") != authorizer.equals(AccessKeys.STANDARD_AUTHORIZER));
         }
     }
 }

@@ -62,15 +62,12 @@ public final class StartCommand implements Callable<Integer> {
     @Option(
             names = "--listen",
             paramLabel = "address",
-            description = "Accept remote connections on this address, such as 0.0.0.0 for all interfaces. Enables TLS"
-                    + " and authentication, with credentials generated on the first start. By default, only local"
+            description = "Accept remote connections on this address, such as 0.0.0.0 for all interfaces. Enables TLS,"
+                    + " authentication and ACLs, with credentials generated on the first start. By default, only local"
                     + " connections are accepted.")
     private Optional<String> listen = Optional.empty();
 
-    @Option(
-            names = "--acls",
-            description = "Enforce ACLs. Without them, every user has every permission. With --listen, admin is the"
-                    + " super user; otherwise set super.users.")
+    @Option(names = "--acls", description = "Enforce ACLs, as --listen does. Without --listen, also set super.users.")
     private boolean acls;
 
     @Option(

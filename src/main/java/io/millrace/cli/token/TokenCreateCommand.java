@@ -52,8 +52,8 @@ final class TokenCreateCommand implements Callable<Integer> {
             names = "--group",
             split = ",",
             paramLabel = "name",
-            description = "Group or queue to read with, or a prefix. Repeatable. Default: all.")
-    private @Nullable List<String> groups;
+            description = "Group or queue to read with, or a prefix. Repeatable. Default: none.")
+    private List<String> groups = new ArrayList<>();
 
     @Option(
             names = "--expires-in",
@@ -85,7 +85,7 @@ final class TokenCreateCommand implements Callable<Integer> {
     private void print(ApiTokenDescription created) {
         console.printErr("Created token " + created.id() + " for " + created.owner() + ". It expires at "
                 + TokenCommand.expiry(created) + " and cannot be shown again.");
-        if (!created.groups().isEmpty()) {
+        if (created.operations().contains("read")) {
             console.printErr(groupsMessage(created.groups()));
         }
         console.println(Objects.requireNonNull(created.token()));
@@ -93,6 +93,9 @@ final class TokenCreateCommand implements Callable<Integer> {
     }
 
     static String groupsMessage(List<String> groups) {
+        if (groups.isEmpty()) {
+            return "The token covers no group or queue. To read with one, create a token with --group NAME.";
+        }
         return groups.contains("*")
                 ? "Warning: The token covers all groups and queues of its owner. Its holder can commit their offsets and complete their"
                         + " jobs, so that others skip records. For a web page, create a token with --group NAME instead."

@@ -179,7 +179,12 @@ public final class BrokerConfig {
 
     /** Whether ACLs are enforced. */
     public boolean aclsEnabled() {
-        return !values.text("authorizer.class.name").orElse("").isBlank();
+        return AccessKeys.namesAuthorizer(values.text("authorizer.class.name").orElse(""));
+    }
+
+    /** Whether the operator has neither enabled nor disabled ACLs. */
+    public boolean isAuthorizerUnset() {
+        return values.text("authorizer.class.name").orElse("").isBlank();
     }
 
     /** Principals that are allowed every operation. */

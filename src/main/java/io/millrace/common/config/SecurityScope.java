@@ -1,5 +1,6 @@
 package io.millrace.common.config;
 
+import io.millrace.common.config.key.AccessKeys;
 import io.millrace.common.config.key.ConfigTable;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -89,7 +90,7 @@ final class SecurityScope {
         return switch (name) {
             case "allow.everyone.if.no.acl.found" ->
                 unless(
-                        isTrue(name) || !value("authorizer.class.name").isEmpty(),
+                        isTrue(name) || AccessKeys.namesAuthorizer(value("authorizer.class.name")),
                         "without authorizer.class.name, every request is allowed");
             case "super.users" ->
                 unless(

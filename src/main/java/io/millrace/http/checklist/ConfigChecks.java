@@ -52,7 +52,7 @@ final class ConfigChecks {
                                 + (port.equals("HTTP") ? "http.tls=true" : "the listener's protocol to SASL_SSL"))));
         section.add(
                 brokers,
-                broker -> broker.config("authorizer.class.name").isEmpty(),
+                broker -> !AccessKeys.namesAuthorizer(broker.config("authorizer.class.name")),
                 "no_acls",
                 "ACLs are not enforced, so every client can read, change and delete everything.",
                 Section.setAndRestart(

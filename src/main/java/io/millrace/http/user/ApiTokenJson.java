@@ -28,7 +28,7 @@ public final class ApiTokenJson {
             @Required @Doc("Topic names. A name that ends with * is a prefix")
             List<String> topics,
 
-            @Doc("The groups that the token can read with, in the same form. Default: all") @Nullable
+            @Doc("The groups that the token can read with, in the same form. Default: none") @Nullable
             List<String> groups,
 
             @Doc("A duration such as 15min or 90d. Default: 30d, or the maximum if that is less") @Nullable

@@ -136,18 +136,17 @@ public final class ApiTokenResource {
         if (operations.isEmpty()) {
             throw invalid("The token has no operations. Specify read, write or both.");
         }
-        boolean reads = operations.contains(Operation.READ);
-        if (!reads && body.groups() != null && !body.groups().isEmpty()) {
+        List<String> groups = Objects.requireNonNullElse(body.groups(), List.of());
+        if (!groups.isEmpty() && !operations.contains(Operation.READ)) {
             throw invalid("Groups apply only to the operation read. Add it, or omit the groups.");
         }
-        List<String> groups = Objects.requireNonNullElse(body.groups(), List.of(ResourcePattern.WILDCARD));
         String owner = body.owner() == null ? caller.principal() : checkName("owner", body.owner());
         return new ApiTokenService.Request(
                 checkName("name", body.name()),
                 owner.replaceFirst("^User:", ""),
                 operations,
                 checkPatterns("topic", body.topics(), TOPIC),
-                reads ? checkPatterns("group", groups, GROUP) : List.of(),
+                groups.isEmpty() ? groups : checkPatterns("group", groups, GROUP),
                 Optional.ofNullable(body.expiresIn()).map(ApiTokenResource::lifetimeMs));
     }
 

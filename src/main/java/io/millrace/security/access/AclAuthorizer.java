@@ -14,7 +14,7 @@ public final class AclAuthorizer {
     /** What to tell someone who manages users while authorization is disabled. */
     public static final String DISABLED_NOTICE =
             "ACLs are disabled, so every user has every permission, including deleting topics and other users."
-                    + " To enforce ACLs, restart the broker with --acls, and with --set super.users=User:NAME unless you use --listen.";
+                    + " To enforce ACLs, restart the broker with --acls --set super.users=User:NAME.";
 
     private static final int MAX_CALLERS = 10_000;
 

@@ -71,6 +71,7 @@ public final class BrokerBootstrap {
         KafkaDirectories kafka = KafkaDirectories.scan(config);
         ClusterStore store = StandaloneClusterStore.open(config.primaryLogDir(), config.nodeId());
         steps.done("the metadata store", store::close);
+        AuthorizerRequirement.check(config, store.state());
         boolean newMetadata = store.state().image().version() == 0;
         boolean imported = kafka.importMetadata(store);
         ClusterImage before = store.state().image();
@@ -92,6 +93,7 @@ public final class BrokerBootstrap {
         require(new StartupCommits(link.store(), config.nodeId())
                 .commit(state -> FeatureLevelDecisions.atClusterStart(
                         state, link.membership().supportedLevels())));
+        AuthorizerRequirement.check(config, link.store().state());
         RestoredMetadata.skipLostIds(config, plan.own(), link.store(), link.membership()::members, random);
         ClusterRegistration registration = new ClusterRegistration(
                 config, random, link.incarnation(), own.name(), link.membership()::supportedLevels);

@@ -123,6 +123,8 @@ final class KafkaDirectories {
         }
         requireOurs(config);
         KafkaMetadata theirs = metadata.isPresent() ? metadata.get() : readComplete(metadataLog.get(), config.nodeId());
+        Decision<ImportedKafkaMetadata> decision = KafkaMetadataImport.decide(state, theirs, config.nodeId());
+        AuthorizerRequirement.check(config, StartupPlan.with(state, decision.changes()));
         boolean again = !state.image().clusterId().isEmpty();
         if (again
                 || !DirectoryContents.inspect(config.logDirs(), config.nodeId()).stoppedCleanly()) {
@@ -131,7 +133,6 @@ final class KafkaDirectories {
         if (again) {
             restoreStrays(state);
         }
-        Decision<ImportedKafkaMetadata> decision = KafkaMetadataImport.decide(state, theirs, config.nodeId());
         if (!(store.commit(decision.changes(), state.image().version()) instanceof CommitOutcome.Committed)) {
             throw new StorageException("The metadata changed while this broker was starting. Start the broker again.");
         }

@@ -43,7 +43,7 @@ final class UnusedKafkaMetadata {
         byKind.forEach((kind, records) -> {
             if (kind.equals(ImportedAcls.KIND)) {
                 if (!accessControlled) {
-                    names.add("ACLs (" + records.size() + "), until authorizer.class.name is set");
+                    names.add("ACLs (" + records.size() + "), until authorizer.class.name names an authorizer");
                 }
             } else if (kind.equals(ImportedTokens.KIND)) {
                 if (!withTokens) {

@@ -6,6 +6,7 @@ import io.millrace.common.config.ConfigDescriptions;
 import io.millrace.common.config.ConfigException;
 import io.millrace.common.config.ConfigSource;
 import io.millrace.common.config.Listener;
+import io.millrace.common.config.key.AccessKeys;
 import io.millrace.common.text.FileErrorMessages;
 import io.millrace.log.backup.BackupDirectory;
 import io.millrace.log.backup.BackupLocations;
@@ -29,7 +30,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Implements {@code --listen ADDRESS}: remote clients connect with TLS and authentication, and the broker generates the
+ * Implements {@code --listen ADDRESS}: remote clients connect with TLS, authentication and ACLs, and the broker generates the
  * required keys and credentials. Immutable.
  *
  * @param host the host, as in {@code listeners}
@@ -99,6 +100,9 @@ public record SecureListenerSetup(String host, int port) {
         settings.put("http.login", "true");
         settings.put("super.users", "User:" + GeneratedSecrets.USER);
         settings.keySet().removeAll(given);
+        if (config.isAuthorizerUnset()) {
+            settings.put("authorizer.class.name", AccessKeys.STANDARD_AUTHORIZER);
+        }
         settings.put("http.ssl.keystore.location", secrets.keyFile().toString());
         settings.put(
                 "listener.name.sasl_ssl.ssl.keystore.location",

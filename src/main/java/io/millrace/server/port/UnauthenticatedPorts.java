@@ -2,10 +2,12 @@ package io.millrace.server.port;
 
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.ClusterConfig;
+import io.millrace.common.config.ConfigException;
 import io.millrace.common.config.HttpConfig;
 import io.millrace.common.config.Listener;
 import io.millrace.common.config.PortConfig;
 import io.millrace.http.HealthCheck;
+import io.millrace.metadata.BrokerRegistration;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
@@ -150,11 +152,48 @@ public final class UnauthenticatedPorts {
                 : Optional.empty();
     }
 
+    /**
+     * Rejects a config whose cluster port would let any host bypass the authentication of clients. May perform DNS lookups.
+     *
+     * @throws ConfigException with a user-facing message
+     */
+    public static void requireProtectedCluster(BrokerConfig config) throws ConfigException {
+        ClusterConfig cluster = config.cluster();
+        // With keys and cluster.ca.mode=optional, the port is open on request, while a running cluster enables TLS.
+        if (!cluster.isStandalone() && !hasKeys(cluster) && requiresAuthentication(config) && isClusterOpen(config)) {
+            throw new ConfigException(
+                    "Clients of this broker must authenticate, but any host that reaches its cluster"
+                            + " port could join the cluster and read and change all data. Run 'millrace cluster ca FILE' once, and"
+                            + " set cluster.ca=FILE on every broker. In a running cluster, first restart each broker with"
+                            + " cluster.ca.mode=optional as well. To leave the port open, set security.open.acknowledged=true.");
+        }
+    }
+
+    /** Returns whether a port authenticates clients, and no listener gives other hosts every permission anyway. */
+    private static boolean requiresAuthentication(BrokerConfig config) {
+        List<Listener> listeners = config.listeners().stream()
+                .filter(listener -> !listener.name().equals(BrokerRegistration.CONTROLLER_ONLY))
+                .toList();
+        boolean authenticates = listeners.stream().anyMatch(listener -> authenticatesClients(config, listener))
+                || (config.http().enabled() && authenticatesClients(config.http()));
+        return authenticates && listeners.stream().noneMatch(listener -> allowsEverything(config, listener));
+    }
+
+    private static boolean allowsEverything(BrokerConfig config, Listener listener) {
+        String anonymous = config.of(listener).text("anonymous.principal").orElseThrow();
+        return !authenticatesClients(config, listener)
+                && (!config.aclsEnabled() || config.superUsers().contains(anonymous))
+                && isReachable(listener.host());
+    }
+
+    private static boolean hasKeys(ClusterConfig cluster) {
+        return cluster.caFile().isPresent() || cluster.tls().isPresent();
+    }
+
     /** Returns whether other hosts can reach the inter-broker port without a certificate. */
     private static boolean isClusterOpen(BrokerConfig config) {
         ClusterConfig cluster = config.cluster();
-        boolean isGuarded = cluster.isCaRequired()
-                && (cluster.caFile().isPresent() || cluster.tls().isPresent());
+        boolean isGuarded = cluster.isCaRequired() && hasKeys(cluster);
         // If its host name resolves to loopback, a broker binds to the address that routes to the other brokers.
         List<String> own = cluster.listen()
                 .filter(address -> address.matches("(localhost|127(\\.\\d+){3}|\\[?::1]?)(:\\d+)?"))

@@ -98,7 +98,7 @@ class ProductionCheckIT {
                     3,
                     "ulimit -n 4096",
                     "--data data," + memory.root()
-                            + " --set authorizer.class.name= --set audit.to= --set http.tls=false"
+                            + " --set authorizer.class.name=none --set audit.to= --set http.tls=false"
                             + " --set http.login=false --set replication.port=0 --set cluster.ca.mode=optional"
                             + " --set allow.everyone.if.no.acl.found=true --set default.replication.factor=1",
                     environment);

@@ -27,7 +27,7 @@ class UnusedKafkaMetadataTest {
                         false,
                         false))
                 .containsExactly(
-                        "ACLs (1), until authorizer.class.name is set",
+                        "ACLs (1), until authorizer.class.name names an authorizer",
                         "delegation tokens (1), until delegation.token.secret.key is set",
                         "1 OfTheFutureRecord",
                         "configs log.cleaner.threads, num.io.threads, remote.storage.enable");

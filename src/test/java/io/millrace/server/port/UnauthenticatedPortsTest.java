@@ -1,6 +1,7 @@
 package io.millrace.server.port;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.http.HealthCheck;
@@ -8,6 +9,41 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class UnauthenticatedPortsTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                    SASL_SSL://:9092                            | true  | node.id=1
+                    SASL_SSL://:9092                            | false | cluster=
+                    SASL_SSL://:9092                            | false | cluster=127.0.0.1:5701,127.0.0.1:5702
+                    SASL_SSL://:9092                            | false | cluster.ca=ca.pem
+                    SASL_SSL://:9092                            | false | cluster.ca=ca.pem cluster.ca.mode=optional
+                    SASL_SSL://:9092                            | false | security.open.acknowledged=true
+                    SSL://:9092                                 | false | node.id=1
+                    SSL://:9092                                 | true  | ssl.client.auth=required
+                    PLAINTEXT://:9092                           | false | http.login=true
+                    PLAINTEXT://127.0.0.1:9092                  | true  | http.login=true
+                    SASL_SSL://:9092,PLAINTEXT://127.0.0.1:9093 | true  | node.id=1
+                    SASL_SSL://:9092,PLAINTEXT://:9093          | false | node.id=1
+                    SASL_SSL://:9092,PLAINTEXT://:9093          | true  | authorizer.class.name=kafka.security.authorizer.AclAuthorizer
+                    SASL_SSL://:9092,PLAINTEXT://:9093          | false | authorizer.class.name=kafka.security.authorizer.AclAuthorizer super.users=User:ANONYMOUS
+                    """)
+    void rejectsAClusterPortThatBypassesAuthentication(String listeners, boolean rejected, String configs) {
+        BrokerConfig config =
+                BrokerConfig.defaults().with("listeners", listeners).with("cluster", "10.0.0.1:5701,10.0.0.2:5701");
+        for (String assignment : configs.split(" ", -1)) {
+            String[] parts = assignment.split("=", 2);
+            config = config.with(parts[0], parts[1]);
+        }
+        BrokerConfig complete = config;
+
+        Throwable thrown = catchThrowable(() -> UnauthenticatedPorts.requireProtectedCluster(complete));
+
+        if (rejected) {
+            assertThat(thrown).hasMessageContainingAll("cluster.ca=", "security.open.acknowledged=true");
+        } else {
+            assertThat(thrown).isNull();
+        }
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', nullValues = "-", textBlock = """
                     127.0.0.1:5701,127.0.0.1:5702 | -                  | -      | false

@@ -13,6 +13,9 @@ import java.util.Set;
 public final class AccessKeys {
     public static final String STANDARD_AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
 
+    /** The value of {@code authorizer.class.name} that disables ACLs even where they are enforced by default. */
+    public static final String NO_AUTHORIZER = "none";
+
     /** The class names of Kafka's built-in authorizers, current and former. */
     private static final Set<String> KAFKA_AUTHORIZERS = Set.of(
             STANDARD_AUTHORIZER, "kafka.security.authorizer.AclAuthorizer", "kafka.security.auth.SimpleAclAuthorizer");
@@ -30,13 +33,15 @@ public final class AccessKeys {
                         STRING,
                         "",
                         new ValueRule(
-                                "org.apache.kafka.metadata.authorizer.StandardAuthorizer or empty (custom authorizers are not"
+                                "org.apache.kafka.metadata.authorizer.StandardAuthorizer, none or empty (custom authorizers are not"
                                         + " supported)",
                                 value -> ((String) value).isBlank()
+                                        || NO_AUTHORIZER.equals(((String) value).trim())
                                         || KAFKA_AUTHORIZERS.contains(((String) value).trim())),
                         "The authorizer. Set it to org.apache.kafka.metadata.authorizer.StandardAuthorizer to enforce"
                                 + " ACLs, which you manage with kafka-acls.sh or 'millrace acl'. If empty, all operations are"
-                                + " allowed."),
+                                + " allowed, but --listen enforces ACLs, and a broker whose metadata has ACLs does not start."
+                                + " If none, all operations are allowed in these cases too."),
                 broker(
                         "super.users",
                         STRING,
@@ -60,6 +65,11 @@ public final class AccessKeys {
                         any(),
                         "Whether all principals are allowed all operations on a topic, group or other resource that"
                                 + " has no ACLs."));
+    }
+
+    /** Returns whether a value of {@code authorizer.class.name} enforces ACLs. */
+    public static boolean namesAuthorizer(String value) {
+        return KAFKA_AUTHORIZERS.contains(value.trim());
     }
 
     /** Parses a list of principals, accepting several spellings of the user principal type. */

@@ -89,7 +89,8 @@ final class AuthenticationKeys {
                         "false",
                         any(),
                         "Whether the broker is intentionally reachable from the network without authentication. If"
-                                + " false, such a broker shows a warning at startup, at /ready and in the console."),
+                                + " false, such a broker shows a warning at startup, at /ready and in the console. If its clients must"
+                                + " authenticate, it does not start with an open cluster port."),
                 broker(
                                 "security.secrets.dir",
                                 STRING,
