@@ -1,19 +1,19 @@
 // The effects of a change, as reported by the broker's dry run.
 import { html } from '../lib/html.js';
-import { brokerNames, bytes, count, perSecond, plural } from '../lib/format.js';
+import { brokerNames, count, perSecond, plural } from '../lib/format.js';
 import { Icon } from './Icon.js';
 
 const NAMED = 4;
 
 const list = (names) => names.slice(0, NAMED).join(', ') + (names.length > NAMED ? ` and ${count(names.length - NAMED)} more` : '');
 
-/** Records that a config change would delete: [{topic, how, records, bytes}]. */
+/** A number of records that the broker has counted or estimated. */
+export const recordCount = (records, estimated) => `${estimated ? 'about ' : ''}${plural(records, 'record')}`;
+
+/** Records that a config change would delete. */
 export function Losses({ losses = [], unresponsive = [] }) {
   return html`
-    ${losses.map(({ topic, how, records, bytes: size }) => html`<p class="loss" key=${topic + how}><${Icon} name="warning" /><span>${how === 'compact'
-      ? html`<strong>${plural(records, 'record')}</strong> (${bytes(size)}) in ${topic} will be compacted. Only the latest record for each key will be retained.`
-      : how === 'store' ? html`<strong>${plural(records, 'record')}</strong> (${bytes(size)}) of ${topic} that only remote storage holds will be permanently deleted. To keep this data, set remote.log.copy.disable=true instead.`
-      : html`<strong>${plural(records, 'record')}</strong> (${bytes(size)}) of ${topic} will exceed the retention limit and be permanently deleted within minutes, or at the latest when the segment is full.`}</span></p>`)}
+    <${Warnings} warnings=${losses.map(({ description }) => description)} />
     ${unresponsive.length > 0 && html`<p class="loss"><${Icon} name="warning" /><span>Broker ${list(unresponsive)} did not report which records will be deleted.</span></p>`}`;
 }
 

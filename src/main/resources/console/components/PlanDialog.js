@@ -22,7 +22,7 @@ function useSettled(text) {
 /**
  * Confirms a change: shows the broker's dry-run plan, then applies it.
  *
- * @param run `run(dryRun)` sends the request: true returns the plan, false applies the change
+ * @param run `run(true)` returns the plan, and `run(false, plan)` applies the plan that is shown
  * @param plan renders the response to the dry run
  * @param worth whether a plan changes anything
  * @param confirm the name to type before an irreversible change, or a function of the plan that returns it; empty for none
@@ -53,7 +53,7 @@ export function PlanDialog({
     setBusy(true);
     setFailure(null);
     try {
-      const result = await run(false);
+      const result = await run(false, planned.value);
       toast(typeof done === 'function' ? done(result) : done);
       onDone?.(result);
       if (open.current) onClose();

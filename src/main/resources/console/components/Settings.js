@@ -75,21 +75,20 @@ function EditDialog({ config, of, own, save, onDone, onClose }) {
   const [reset, setReset] = useState(false);
   const wanted = reset ? null : value;
   const unchanged = !reset && value === (config.value ?? '');
-  const below = synonyms.find(({ source }) => source !== own);
   const words = inWords(name, value);
   return html`<${PlanDialog} title=${name} action="Save" inputs=${[wanted]} ready=${!unchanged} run=${(dryRun) => save({ [name]: wanted }, dryRun)}
       done="Updated ${name} for ${of}." onDone=${onDone} onClose=${onClose}
       confirm=${(plan) => (plan.losses?.length ? of.split(' ').at(-1) : '')}
       plan=${(plan) => html`${plan.changes.map((change) => html`<p key=${change.name}>
         <code>${change.name}</code> of ${of} will change from <strong><${Amount} name=${change.name} value=${change.before ?? config.value} none="unset" /></strong> to${' '}
-        <strong><${Amount} name=${change.name} value=${change.value ?? below?.value ?? config.default} none="unset" /></strong>${change.value === null && ', the inherited value'}. The change takes effect immediately.</p>`)}
+        <strong><${Amount} name=${change.name} value=${change.after ?? change.value} none="no value of its own" /></strong>${change.value === null && change.after !== null && ', the inherited value'}. The change takes effect immediately.</p>`)}
         <${Warnings} warnings=${plan.warnings} />
         <${Losses} losses=${plan.losses} unresponsive=${plan.unresponsive_brokers} />
         ${plan.losses?.length > 0 && html`<${Use} use=${plan.use} />`}`}>
     <p>${documentation} ${allowed && html`<span class="quiet">Valid values: ${allowed}.</span>`}</p>
     ${!reset && html`<${ValueField} config=${config} value=${value} onInput=${setValue} hint=${words || undefined} />`}
     ${synonyms.some(({ source }) => source === own) && html`<label class="check"><input type="checkbox" checked=${reset} onChange=${(event) => setReset(event.currentTarget.checked)} />
-      Remove the override and use <${Amount} name=${name} value=${below?.value ?? config.default} none="no value" /></label>`}
+      Remove the override and use the inherited value</label>`}
     <dl class="facts">
       <dt>Default</dt><dd><${Amount} name=${name} value=${config.default} /></dd>
       ${synonyms.filter(({ source }) => source !== 'DEFAULT').map((layer) => html`

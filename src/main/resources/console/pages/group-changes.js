@@ -1,9 +1,11 @@
 // Dialogs that change a group. Each shows a plan first.
 import { useState } from '../vendor/preact-hooks.js';
 import { html } from '../lib/html.js';
-import { path, post, remove } from '../lib/api.js';
+import { get, path, post, remove } from '../lib/api.js';
+import { useLoad } from '../lib/load.js';
 import { count, plural } from '../lib/format.js';
 import { fromField, zoneName } from '../lib/zone.js';
+import { recordCount } from '../components/Consequences.js';
 import { Field } from '../components/Field.js';
 import { PlanDialog } from '../components/PlanDialog.js';
 import { Table } from '../components/Table.js';
@@ -29,24 +31,26 @@ function target(to, text) {
 
 export function ResetGroupDialog({ name, partitions, onDone, onClose }) {
   const topics = [...new Set(partitions.map(({ topic }) => topic))].sort();
-  const [topic, setTopic] = useState(topics[0]);
+  const [topic, setTopic] = useState(topics[0] ?? '');
+  const described = useLoad((signal) => (topic ? get(path`/admin/topics/${topic}`, {}, signal) : Promise.resolve(null)), [topic]);
   const [partition, setPartition] = useState('');
   const [to, setTo] = useState('');
   const [text, setText] = useState('');
-  const numbers = partitions.filter((each) => each.topic === topic).map((each) => String(each.partition)).sort((one, other) => one - other);
+  const numbers = (described.value?.partitions ?? []).map((each) => String(each.partition));
   const wanted = target(to, text);
-  const body = wanted && { topic, ...(partition !== '' && { partitions: [Number(partition)] }), ...wanted };
+  const body = topic && wanted && { topic, ...(partition !== '' && { partitions: [Number(partition)] }), ...wanted };
   const change = (set) => (value) => {
     set(value);
     if (set === setTo) setText(FIRST[value] ?? '');
     if (set === setTopic) setPartition('');
   };
+  const run = (dryRun, shown) => post(path`/admin/groups/${name}/reset`, dryRun ? body : { topic, to: 'plan', offsets: shown.offsets.map((each) => ({ partition: each.partition, offset: each.offset })) }, { dry_run: dryRun });
   return html`<${PlanDialog} title="Reset offsets of ${name}" action="Reset offsets" danger confirm=${(plan) => (moved(plan).length ? name : '')} worth=${(plan) => moved(plan).length} ready=${Boolean(body)} inputs=${[body]}
-      run=${(dryRun) => post(path`/admin/groups/${name}/reset`, body, { dry_run: dryRun })}
+      run=${run}
       done=${({ offsets }) => `Reset ${plural(offsets.length, 'offset')} of ${name} in ${topic}.`} onDone=${onDone} onClose=${onClose}
       plan=${(plan) => html`<${ResetPlan} plan=${plan} />`}>
     <div class="fields">
-      <${Field} label="Topic" kind="select" name="topic" value=${topic} options=${topics.map((each) => [each, each])} onInput=${change(setTopic)} />
+      <${Field} label="Topic" name="topic" value=${topic} onInput=${change(setTopic)} ...${topics.length ? { kind: 'select', options: topics.map((each) => [each, each]) } : {}} />
       <${Field} label="Partition" kind="select" name="partition" value=${partition} options=${[['', `All (${numbers.length})`], ...numbers.map((each) => [each, each])]} onInput=${setPartition} />
       <${Field} label="Reset to" kind="select" name="to" value=${to} options=${PLACES} onInput=${change(setTo)} />
       ${to === 'offset' && html`<${Field} label="Offset" kind="number" name="offset" min="0" value=${text} onInput=${setText} hint="If the offset is out of range, the nearest valid offset is used." />`}
@@ -61,16 +65,10 @@ const MOVE_COLUMNS = [
   { key: 'partition', title: 'Partition', number: true, width: '96px', cell: ({ partition }) => partition },
   { key: 'from', title: 'Current offset', number: true, cell: ({ before }) => count(before) },
   { key: 'to', title: 'New offset', number: true, cell: ({ offset }) => html`<strong>${count(offset)}</strong>` },
-  { key: 'again', title: 'Change', number: true, cell: ({ offset, before }) => change(offset, before) },
+  { key: 'again', title: 'Change', number: true, cell: change },
 ];
 
 const moved = ({ offsets }) => offsets.filter(({ before, offset }) => before !== offset);
-
-/** The number of records that the group would consume again, and the number that it would skip. */
-function effects(offsets) {
-  const sum = (of) => offsets.reduce((all, { before, offset }) => all + (before === null ? 0 : Math.max(0, of(before, offset))), 0);
-  return [[sum((before, offset) => before - offset), 'will be consumed again'], [sum((before, offset) => offset - before), 'will be skipped']].filter(([records]) => records);
-}
 
 /** A Kafka Streams application applies reprocessed records on top of its existing state. */
 const StaysAsItIs = ({ group_id: name, states }) => html`<p class="note">${name} is a Kafka Streams application that keeps its state in ${states.join(', ')}. Reprocessed records are <strong>applied on top of the existing state</strong>.
@@ -80,15 +78,17 @@ function ResetPlan({ plan }) {
   const { offsets, states = [] } = plan;
   const moving = moved(plan).length;
   return html`<h3>${moving ? `${plural(moving, 'offset')} will change` : 'All offsets are already at the target'}</h3>
-    ${effects(offsets).map(([records, words]) => html`<p key=${words}><strong>${plural(records, 'record')}</strong> ${words} by the group.</p>`)}
+    ${[[plan.repeated_records, 'will be consumed again'], [plan.skipped_records, 'will be skipped']].filter(([records]) => records)
+      .map(([records, words]) => html`<p key=${words}><strong>${recordCount(records, plan.records_estimated)}</strong> ${words} by the group.</p>`)}
     ${states.length > 0 && offsets.some(({ before, offset }) => before !== null && offset < before) && html`<${StaysAsItIs} ...${plan} />`}
     <${Table} label="Committed offsets" columns=${MOVE_COLUMNS} rows=${offsets} rowKey=${({ partition }) => partition} />`;
 }
 
-function change(then, now) {
-  if (now === null) return 'new';
-  if (then === now) return 'unchanged';
-  return then < now ? `${count(now - then)} consumed again` : `${count(then - now)} skipped`;
+function change({ before, offset, skipped_records: skipped, repeated_records: repeated }) {
+  if (skipped) return `${count(skipped)} skipped`;
+  if (repeated) return `${count(repeated)} consumed again`;
+  if (before === null) return 'new';
+  return before === offset ? 'unchanged' : 'no records';
 }
 
 export function DeleteGroupDialog({ name, partitions, onDone, onClose }) {

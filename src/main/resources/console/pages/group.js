@@ -70,7 +70,7 @@ export default function GroupPage({ params: { group: name } }) {
   return html`<${Page}>
     <${PageHead} title=${name} about=${html`<span class="bar"><${Health} of=${group} /><${GroupState} state=${group.state} /><span class="quiet">${group.type} protocol</span>
       <${Link} href=${accessHref('rules', { type: 'GROUP', name })}>ACLs<//></span>`}>
-      <${ChangeButton} needs=${{ group: 'READ', of: name }} onClick=${() => setDialog('reset')} reason=${busy || (shares && 'Use millrace group reset-offsets for a share group.') || (group.partitions.length ? '' : 'The group has no committed offsets.')}>Reset offsets<//>
+      <${ChangeButton} needs=${{ group: 'READ', of: name }} onClick=${() => setDialog('reset')} reason=${busy || (shares && 'Use millrace group reset-offsets for a share group.') || ''}>Reset offsets<//>
       <${ChangeButton} needs=${{ group: 'DELETE', of: name }} class="danger" onClick=${() => setDialog('delete')} reason=${busy}>Delete<//>
     <//>
     <${Problem} error=${watch.error} />

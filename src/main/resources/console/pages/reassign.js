@@ -1,8 +1,9 @@
-import { useRef, useState } from '../vendor/preact-hooks.js';
+import { useState } from '../vendor/preact-hooks.js';
 import { html } from '../lib/html.js';
 import { get, post } from '../lib/api.js';
 import { useCluster } from '../lib/live.js';
 import { brokerNames, bytes, count, orUnknown, plural } from '../lib/format.js';
+import { Warnings } from '../components/Consequences.js';
 import { Field } from '../components/Field.js';
 import { PlanDialog } from '../components/PlanDialog.js';
 import { Table } from '../components/Table.js';
@@ -75,13 +76,12 @@ export function ReassignDialog({ partitions, off, onDone, onClose }) {
   const [chosen, setChosen] = useState([]);
   const [replicas, setReplicas] = useState('');
   const [own, setOwn] = useState('');
-  const proposed = useRef(null); // Apply exactly the plan that was shown.
   const title = `Reassign ${partitions.length === 1 ? id(partitions[0]) : plural(partitions.length, 'partition')}`;
   const wrong = ordered(own).some((node) => !Number.isInteger(node)) ? 'Enter broker IDs separated by commas.' : '';
 
   const ask = (moves, dryRun) => post('/admin/reassignments', { partitions: moves.map(({ topic, partition, to }) => ({ topic, partition, replicas: to })) }, { dry_run: dryRun });
-  async function run(dryRun) {
-    if (!dryRun) return carriedOut(await ask(moving(proposed.current), false));
+  async function run(dryRun, shown) {
+    if (!dryRun) return carriedOut(await ask(moving(shown), false));
     const named = partitions.map(({ topic, partition }) => ({ topic, partition }));
     const { disks } = await get('/admin/disks', {});
     const chosenFor = targets(brokers, disks, off, Number(replicas) || Math.max(...partitions.map((each) => each.replicas.length)));
@@ -90,12 +90,13 @@ export function ReassignDialog({ partitions, off, onDone, onClose }) {
     if (own) proposal.partitions = proposal.partitions.map((each) => ({ ...each, to: ordered(own) }));
     const moves = moving(proposal);
     if (moves.length) {
-      const refused = new Map((await ask(moves, true)).partitions.filter(({ message }) => message).map((each) => [id(each), each.message]));
+      const { partitions: checked } = await ask(moves, true);
+      proposal.warnings = [...new Set(checked.flatMap(({ warning }) => warning ?? []))];
+      const refused = new Map(checked.filter(({ message }) => message).map((each) => [id(each), each.message]));
       proposal.partitions = proposal.partitions.map((each) => ({ ...each, message: refused.get(id(each)) }));
     }
     proposal.tight = tight(moves, disks);
     proposal.left = own || chosen.length ? [] : chosenFor.left;
-    proposed.current = proposal;
     return proposal;
   }
   const toggle = (broker, yes) => setChosen(yes ? [...chosen, broker] : chosen.filter((each) => each !== broker));
@@ -145,6 +146,7 @@ function Spread({ plan, own, brokers }) {
       The old replicas are removed once the new ones are in sync. Clients switch over automatically.</p>
     ${left}
     ${fewer.length > 0 && html`<p class="loss"><${Icon} name="warning" /><span><strong>${plural(fewer.length, 'partition')}</strong> will permanently have a lower replication factor.</span></p>`}
+    <${Warnings} warnings=${plan.warnings} />
     ${plan.tight.map(({ broker, size, free }) => html`<p class="loss" key=${broker}><${Icon} name="warning" /><span>${bytes(size)} will be replicated to broker ${broker}, whose disk has <strong>${bytes(free)}</strong> free.
       The disk will fill up, and its partitions will reject writes.</span></p>`)}
     <${Obstacles} moves=${moves} />

@@ -3,7 +3,7 @@ import { useState } from '../vendor/preact-hooks.js';
 import { html } from '../lib/html.js';
 import { patch, path, post, remove } from '../lib/api.js';
 import { bytes, count, duration, plural } from '../lib/format.js';
-import { Dependents, Use } from '../components/Consequences.js';
+import { Dependents, Use, Warnings, recordCount } from '../components/Consequences.js';
 import { Field } from '../components/Field.js';
 import { PlanDialog } from '../components/PlanDialog.js';
 import { Table } from '../components/Table.js';
@@ -15,7 +15,8 @@ export function AddPartitionsDialog({ topic, now, onDone, onClose }) {
   return html`<${PlanDialog} title="Add partitions to ${topic}" action="Add partitions" inputs=${[total]} ready=${Number.isInteger(number) && number > now}
       run=${(dryRun) => post(path`/admin/topics/${topic}/partitions`, { count: number }, { dry_run: dryRun })}
       done="${topic} now has ${plural(number, 'partition')}." onDone=${onDone} onClose=${onClose}
-      plan=${(plan) => html`<h3>${plural(plan.added.length, 'new partition')}</h3><${Placement} partitions=${plan.added} />`}>
+      confirm=${(plan) => (plan.warnings ? topic : '')}
+      plan=${(plan) => html`<${Warnings} warnings=${plan.warnings} /><h3>${plural(plan.added.length, 'new partition')}</h3><${Placement} partitions=${plan.added} />`}>
     <${Field} label="Total partitions" kind="number" min=${now + 1} value=${total} onInput=${setTotal}
       autofocus name="count" hint="Currently ${count(now)}. The partition count cannot be reduced." />
     <p class="note">Adding partitions changes how keys map to partitions. New records may go to a different partition than earlier records with the same key.</p>
@@ -54,9 +55,9 @@ const EMPTY_COLUMNS = [
 ];
 
 /** Reports the deleted records, and the partitions that did not confirm the deletion. */
-function emptied(topic, { records, partitions, missing_partitions: missing }) {
+function emptied(topic, { records, records_estimated: estimated, partitions, missing_partitions: missing }) {
   const open = partitions.filter(({ message }) => message);
-  const gone = `Deleted ${plural(records, 'record')} from ${topic}.`;
+  const gone = `Deleted ${recordCount(records, estimated)} from ${topic}.`;
   return [gone,
     open.length > 0 && `${plural(open.length, 'partition')} did not confirm the deletion: ${open[0].message.replace(/\.?$/, '.')}`,
     missing > 0 && `${plural(missing, 'partition')} could not be reached and may still contain records.`].filter(Boolean).join(' ');
@@ -66,10 +67,10 @@ export function EmptyTopicDialog({ topic, onDone, onClose }) {
   return html`<${PlanDialog} title="Empty ${topic}" action="Delete all records" confirm=${topic}
       run=${(dryRun) => post(path`/admin/topics/${topic}/empty`, undefined, { dry_run: dryRun })}
       done=${(result) => emptied(topic, result)} onDone=${onDone} onClose=${onClose}
-      plan=${(plan) => html`<p>All ${plural(plan.records, 'record')} in ${plural(plan.partitions.length, 'partition')} will be permanently deleted.
+      plan=${(plan) => html`<p>This permanently deletes <strong>${recordCount(plan.records, plan.records_estimated)}</strong> in ${plural(plan.partitions.length, 'partition')}.
         The topic and its configuration are kept, and offsets are not reset. Disk space is freed immediately on a nearly full disk, and otherwise after a few minutes.</p>
         <${Dependents} plans=${[plan]} /><${Use} use=${plan.use} />
-        ${plan.records > 0 && html`<${Table} label="Records to delete" columns=${EMPTY_COLUMNS}
+        ${plan.partitions.some(({ records, message }) => records > 0 || message) && html`<${Table} label="Records to delete" columns=${EMPTY_COLUMNS}
           rows=${plan.partitions.filter(({ records, message }) => records > 0 || message)} rowKey=${({ partition }) => partition} />`}`} />`;
 }
 
@@ -84,11 +85,11 @@ export const PurgeChoice = ({ purge, onChange }) => html`<label class="check"><i
 export function DeleteTopicDialog({ topic, viewOf, onDone, onClose }) {
   const [purge, setPurge] = useState(false);
   return html`<${PlanDialog} title="Delete ${topic}" action="Delete topic" confirm=${topic} inputs=${[purge]}
-      run=${(dryRun) => remove(path`/admin/topics/${topic}`, { dry_run: dryRun, purge })}
+      run=${(dryRun, shown) => remove(path`/admin/topics/${topic}`, { dry_run: dryRun, purge, id: shown?.topic_id })}
       done="Deleted topic ${topic}." onDone=${onDone} onClose=${onClose}
-      plan=${(plan) => viewOf ? html`<p>The view and its committed offsets will be permanently deleted. The records stay in ${viewOf}.</p><${Use} use=${plan.use} />` : html`<p>The topic, ${plural(plan.partitions, 'partition')} and <strong>${plan.use.records === null ? 'an unknown number of records' : plural(plan.use.records, 'record')}</strong> (${plan.use.bytes === null ? 'size unknown' : bytes(plan.use.bytes)}) will be ${plan.restorable ? '' : 'permanently '}deleted
+      plan=${(plan) => viewOf ? html`<p>The view and its committed offsets will be permanently deleted. The records stay in ${viewOf}.</p><${Use} use=${plan.use} />` : html`<p>The topic, ${plural(plan.partitions, 'partition')} and <strong>${plan.use.records === null ? 'an unknown number of records' : recordCount(plan.use.records, plan.use.records_estimated)}</strong> (${plan.use.bytes === null ? 'size unknown' : bytes(plan.use.bytes)}) will be ${plan.restorable ? '' : 'permanently '}deleted
         from all brokers. ${plan.restorable ? restorableText(plan.restorable) : 'Committed offsets for the topic will no longer be valid.'}</p>
-        <${Dependents} plans=${[plan]} deleted /><${Use} use=${plan.use} />`}>
+        <${Warnings} warnings=${plan.warnings} /><${Dependents} plans=${[plan]} deleted /><${Use} use=${plan.use} />`}>
     ${!viewOf && html`<${PurgeChoice} purge=${purge} onChange=${setPurge} />`}
   <//>`;
 }

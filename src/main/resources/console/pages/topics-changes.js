@@ -4,7 +4,7 @@ import { html } from '../lib/html.js';
 import { get, patch, path, post, remove } from '../lib/api.js';
 import { useLoad } from '../lib/load.js';
 import { bytes, count, orUnknown, plural } from '../lib/format.js';
-import { Dependents, Losses } from '../components/Consequences.js';
+import { Dependents, Losses, Warnings, recordCount } from '../components/Consequences.js';
 import { Field } from '../components/Field.js';
 import { PlanDialog } from '../components/PlanDialog.js';
 import { Table } from '../components/Table.js';
@@ -26,20 +26,25 @@ async function each(topics, ask) {
 
 const done = (answers) => answers.filter(({ refused }) => !refused).length;
 
+/** The part of a plan that has its records. Emptying spares the partitions that refuse it. */
+const counted = (plan) => ('records' in plan && plan.use?.records !== null ? plan : plan.use ?? {});
+
 const COLUMNS = [
   { key: 'topic', title: 'Topic', cell: ({ topic }) => topic },
-  { key: 'records', title: 'Records', number: true, width: '120px', cell: ({ plan, refused }) => (refused ? '–' : orUnknown(count, plan.use?.records)) },
+  { key: 'records', title: 'Records', number: true, width: '120px', cell: ({ plan, refused }) => (refused ? '–' : `${counted(plan).records_estimated ? 'about ' : ''}${orUnknown(count, counted(plan).records)}`) },
   { key: 'size', title: 'Size', number: true, width: '100px', cell: ({ plan, refused }) => (refused ? '–' : orUnknown(bytes, plan.use?.bytes)) },
   { key: 'use', title: 'Groups', cell: ({ plan, refused }) => (refused ? html`<span class="quiet">${refused.message}</span>` : plan.use?.groups.map(({ group_id: id }) => id).join(', ') || html`<span class="quiet">${plan.use?.unresponsive_brokers.length ? 'unknown' : 'none'}</span>`) },
 ];
 
-const sum = (answers, field) => answers.reduce((all, { plan }) => all + (plan?.use?.[field] ?? 0), 0);
+const plans = (answers) => answers.flatMap(({ plan }) => plan ?? []);
+const sum = (answers, of) => plans(answers).reduce((all, plan) => all + (of(plan) ?? 0), 0);
+const warnings = (answers) => [...new Set(plans(answers).flatMap((plan) => plan.warnings ?? []))];
 
 function Gone({ answers, children }) {
   const unknown = answers.some(({ plan }) => plan?.use?.records === null);
   const fates = [...new Set(answers.filter(({ plan }) => plan).map(({ plan }) => (plan.restorable ? restorableText(plan.restorable) : '')))];
   const permanent = fates.every((fate) => !fate);
-  return html`<p><strong>${unknown ? 'An unknown number of records' : plural(sum(answers, 'records'), 'record')}</strong> (${unknown ? 'size unknown' : bytes(sum(answers, 'bytes'))}) in ${plural(done(answers), 'topic')} will be ${permanent ? 'permanently ' : ''}deleted. ${children}
+  return html`<p><strong>${unknown ? 'An unknown number of records' : recordCount(sum(answers, (plan) => counted(plan).records), plans(answers).some((plan) => counted(plan).records_estimated))}</strong> (${unknown ? 'size unknown' : bytes(sum(answers, (plan) => plan.use?.bytes))}) in ${plural(done(answers), 'topic')} will be ${permanent ? 'permanently ' : ''}deleted. ${children}
     ${!permanent && (fates.length === 1 ? fates[0] : 'Not all of them can be restored in the same way. Delete them one by one to see the plan for each.')}</p>
     <${Table} label="Topics" columns=${COLUMNS} rows=${answers} rowKey=${({ topic }) => topic} />`;
 }
@@ -49,7 +54,7 @@ export function DeleteTopicsDialog({ topics, onDone, onClose }) {
   return html`<${PlanDialog} wide inputs=${[purge]} title="Delete ${plural(topics.length, 'topic')}" action="Delete topics" confirm=${plural(topics.length, 'topic')} onDone=${onDone} onClose=${onClose}
     run=${(dryRun) => each(topics, (topic) => remove(path`/admin/topics/${topic}`, { dry_run: dryRun, purge }))}
     done=${(answers) => `Deleted ${plural(done(answers), 'topic')}.`} plan=${(answers) => html`<${Gone} answers=${answers}>The topics will be deleted too.<//>
-      <${Dependents} deleted plans=${answers.flatMap(({ plan }) => plan ?? [])} />`}>
+      <${Warnings} warnings=${warnings(answers)} /><${Dependents} deleted plans=${plans(answers)} />`}>
     <${PurgeChoice} purge=${purge} onChange=${setPurge} />
   <//>`;
 }
@@ -58,7 +63,7 @@ export function EmptyTopicsDialog({ topics, onDone, onClose }) {
   return html`<${PlanDialog} wide title="Empty ${plural(topics.length, 'topic')}" action="Delete all records" confirm=${plural(topics.length, 'topic')} onDone=${onDone} onClose=${onClose}
     run=${(dryRun) => each(topics, (topic) => post(path`/admin/topics/${topic}/empty`, undefined, { dry_run: dryRun }))}
     done=${(answers) => `Emptied ${plural(done(answers), 'topic')}.`} plan=${(answers) => html`<${Gone} answers=${answers}>The topics and their configuration are kept.<//>
-      <${Dependents} plans=${answers.flatMap(({ plan }) => plan ?? [])} />`} />`;
+      <${Dependents} plans=${plans(answers)} />`} />`;
 }
 
 /** Sets one config on all selected topics. */
@@ -75,7 +80,7 @@ export function ConfigureTopicsDialog({ topics, onDone, onClose }) {
       done=${(answers) => `Updated ${name} for ${plural(done(answers), 'topic')}.`}
       plan=${(answers) => html`<p><code>${name}</code> of ${plural(done(answers), 'topic')} will be set to ${value.trim() === '' ? 'the broker default' : html`<code>${value.trim()}</code>`}.</p>
         ${answers.filter(({ refused }) => refused).map(({ topic, refused }) => html`<p key=${topic}>${topic}: ${refused.message}</p>`)}
-        <${Losses} losses=${lost(answers)} />`}>
+        <${Warnings} warnings=${warnings(answers)} /><${Losses} losses=${lost(answers)} unresponsive=${[...new Set(plans(answers).flatMap((plan) => plan.unresponsive_brokers ?? []))]} />`}>
     <div class="fields">
       <${Field} label="Config" kind="select" name="setting" value=${name} onInput=${(next) => { setName(next); setValue(''); }}
         options=${(known.value?.configs ?? [{ name }]).map((config) => [config.name, config.name])} />

@@ -4,6 +4,7 @@ import { get, path, post, remove } from '../lib/api.js';
 import { useLoad } from '../lib/load.js';
 import { navigate } from '../lib/router.js';
 import { count, exactTime, plural } from '../lib/format.js';
+import { recordCount } from '../components/Consequences.js';
 import { Field } from '../components/Field.js';
 import { Page } from '../components/Page.js';
 import { PlanDialog } from '../components/PlanDialog.js';
@@ -23,7 +24,7 @@ const columns = (open) => [
   { key: 'name', title: 'Name', least: 124, cell: ({ name, id }) => html`<span title="Topic ID ${id}">${name}</span>` },
   { key: 'contents', title: 'Contents', spare: true, width: '170px', cell: (topic) => html`<${Contents} topic=${topic} />` },
   { key: 'partitions', title: 'Partitions', spare: true, number: true, width: '102px', cell: ({ partitions }) => count(partitions) },
-  { key: 'records', title: 'Records', spare: true, number: true, width: '120px', cell: ({ records }) => count(records) },
+  { key: 'records', title: 'Records', spare: true, number: true, width: '120px', cell: ({ records, records_estimated: estimated }) => `${estimated ? 'about ' : ''}${count(records)}` },
   { key: 'until', title: 'Restorable until', spare: true, width: '230px', cell: ({ until }) => exactTime(Date.parse(until)) },
   { key: 'actions', title: 'Actions', hidden: true, width: '180px', cell: (topic) => html`<span class="bar">
     <${ChangeButton} needs=${{ cluster: 'ALTER' }} aria-label="Restore ${topic.name}" onClick=${() => open({ restore: topic })}>Restore<//>
@@ -60,7 +61,8 @@ function RestoreDialog({ topic, onDone, onClose }) {
   return html`<${PlanDialog} title="Restore ${topic.name}" action="Restore topic" inputs=${[name]} ready=${name !== ''} run=${run}
       confirm=${(plan) => (plan.missing.length ? name : '')} onDone=${onDone} onClose=${onClose}
       done=${(result) => [`Restored topic ${result.topic}${result.missing.length ? ', but records may be missing' : ''}.`, ...(result.warnings ?? []).slice(0, 1)].join(' ')}
-      plan=${(plan) => html`<p>${plural(plan.partitions, 'partition')} and <strong>${plural(plan.records, 'record')}</strong> will be restored, with the topic's configs and committed offsets.</p>
+      plan=${(plan) => html`<p>${plural(plan.partitions, 'partition')} and <strong>${recordCount(plan.records, plan.records_estimated)}</strong> will be restored, with the topic's configs and committed offsets.
+        ${plan.views && `These views come back with it: ${plan.views.join(', ')}.`}</p>
         ${plan.missing.length > 0 && html`<p><strong>These records may be lost:</strong></p>`}<${Lines} lines=${plan.missing} /><${Lines} lines=${plan.warnings} />`}>
     <${Field} label="Name" name="name" value=${name} onInput=${setName} autofocus hint="Choose another name if the original one is in use." />
   <//>`;
@@ -69,5 +71,5 @@ function RestoreDialog({ topic, onDone, onClose }) {
 function PurgeDialog({ topic, onDone, onClose }) {
   return html`<${PlanDialog} title="Purge ${topic.name}" action="Purge topic" confirm=${topic.name} done="Purged topic ${topic.name}." onDone=${onDone} onClose=${onClose}
     run=${(dryRun) => remove(path`/admin/deleted-topics/${topic.name}`, { id: topic.id, dry_run: dryRun })}
-    plan=${({ topics: [plan] }) => html`<p>${plural(plan.records, 'record')} will be erased from all brokers. The topic can no longer be restored.</p>`} />`;
+    plan=${({ topics: [plan] }) => html`<p>This erases ${recordCount(plan.records, plan.records_estimated)} from all brokers. The topic can no longer be restored.</p>`} />`;
 }

@@ -1,19 +1,27 @@
 package io.millrace.common;
 
-/**
- * The size of a part of a log, in records and bytes. Immutable.
- *
- * @param records the number of offsets, which is the best estimate available without reading the records
- */
-public record RecordAmount(long records, long bytes) {
-    public static final RecordAmount NONE = new RecordAmount(0, 0);
+import io.millrace.common.text.Amounts;
 
-    public RecordAmount plus(RecordAmount other) {
-        return new RecordAmount(records + other.records, bytes + other.bytes);
+/**
+ * The size of a part of a log. Immutable.
+ *
+ * @param records the number of committed records
+ * @param estimated whether the records were not all counted
+ */
+public record RecordAmount(long records, long bytes, boolean estimated) {
+    public static final RecordAmount NONE = new RecordAmount(0, 0, false);
+
+    /** Estimates the records of a range from its offsets, which include markers, aborted records and compaction gaps. */
+    public static RecordAmount ofOffsets(long offsets) {
+        return offsets > 0 ? new RecordAmount(offsets, 0, true) : NONE;
     }
 
-    /** Returns this amount minus another, floored at zero. */
-    public RecordAmount minus(RecordAmount other) {
-        return new RecordAmount(Math.max(0, records - other.records), Math.max(0, bytes - other.bytes));
+    /** Returns a count such as "15 records" or "about 2,000,000 records". */
+    public static String describe(long records, boolean estimated) {
+        return (estimated ? "about " : "") + Amounts.count(records, "record");
+    }
+
+    public RecordAmount plus(RecordAmount other) {
+        return new RecordAmount(records + other.records, bytes + other.bytes, estimated || other.estimated);
     }
 }

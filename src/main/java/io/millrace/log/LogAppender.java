@@ -112,7 +112,7 @@ final class LogAppender {
             state.allowGaps(); // Before a roll, which can leave the gap between two segments.
         }
         if (RollPolicy.shouldRoll(
-                state.segments().active(), state.config(), bytes.remaining(), nextOffset - 1, maxTimestampMs, nowMs)) {
+                state.segments(), state.config(), bytes.remaining(), nextOffset - 1, maxTimestampMs, nowMs)) {
             roller.roll(firstOffset, nextOffset - 1);
         }
         if (!RollPolicy.fits(state.segments().active(), nextOffset - 1)) {
@@ -174,7 +174,7 @@ final class LogAppender {
     private void rollIfDue(int rejectedBytes) throws IOException {
         long end = state.logEnd().offset();
         if (RollPolicy.shouldRoll(
-                state.segments().active(), state.config(), rejectedBytes, end, batch.maxTimestampMs(), state.nowMs())) {
+                state.segments(), state.config(), rejectedBytes, end, batch.maxTimestampMs(), state.nowMs())) {
             roller.roll(end, end);
         }
     }

@@ -25,17 +25,18 @@ public record LogComponents(
         AbortedTransactions aborted = new AbortedTransactions(state);
         LogRoller roller = new LogRoller(state);
         LogTruncation truncation = new LogTruncation(state, reader, roller);
+        ExpiredRecords expired = new ExpiredRecords(state);
         state.refreshFirstUnstable(reader);
         return new LogComponents(
                 state,
                 reader,
                 aborted,
-                new LogLookup(state, aborted),
+                new LogLookup(state, aborted, expired),
                 new LogAppender(state, reader, roller, truncation),
                 new LogFlusher(state),
                 roller,
                 truncation,
-                new LogTrimmer(state, reader, roller, truncation),
+                new LogTrimmer(state, reader, roller, truncation, expired),
                 new SegmentSwap(state));
     }
 

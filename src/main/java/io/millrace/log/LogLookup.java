@@ -14,7 +14,6 @@ import io.millrace.log.segment.LogSegments;
 import io.millrace.log.segment.Retention;
 import io.millrace.log.segment.SegmentFile;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,8 +31,10 @@ public final class LogLookup {
 
     private final LogState state;
     private final AbortedTransactions aborted;
+    private final ExpiredRecords expired;
 
-    LogLookup(LogState state, AbortedTransactions aborted) {
+    LogLookup(LogState state, AbortedTransactions aborted, ExpiredRecords expired) {
+        this.expired = expired;
         this.state = state;
         this.aborted = aborted;
     }
@@ -136,8 +137,7 @@ public final class LogLookup {
                     RecordBatch batch = cursor.batch();
                     if (batch.lastOffset() >= offset
                             && (isVisibleToConsumers(batch) || ++passed > MAX_SKIPPED_BATCHES)) {
-                        return Optional.of(new UnreadRecords(
-                                timestampWithin(batch, offset), segment.largestTimestampMs(), bytesAfter(segment)));
+                        return Optional.of(unread(segment, cursor, offset));
                     }
                 }
             } finally {
@@ -145,6 +145,17 @@ public final class LogLookup {
             }
         }
         return Optional.empty();
+    }
+
+    private UnreadRecords unread(LogSegment segment, BatchCursor cursor, long offset) throws IOException {
+        long timestampMs = timestampWithin(cursor.batch(), offset);
+        if (!state.config().expiresWithinSegments() || timestampMs < 0) {
+            return new UnreadRecords(timestampMs, segment.largestTimestampMs(), bytesAfter(segment));
+        }
+        return new UnreadRecords(
+                timestampMs,
+                Math.max(timestampMs, expired.firstTimestampMs()),
+                bytesAfter(segment) + state.readableBytes(segment) - cursor.nextPosition());
     }
 
     /** Consumers never see markers, and read_committed consumers never see aborted records. */
@@ -166,28 +177,50 @@ public final class LogLookup {
         return bytes;
     }
 
-    /**
-     * Estimates how much data would exceed the retention limits under {@code config}. Retention deletes whole segments
-     * immediately, and the rest once their segment has rolled.
-     */
-    public RecordAmount expiring(TopicConfig config, long highWatermark) throws IOException {
+    /** Returns the log start offset after a round of retention with {@code config}, if nothing is held or tiered. */
+    public long retainedFrom(TopicConfig config, long highWatermark) throws IOException {
         List<LogSegment> segments = state.segments().list();
         long sizeBytes = state.segments().sizeBytes();
         long start = state.logStartOffset();
         long end = state.logEnd().offset();
         int count = Retention.deletableCount(segments, sizeBytes, config, start, end, highWatermark, 0, state.nowMs());
-        long behind = count == segments.size() ? end : segments.get(count).baseOffset();
-        long records = Math.max(0, behind - start);
-        if (config.cleanupDelete() && config.retentionMs() >= 0) {
-            long[] older = new long[1];
-            new LogTimeline(state).count(0, Math.max(1, state.nowMs() - config.retentionMs()), older);
-            records = Math.max(records, Math.min(end - start, older[0]));
-        }
-        if (config.cleanupDelete() && config.retentionBytes() >= 0 && sizeBytes > config.retentionBytes()) {
-            double share = (double) (sizeBytes - config.retentionBytes()) / sizeBytes;
-            records = Math.max(records, (long) ((end - start) * share));
-        }
-        return new RecordAmount(records, end == start ? 0 : (long) ((double) records / (end - start) * sizeBytes));
+        long from = Math.max(
+                start, count == segments.size() ? end : segments.get(count).baseOffset());
+        return config.expiresWithinSegments() ? expired.endOffset(config, from, highWatermark) : from;
+    }
+
+    /** Counts the committed records in an offset range. See {@link RecordCounter}. */
+    public RecordAmount count(long fromOffset, long toOffsetExclusive, long budgetBytes) {
+        return count(fromOffset, new RecordCounter(fromOffset, toOffsetExclusive, Long.MAX_VALUE, budgetBytes));
+    }
+
+    /** Counts the records from an offset on that are past a limit of {@code config}. Late timestamps count by whole batches. */
+    public RecordAmount countPastLimits(TopicConfig config, long fromOffset, long highWatermark, long budgetBytes)
+            throws IOException {
+        long end = expired.endOffset(config, fromOffset, highWatermark);
+        RecordAmount leading = count(fromOffset, end, budgetBytes);
+        return config.retentionMs() < 0
+                ? leading
+                : leading.plus(count(
+                        end, new RecordCounter(end, highWatermark, state.nowMs() - config.retentionMs(), budgetBytes)));
+    }
+
+    private RecordAmount count(long fromOffset, RecordCounter counter) {
+        return counter.count(state.topicPartition(), into -> {
+            LogSegments segments = state.segments();
+            for (LogSegment segment = segments.floorOrFirst(fromOffset);
+                    segment != null && into.needsMore();
+                    segment = segments.next(segment)) {
+                if (retain(segment)) {
+                    try {
+                        int position = segment.indexes().positionOf(fromOffset, segment.records());
+                        into.add(segment.cursor(position, state.readableBytes(segment)));
+                    } finally {
+                        segment.records().release();
+                    }
+                }
+            }
+        });
     }
 
     /** The segments, oldest first. */
@@ -235,9 +268,7 @@ public final class LogLookup {
 
     private static Optional<TimestampOffset> findRecord(
             SegmentFile records, BatchCursor cursor, long timestampMs, long startOffset) throws IOException {
-        ByteBuffer bytes = ByteBuffer.allocate(cursor.sizeBytes());
-        records.readFully(bytes, cursor.position());
-        RecordBatch batch = new RecordBatch().wrap(bytes, 0);
+        RecordBatch batch = cursor.readWhole();
         try (RecordReader reader = RecordReader.open(batch)) {
             while (reader.next()) {
                 if (reader.timestampMs() >= timestampMs && reader.offset() >= startOffset) {

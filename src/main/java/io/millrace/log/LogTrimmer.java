@@ -6,9 +6,11 @@ import io.millrace.log.file.DestructionReason;
 import io.millrace.log.file.DiskSpaceReserve;
 import io.millrace.log.segment.LogSegment;
 import io.millrace.log.segment.Retention;
+import io.millrace.log.segment.RollPolicy;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,8 +23,15 @@ public final class LogTrimmer {
     private final LogReader reader;
     private final LogRoller roller;
     private final LogTruncation truncation;
+    private final ExpiredRecords expiredRecords;
 
-    LogTrimmer(LogState state, LogReader reader, LogRoller roller, LogTruncation truncation) {
+    LogTrimmer(
+            LogState state,
+            LogReader reader,
+            LogRoller roller,
+            LogTruncation truncation,
+            ExpiredRecords expiredRecords) {
+        this.expiredRecords = expiredRecords;
         this.state = state;
         this.reader = reader;
         this.roller = roller;
@@ -73,8 +82,7 @@ public final class LogTrimmer {
     }
 
     /**
-     * Applies size and time retention, rolling if necessary. Only segments entirely below {@code highWatermark} are
-     * deleted.
+     * Applies size and time retention, rolling if necessary. Only records below {@code highWatermark} are deleted.
      *
      * @return the number of segments deleted
      */
@@ -104,7 +112,10 @@ public final class LogTrimmer {
                 highWatermark,
                 copiedEnd,
                 state.nowMs());
-        int count = hold.deletableCount(spans(expired, end), state.nowMs());
+        List<RetentionHold.OffsetRange> ranges = spans(expired, end);
+        expiredPartOf(expired, highWatermark).ifPresent(ranges::add);
+        int released = hold.deletableCount(ranges, state.nowMs());
+        int count = Math.min(released, expired);
         if (count > 0) {
             List<DestructionReason> reasons = spans(count, end).stream()
                     .map(span -> reasonFor(span.endOffset(), highWatermark, copiedEnd))
@@ -114,7 +125,33 @@ public final class LogTrimmer {
             }
             deleteFirst(reasons);
         }
+        if (released > expired) {
+            advanceLogStart(ranges.get(expired).endOffset());
+        }
+        if (RollPolicy.shouldRollForRetention(state.segments(), state.config(), state.nowMs())) {
+            roller.rollNow();
+        }
         return count;
+    }
+
+    /** Returns the expired records at the start of the first segment that stays. Its corruption must not keep the earlier segments. */
+    private Optional<RetentionHold.OffsetRange> expiredPartOf(int index, long highWatermark) {
+        if (!state.config().expiresWithinSegments() || index == state.segments().count()) {
+            return Optional.empty();
+        }
+        long from = Math.max(
+                state.logStartOffset(), state.segments().list().get(index).baseOffset());
+        try {
+            long end = expiredRecords.endOffset(state.config(), from, highWatermark);
+            return end > from ? Optional.of(new RetentionHold.OffsetRange(from, end, 0)) : Optional.empty();
+        } catch (IOException unreadable) {
+            LOG.warn(
+                    "{}: the records from offset {} on expire only with their whole segment, because {}",
+                    state.topicPartition(),
+                    from,
+                    unreadable.toString());
+            return Optional.empty();
+        }
     }
 
     private DestructionReason reasonFor(long endOffset, long highWatermark, long copiedEnd) {

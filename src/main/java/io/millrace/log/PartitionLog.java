@@ -180,6 +180,11 @@ public final class PartitionLog {
         return components.state().segments().sealedSegmentsFrom(offset);
     }
 
+    /** Returns the size at which the active segment is rolled. */
+    public int rollBytes() {
+        return RollPolicy.maxBytes(config(), segmentCount());
+    }
+
     /** Returns the wall-clock time at which the active segment is due to roll by age. Any thread. */
     public long rollDeadlineMs() {
         return RollPolicy.rollDeadlineMs(components.state().segments().active(), config());

@@ -2,9 +2,7 @@ package io.millrace.monitoring;
 
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.RecordAmount;
 import io.millrace.common.SegmentDescription;
-import io.millrace.common.config.TopicConfig;
 import io.millrace.common.metrics.Traffic.Counts;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.partition.HostedPartition;
@@ -13,7 +11,6 @@ import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.partition.waiting.PartitionSnapshot;
 import io.vertx.core.Future;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -120,57 +117,9 @@ public final class LocalReplicas {
                 hosted.traffic().counts());
     }
 
-    /** Returns the amount of data in the topic's partitions that this broker leads. */
-    public RecordAmount leaderData(TopicRegistration topic) {
-        return of(topic).stream()
-                .filter(Replica::serves)
-                .map(replica ->
-                        new RecordAmount(replica.highWatermark() - replica.logStartOffset(), replica.sizeBytes()))
-                .reduce(RecordAmount.NONE, RecordAmount::plus);
-    }
-
-    /** Returns how much of that data is only in remote storage. */
-    public RecordAmount remoteOnlyData(TopicRegistration topic) {
-        RecordAmount all = RecordAmount.NONE;
-        for (int partition = 0; partition < topic.partitions().size(); partition++) {
-            all = all.plus(hostedPartitions
-                    .find(topic.id(), partition)
-                    .filter(hosted -> hosted.snapshot().clientError().isEmpty())
-                    .flatMap(hosted -> hosted.remoteRange().map(mark -> {
-                        long records = Math.max(0, hosted.log().logStartOffset() - hosted.firstOffset());
-                        return new RecordAmount(records, (long) ((double) mark.sizeBytes()
-                                * records
-                                / Math.max(1, mark.endOffset() - mark.startOffset())));
-                    }))
-                    .orElse(RecordAmount.NONE));
-        }
-        return all;
-    }
-
-    /** Returns the data that retention would delete with the proposed config but keeps with the current one. */
-    public Future<RecordAmount> expiring(TopicRegistration topic, TopicConfig now, TopicConfig then) {
-        return coldReads.run(() -> {
-            RecordAmount all = RecordAmount.NONE;
-            for (int partition = 0; partition < topic.partitions().size(); partition++) {
-                Optional<HostedPartition> led = hostedPartitions
-                        .find(topic.id(), partition)
-                        .filter(hosted -> hosted.snapshot().clientError().isEmpty());
-                if (led.isPresent()) {
-                    all = all.plus(expiring(led.get(), then).minus(expiring(led.get(), now)));
-                }
-            }
-            return all;
-        });
-    }
-
-    private static RecordAmount expiring(HostedPartition hosted, TopicConfig config) {
-        try {
-            return hosted.log()
-                    .lookup()
-                    .expiring(config, hosted.snapshot().highWatermark().offset());
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(hosted.topicPartition() + ": failed to list segments", unreadable);
-        }
+    /** Returns the record counts of the replicas that lead. */
+    public LeaderRecords leaderRecords() {
+        return new LeaderRecords(hostedPartitions, coldReads);
     }
 
     /** Returns the segments of a local replica, oldest first. */

@@ -45,22 +45,16 @@ final class LogCleanup {
      * Advances the log start offset to {@code beforeOffset}, or to the high watermark for -1, and returns that offset.
      */
     Outcome<Long> deleteRecords(long beforeOffset, long highWatermark) {
-        if (!partitionLog.config().cleanupDelete()) {
-            return Outcome.refused(
-                    OperationError.Reason.POLICY_VIOLATION,
-                    partitionLog.topicPartition()
-                            + " is compacted (cleanup.policy=compact), so its records cannot be deleted by offset");
-        }
         long target = beforeOffset == -1 ? highWatermark : beforeOffset;
+        Optional<String> forbidden = holds.deletionError(Math.min(target, highWatermark));
+        if (forbidden.isPresent()) {
+            return Outcome.refused(OperationError.Reason.POLICY_VIOLATION, forbidden.get());
+        }
         if (target < 0 || target > highWatermark) {
             return Outcome.refused(
                     OperationError.Reason.OFFSET_OUT_OF_RANGE,
                     partitionLog.topicPartition() + ": cannot delete records before offset " + target
                             + ", because the high watermark is " + highWatermark);
-        }
-        Optional<String> held = holds.deletionError(target);
-        if (held.isPresent()) {
-            return Outcome.refused(OperationError.Reason.POLICY_VIOLATION, held.get());
         }
         try {
             partitionLog.trimmer().advanceLogStart(target);

@@ -24,11 +24,13 @@ import io.millrace.http.admin.ConsoleAddresses;
 import io.millrace.http.admin.CoreDependents;
 import io.millrace.http.admin.GroupConfigResource;
 import io.millrace.http.admin.HistoryResource;
+import io.millrace.http.admin.OpenTransactions;
 import io.millrace.http.admin.RebalanceResource;
 import io.millrace.http.admin.ReplicaResource;
 import io.millrace.http.admin.ResizeResource;
 import io.millrace.http.admin.RetentionEffects;
 import io.millrace.http.admin.TimelineResource;
+import io.millrace.http.admin.TopicDeletionResource;
 import io.millrace.http.admin.TopicPurge;
 import io.millrace.http.admin.TopicStats;
 import io.millrace.http.admin.TopicUsage;
@@ -46,8 +48,10 @@ import io.millrace.http.checklist.ChecklistResource;
 import io.millrace.http.clients.ClientResource;
 import io.millrace.http.clients.TopicActivityResource;
 import io.millrace.http.cluster.ForwardedRequests;
+import io.millrace.http.cluster.RecordCounts;
 import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.ScatterGather;
+import io.millrace.http.deleted.DeletedTopicDescriptions;
 import io.millrace.http.dependents.TopicDependents;
 import io.millrace.http.group.AdminGroupResource;
 import io.millrace.http.group.GroupMonitorResource;
@@ -165,22 +169,30 @@ final class AdminRouteWiring {
         RetentionEffects effects = new RetentionEffects(
                 services.cluster(),
                 services.configs(),
-                diagnostics.replicas(),
+                diagnostics.replicas().leaderRecords(),
                 extensions.find(ReadSource.class),
                 allBrokers);
         new AdminTopicResource(
                         services.cluster(),
                         diagnostics.quorum(),
                         mutatingServices.topics(),
-                        dryRun.topics(),
                         mutatingServices.configs(),
                         metrics,
                         use,
-                        dependents,
-                        effects,
-                        services.topicSpace())
+                        effects)
                 .addTo(routes);
-        new AdminReassignmentResource(services.cluster(), mutatingServices.partitions(), dryRun.partitions())
+        new TopicDeletionResource(
+                        services.cluster(),
+                        mutatingServices.topics(),
+                        dryRun.topics(),
+                        services.topicSpace(),
+                        use,
+                        dependents,
+                        new OpenTransactions(services.cluster(), services.transactions(), allBrokers),
+                        new DeletedTopicDescriptions(config, services.cluster(), services.keptLogs(), clock))
+                .addTo(routes);
+        new AdminReassignmentResource(
+                        services.cluster(), services.configs(), mutatingServices.partitions(), dryRun.partitions())
                 .addTo(routes);
         new ResizeResource(services.cluster(), mutatingServices.partitions(), dryRun.partitions()).addTo(routes);
         new RebalanceResource(services.cluster(), diagnostics.replicas(), allBrokers).addTo(routes);
@@ -194,7 +206,9 @@ final class AdminRouteWiring {
                         services.groupDiagnostics(),
                         () -> UnavailablePartitions.of(
                                 services.cluster().image(), diagnostics.quorum().get()),
-                        reset)
+                        reset,
+                        new RecordCounts(
+                                services.cluster(), diagnostics.replicas().leaderRecords(), allBrokers))
                 .addTo(routes);
         new GroupMonitorResource(services.groupDiagnostics(), services.coordinators(), forwarded).addTo(routes);
         new GroupConfigResource(services.cluster(), mutatingServices.configs()).addTo(routes);
@@ -234,7 +248,14 @@ final class AdminRouteWiring {
                         nodeId)
                 .addTo(routes);
         new TimelineResource(new TopicViews(services.cluster()), diagnostics.times(), allBrokers).addTo(routes);
-        new TopicPurge(services.cluster(), mutatingServices.data().offsets(), allBrokers, use, dependents, nodeId)
+        new TopicPurge(
+                        services.cluster(),
+                        mutatingServices.data().offsets(),
+                        diagnostics.replicas().leaderRecords(),
+                        allBrokers,
+                        use,
+                        dependents,
+                        nodeId)
                 .addTo(routes);
         new AdminTransactionResource(
                         mutatingServices.transactions(),

@@ -34,6 +34,7 @@ import io.millrace.http.consumers.OffsetConsumerType;
 import io.millrace.http.consumers.SnapshotCalls;
 import io.millrace.http.consumers.StreamConsumers;
 import io.millrace.http.decoding.PayloadCodec;
+import io.millrace.http.deleted.DeletedTopicDescriptions;
 import io.millrace.http.deleted.DeletedTopicResource;
 import io.millrace.http.dependents.TopicDependents;
 import io.millrace.http.diagnostics.DiagnosticsResource;
@@ -187,13 +188,11 @@ final class RouteWiring {
                 producers,
                 extensions.find(RemoteRecordsCheck.class).orElse(RemoteRecordsCheck.UNAVAILABLE));
         new DeletedTopicResource(
-                        services.config(),
                         services.cluster(),
                         mutatingServices.topics(),
                         services.dryRun().topics(),
-                        services.keptLogs(),
                         restores,
-                        clock)
+                        new DeletedTopicDescriptions(services.config(), services.cluster(), services.keptLogs(), clock))
                 .addTo(routes);
 
         PayloadCodec codec = extensions.find(PayloadCodec.class).orElse(PayloadCodec.plain());

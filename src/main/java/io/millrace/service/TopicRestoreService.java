@@ -5,6 +5,7 @@ import static io.millrace.service.Steps.ifDone;
 import io.millrace.common.KeptLog;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
+import io.millrace.common.RecordAmount;
 import io.millrace.common.TopicId;
 import io.millrace.common.text.Amounts;
 import io.millrace.common.text.EmbeddedMessage;
@@ -18,6 +19,7 @@ import io.millrace.metadata.controller.placement.TopicRestorePlan;
 import io.millrace.metadata.runtime.RequestScope;
 import io.millrace.metadata.service.TopicService;
 import io.millrace.partition.logdir.KeptLogReports;
+import io.millrace.partition.logdir.KeptRecordCounts;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
 import io.millrace.security.access.ResourcePattern;
@@ -43,14 +45,18 @@ public record TopicRestoreService(
 
     /** The state of a topic's records before its restore. */
     private record Checked(
-            Map<Integer, List<KeptLog>> logs, TopicRestorePlan plan, List<Long> undrained, List<String> missing) {}
+            Map<Integer, List<KeptLog>> logs,
+            TopicRestorePlan plan,
+            KeptRecordCounts counts,
+            List<Long> undrained,
+            List<String> missing) {}
 
     /** Without an ID, it selects the most recently deleted topic with the name. */
     public record Restore(
             String topic, Optional<TopicId> id, Optional<String> newName, boolean allowMissing, boolean dryRun) {}
 
     /** What a restore has recovered or would recover, and the records that it did not find. */
-    public record Result(TopicRestorePlan plan, List<String> missing, List<String> warnings) {}
+    public record Result(TopicRestorePlan plan, RecordAmount records, List<String> missing, List<String> warnings) {}
 
     public Future<Outcome<Result>> restore(Permissions caller, Restore restore) {
         Optional<OperationError> denial =
@@ -69,7 +75,7 @@ public record TopicRestoreService(
 
     private Future<Outcome<Result>> restore(SoftDeletedTopic deleted, Restore restore, Checked checked) {
         if (restore.dryRun()) {
-            return Future.succeededFuture(Outcome.done(result(checked.plan(), checked.missing(), List.of())));
+            return Future.succeededFuture(Outcome.done(result(checked.plan(), checked, checked.missing(), List.of())));
         }
         List<String> missing = concat(checked.plan().missing(), checked.missing());
         if (!missing.isEmpty() && !restore.allowMissing()) {
@@ -82,8 +88,8 @@ public record TopicRestoreService(
         return drain.abortOngoing(List.of(topic), checked.undrained(), ABORT_TIMEOUT_MS)
                 .compose(RequestScope.carry(aborted -> topics.restore(command)))
                 .compose(ifDone(done -> deleted.logsKept()
-                        ? verify(done, checked.missing()).map(Outcome::done)
-                        : Future.succeededFuture(Outcome.done(result(done, checked.missing(), List.of())))));
+                        ? verify(done, checked).map(Outcome::done)
+                        : Future.succeededFuture(Outcome.done(result(done, checked, checked.missing(), List.of())))));
     }
 
     /** Under another name, no producer is affected. */
@@ -93,6 +99,7 @@ public record TopicRestoreService(
                         .warning(deletedName)
                         .map(warning -> new Result(
                                 result.plan(),
+                                result.records(),
                                 result.missing(),
                                 concat(result.warnings(), warning.stream().toList())))
                 : Future.succeededFuture(result);
@@ -110,8 +117,14 @@ public record TopicRestoreService(
                 .restore(new RestoreTopic(topic.name(), publicId(topic), newName, logs, true))
                 .compose(ifDone(plan -> UndrainedTransactions.find(cluster.image(), keptLogs, topic, plan)
                         .compose(open -> missingRemotely(plan.topic())
-                                .map(remotely -> Outcome.done(new Checked(
-                                        logs, plan, open.producers(), concat(open.missing(), remotely))))))));
+                                .compose(remotely -> keptLogs.count(
+                                                deleted.logsKept() ? List.of(topic.id()) : List.of())
+                                        .map(counts -> Outcome.done(new Checked(
+                                                logs,
+                                                plan,
+                                                counts,
+                                                open.producers(),
+                                                concat(open.missing(), remotely)))))))));
     }
 
     /** Records that cannot be checked count as missing. */
@@ -137,7 +150,7 @@ public record TopicRestoreService(
     }
 
     /** Compares the logs that the leaders have opened with the plan. */
-    private Future<Result> verify(TopicRestorePlan plan, List<String> knownMissing) {
+    private Future<Result> verify(TopicRestorePlan plan, Checked checked) {
         return keptLogs.opened(plan.topic().id()).map(opened -> {
             Map<Integer, KeptLog> led = new HashMap<>();
             opened.forEach((node, logs) -> logs.stream()
@@ -146,7 +159,7 @@ public record TopicRestoreService(
                             .filter(partition -> partition.leader() == node)
                             .isPresent())
                     .forEach(log -> led.put(log.partition().partition(), log)));
-            List<String> missing = new ArrayList<>(knownMissing);
+            List<String> missing = new ArrayList<>(checked.missing());
             List<String> unconfirmed = new ArrayList<>();
             for (TopicRestorePlan.Offsets planned : plan.offsets()) {
                 String partition = plan.topic().name() + "-" + planned.partition();
@@ -165,12 +178,13 @@ public record TopicRestoreService(
                         + unconfirmed.get(0)
                         + ", have not yet confirmed their logs. Check them with 'millrace topic describe'.");
             }
-            return result(plan, missing, all);
+            return result(plan, checked, missing, all);
         });
     }
 
-    private static Result result(TopicRestorePlan plan, List<String> missing, List<String> warnings) {
-        return new Result(plan, concat(plan.missing(), missing), concat(warnings, plan.warnings()));
+    private static Result result(TopicRestorePlan plan, Checked checked, List<String> missing, List<String> warnings) {
+        return new Result(
+                plan, checked.counts().of(plan), concat(plan.missing(), missing), concat(warnings, plan.warnings()));
     }
 
     private static List<String> concat(List<String> first, List<String> second) {

@@ -66,7 +66,7 @@ final class CodingRules {
             "http.app.BatchValidation",
             "http.checklist.ChecklistResource",
             "http.clients.TopicActivityResource",
-            "http.deleted.DeletedTopicResource",
+            "http.deleted.DeletedTopicDescriptions",
             "http.records.RecordProducer",
             "http.server.HttpClientTracker",
             "http.stream.StreamCheckpoints",

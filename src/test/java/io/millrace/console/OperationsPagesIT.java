@@ -9,6 +9,7 @@ import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.HttpProbe.Answer;
 import io.millrace.testkit.InstalledFeatures;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -84,6 +85,33 @@ class OperationsPagesIT {
         assertThat(http.get("/admin/groups/" + GROUP + "/lag").body()).contains("\"committed_offset\":0");
         browser.awaitNo("dialog[open]");
         browser.screenshot("group");
+    }
+
+    @Test
+    void resetsAGroupThatNeverCommitted() {
+        http.createTopic("unread", 1);
+        http.produceNumbers("unread", 0, 20);
+        Map<String, Object> settings =
+                Map.of("bootstrap.servers", node.bootstrap(), "group.id", "newcomers", "enable.auto.commit", "false");
+        try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            consumer.subscribe(List.of("unread"));
+            Await.until(
+                    "the consumer has joined",
+                    () -> consumer.poll(Duration.ofMillis(50)).isEmpty()
+                            && !consumer.assignment().isEmpty());
+        }
+        browser.open("/console/groups/newcomers");
+        browser.press("Reset offsets");
+        browser.type("dialog [name=topic]", "unread");
+        browser.click("dialog [name=to] option", "Latest offset");
+        browser.await("dialog .plan", "20 records will be skipped");
+        http.produceNumbers("unread", 20, 25);
+
+        browser.type("dialog [name=confirm]", "newcomers");
+        browser.press("Reset offsets");
+
+        browser.await(".toast", "Reset 1 offset of newcomers");
+        assertThat(http.get("/admin/groups/newcomers/lag").body()).contains("\"committed_offset\":20");
     }
 
     @Test

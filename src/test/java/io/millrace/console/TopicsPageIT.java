@@ -118,6 +118,7 @@ class TopicsPageIT {
 
         browser.press("Edit retention.ms");
         browser.click("dialog label.check");
+        browser.await("dialog .plan", "7 days");
         browser.press("Save");
 
         browser.awaitNo("td .badge.accent");
@@ -146,6 +147,31 @@ class TopicsPageIT {
         browser.await(".tabs .tally", "2");
         assertThat(http.get("/topics/full/partitions/0/offsets").json().getLong("beginning_offset"))
                 .isEqualTo(2);
+    }
+
+    @Test
+    void addingPartitionsToACompactedTopicNeedsAConfirmation() {
+        http.post("/admin/topics", "{\"topic_name\":\"keyed\",\"configs\":{\"cleanup.policy\":\"compact\"}}");
+        browser.open("/console/topics/keyed");
+
+        browser.press("Add partitions");
+
+        browser.await("dialog .plan .loss", "tombstone");
+        assertThat(browser.await("dialog button.primary").isEnabled()).isFalse();
+    }
+
+    @Test
+    void aPurgeNamesTheDeletedTopicWithTheSameName() {
+        http.createTopic("reborn", 1);
+        http.produceNumbers("reborn", 0, 100);
+        http.delete("/admin/topics/reborn");
+        http.createTopic("reborn", 1);
+        browser.open("/console/topics/reborn");
+        browser.press("Delete");
+
+        browser.click("dialog [name=purge]");
+
+        browser.await("dialog .plan .loss", "100 records");
     }
 
     @Test

@@ -260,7 +260,19 @@ class HttpConsumersTest {
         assertThat(planWhileUsed.body()).as("a plan is refused as the deed is").isEqualTo(whileUsed.body());
         assertThat(deletionWhileUsed.errorCode()).isEqualTo(40903);
         assertThat(plan.json().getJsonArray("offsets").getJsonObject(0))
-                .isEqualTo(JsonObject.of("topic", "reset", "partition", 0, "before", 10, "offset", 4));
+                .isEqualTo(JsonObject.of(
+                        "topic",
+                        "reset",
+                        "partition",
+                        0,
+                        "before",
+                        10,
+                        "offset",
+                        4,
+                        "skipped_records",
+                        0,
+                        "repeated_records",
+                        6));
         assertThat(before.getInteger("lag")).isZero();
         assertThat(done.status()).as(done.body()).isEqualTo(200);
         assertThat(http.get("/admin/groups/g-reset/lag").json().getInteger("lag"))

@@ -82,6 +82,63 @@ class HttpPlansTest {
     }
 
     @Test
+    void removingAnOverrideNamesTheInheritedValueInTheUnitOfItsKey() {
+        http.createTopic("overridden", 1);
+        http.send(
+                "PATCH", "/admin/topics/overridden/configs", "application/json", "{\"configs\":{\"retention.ms\":1}}");
+
+        JsonObject plan = plan("/admin/topics/overridden/configs", "{\"retention.ms\":null}");
+
+        assertThat(plan.getJsonArray("changes").getJsonObject(0).getString("after"))
+                .isEqualTo("604800000");
+    }
+
+    @Test
+    void aChosenSegmentSizeDefersTheLoss() {
+        http.createTopic("segmented", 1);
+        http.produceNumbers("segmented", 0, 10);
+        http.produceNumbers("segmented", 10, 20);
+
+        JsonObject loss = loss(
+                "segmented",
+                "delete",
+                plan("/admin/topics/segmented/configs", "{\"retention.bytes\":1,\"segment.bytes\":\"1MB\"}"));
+
+        assertThat(loss.getLong("records")).isZero();
+        assertThat(loss.getLong("later_records")).isPositive();
+        assertThat(loss.getString("description")).contains("segment.bytes");
+    }
+
+    @Test
+    void aResetStoresTheOffsetsOfItsPlanAlthoughTheTopicHasGrown() {
+        http.createTopic("growing", 1);
+        http.produceNumbers("growing", 0, 20);
+        String reset = "/admin/groups/planners/reset";
+        JsonObject plan = http.post(reset + "?dry_run=true", "{\"topic\":\"growing\",\"to\":\"latest\"}")
+                .json();
+        http.produceNumbers("growing", 20, 30);
+
+        Answer done = http.post(
+                reset, "{\"topic\":\"growing\",\"to\":\"plan\",\"offsets\":[{\"partition\":0,\"offset\":20}]}");
+
+        assertThat(plan.getLong("skipped_records")).isEqualTo(20);
+        assertThat(done.json()).isEqualTo(plan.put("dry_run", false));
+    }
+
+    @Test
+    void aDeletionSparesATopicThatIsNewerThanItsPlan() {
+        http.createTopic("replaced", 1);
+        String id = http.delete("/admin/topics/replaced?dry_run=true").json().getString("topic_id");
+        http.delete("/admin/topics/replaced");
+        http.createTopic("replaced", 1);
+
+        Answer refused = http.delete("/admin/topics/replaced?id=" + id);
+
+        assertThat(refused.status()).isEqualTo(422);
+        assertThat(http.get("/admin/topics/replaced").status()).isEqualTo(200);
+    }
+
+    @Test
     void aSettingOfAllBrokersSaysWhichTopicsLose() {
         http.createTopic("inherits", 1);
         http.produceNumbers("inherits", 0, 7);
@@ -143,7 +200,19 @@ class HttpPlansTest {
         Answer nowhere = http.post("/admin/groups/nobody/reset", "{\"topic\":\"shifted\",\"to\":\"shift\",\"by\":1}");
 
         assertThat(back.json().getJsonArray("offsets"))
-                .containsExactly(JsonObject.of("topic", "shifted", "partition", 1, "before", end, "offset", end - 3));
+                .containsExactly(JsonObject.of(
+                        "topic",
+                        "shifted",
+                        "partition",
+                        1,
+                        "before",
+                        end,
+                        "offset",
+                        end - 3,
+                        "skipped_records",
+                        0,
+                        "repeated_records",
+                        3));
         assertThat(far.json().getJsonArray("offsets").getJsonObject(0).getLong("offset"))
                 .as("the first record is as far as it goes")
                 .isZero();

@@ -18,8 +18,16 @@ public final class HttpNode implements AutoCloseable {
 
     /** Starts a node and returns when it serves clients; {@code settings} are names and values in turn. */
     public static HttpNode start(Path dir, String... settings) throws IOException {
-        BrokerConfig config = BrokerConfig.defaults()
-                .with("listeners", "PLAINTEXT://127.0.0.1:0")
+        return start(BrokerConfig.defaults(), dir, settings);
+    }
+
+    /** As {@link #start(Path, String...)}, with the routes under {@code /testing}. */
+    public static HttpNode startTestBroker(Path dir, String... settings) throws IOException {
+        return start(BrokerConfig.defaults().asTestBroker(), dir, settings);
+    }
+
+    private static HttpNode start(BrokerConfig base, Path dir, String... settings) throws IOException {
+        BrokerConfig config = base.with("listeners", "PLAINTEXT://127.0.0.1:0")
                 .with("http.port", "0")
                 .with("log.dirs", dir.toString());
         for (int index = 0; index < settings.length; index += 2) {

@@ -249,6 +249,10 @@ public final class BrokerHttpClient {
         return read(send("POST", path, ApiJson.text(body)), response);
     }
 
+    public <T> T patch(String path, Object body, Class<T> response) throws InterruptedException {
+        return read(send("PATCH", path, ApiJson.text(body)), response);
+    }
+
     /** Sends a POST request and returns the JSON response. */
     public JsonObject post(String path, JsonObject body) throws InterruptedException {
         return (JsonObject) requireSuccess(send("POST", path, body.encode()));

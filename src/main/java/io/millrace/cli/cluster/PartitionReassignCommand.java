@@ -10,6 +10,7 @@ import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.JsonOption;
 import io.millrace.cli.terminal.Table;
+import io.millrace.metadata.TopicChangeWarnings;
 import io.millrace.metadata.controller.replica.ReplicaRemoval;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -213,6 +214,9 @@ final class PartitionReassignCommand implements Callable<Integer> {
             json.messages(console)
                     .printlnAndFlush("Nothing to reassign: the partitions are already assigned to " + replicas + ".");
             return;
+        }
+        if (chosen.stream().anyMatch(partition -> partition.replicas().size() > replicas.size())) {
+            TopicChangeWarnings.ofReplicas(replicas.size(), minInsyncReplicas).ifPresent(plan::add);
         }
         Set<Integer> running = topics.admin().describeCluster().nodes().get().stream()
                 .map(Node::id)

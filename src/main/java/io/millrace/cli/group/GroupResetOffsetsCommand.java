@@ -133,6 +133,8 @@ final class GroupResetOffsetsCommand implements Callable<Integer> {
             Result result = new Result(groupId, !execute, plan.changes());
             if (!json.enabled()) {
                 print(result);
+                printEffect(plan, true, "be skipped");
+                printEffect(plan, false, "be consumed again");
             }
             if (state.isEmpty() && plan.rewinds()) {
                 warnAboutState(groups);
@@ -253,6 +255,17 @@ final class GroupResetOffsetsCommand implements Callable<Integer> {
         }
         return ResetPlan.of(groupId, target, List.copyOf(bounds.values()))
                 .orElseThrow(error -> CommandFailure.usage(error.message()));
+    }
+
+    /** Kafka's protocol has only offsets, which include transaction markers and compaction gaps. */
+    private void printEffect(ResetPlan plan, boolean skipped, String effect) {
+        long offsets = plan.moves().stream()
+                .filter(move -> move.skips() == skipped)
+                .mapToLong(ResetPlan.Move::offsets)
+                .sum();
+        if (offsets > 0) {
+            console.printErr("Up to " + DisplayFormat.count(offsets, "record") + " will " + effect + ".");
+        }
     }
 
     private void print(Result result) {

@@ -3,6 +3,10 @@ package io.millrace.cli.topic;
 import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.terminal.CommandFailure;
+import io.millrace.common.RecordAmount;
+import io.millrace.http.admin.RetentionEffects.DataLoss;
+import io.millrace.http.admin.RetentionEffects.DataLosses;
+import io.millrace.http.admin.TopicDeletionResource.TopicDeletion;
 import io.millrace.http.dependents.TopicDependent;
 import io.millrace.http.dependents.TopicDependents.TopicDependentList;
 import io.millrace.metadata.InternalTopicDefinition;
@@ -13,6 +17,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
@@ -21,9 +26,10 @@ import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigResource;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The part of a deletion plan that only the HTTP API reports. A deletion does not require that API. Confined to its command. */
+/** The part of a plan that only the HTTP API reports. The change itself does not require that API. Confined to its command. */
 final class BrokerDependents {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
     private static final int DISCOVERY_TIMEOUT_MS = 2_000;
@@ -32,31 +38,35 @@ final class BrokerDependents {
             names = "--http",
             paramLabel = "host:port",
             description =
-                    "HTTP address of any broker, to list what depends on the topics and to purge them. Default: that of the profile, or the broker's own if it needs no authentication.")
+                    "HTTP address of any broker, for the plan and for a purge. Default: that of the profile, or the broker's own if it needs no authentication.")
     private Optional<String> address = Optional.empty();
 
     /**
      * What the broker has reported. Immutable.
      *
      * @param restorable by topic name, what remains after the deletion; has no entry for a topic if the broker was not reached
+     * @param records by topic name, the records that the broker has counted
      */
-    record Plan(List<String> lines, Map<String, Optional<Restorable>> restorable) {}
+    record Plan(List<String> lines, Map<String, Optional<Restorable>> restorable, Map<String, RecordAmount> records) {}
 
     /** Returns a client of the HTTP API. */
     BrokerHttpClient http(ClientOptions client, Admin admin) throws InterruptedException, ExecutionException {
         return address.isPresent() || client.hasHttpAddress() ? client.http(address) : discover(admin);
     }
 
-    Plan plan(ClientOptions client, Admin admin, Collection<TopicDescription> topics) throws InterruptedException {
+    Plan plan(ClientOptions client, Admin admin, Collection<TopicDescription> topics, boolean purge)
+            throws InterruptedException {
         List<String> plan = new ArrayList<>();
         Map<String, Optional<Restorable>> restorable = new HashMap<>();
+        Map<String, RecordAmount> records = new HashMap<>();
         try {
             BrokerHttpClient http = http(client, admin).withTimeout(TIMEOUT);
             for (TopicDescription topic : topics) {
                 TopicDependentList found = dependents(http, topic);
                 plan.addAll(ActiveClients.plan(http, topic.name()));
-                plan.addAll(linesOf(found));
+                plan.addAll(linesOf(found, !purge && found.restorable() != null));
                 restorable.put(topic.name(), Optional.ofNullable(found.restorable()));
+                addDryRun(http, topic.name(), purge, plan, records);
             }
         } catch (CommandFailure | ExecutionException unavailable) {
             topics.forEach(topic -> InternalTopicDefinition.of(topic.name())
@@ -65,23 +75,68 @@ final class BrokerDependents {
             plan.add("Groups, producers, schemas, tables and pending deliveries were not checked. "
                     + (address.isPresent() ? unavailable.getMessage() : "To list them, specify --http."));
         }
-        return new Plan(plan, restorable);
+        return new Plan(plan, restorable, records);
+    }
+
+    /** The HTTP user may lack the permission to delete, which only the Kafka user needs. */
+    private static void addDryRun(
+            BrokerHttpClient http, String topic, boolean purge, List<String> plan, Map<String, RecordAmount> records)
+            throws InterruptedException {
+        try {
+            TopicDeletion planned = http.delete(pathOf(topic) + "?dry_run=true&purge=" + purge, TopicDeletion.class);
+            plan.addAll(planned.warnings());
+            if (planned.use() != null && planned.use().records() != null) {
+                records.put(
+                        topic,
+                        new RecordAmount(
+                                planned.use().records(), 0, planned.use().recordsEstimated()));
+            }
+        } catch (CommandFailure refused) {
+            plan.add("The open transactions of " + topic + " were not checked. " + refused.getMessage());
+        }
+    }
+
+    /** Returns what the broker says about the records that a config change deletes. */
+    List<String> losses(
+            ClientOptions client, Admin admin, TopicDescription topic, Map<String, @Nullable String> configs)
+            throws InterruptedException {
+        try {
+            BrokerHttpClient http = http(client, admin).withTimeout(TIMEOUT);
+            dependents(http, topic);
+            DataLosses found = http.patch(
+                    pathOf(topic.name()) + "/configs?dry_run=true", Map.of("configs", configs), DataLosses.class);
+            List<String> lines = new ArrayList<>();
+            found.losses().stream()
+                    .map(DataLoss::description)
+                    .filter(Objects::nonNull)
+                    .forEach(lines::add);
+            if (!found.unresponsiveBrokers().isEmpty()) {
+                lines.add("Brokers " + found.unresponsiveBrokers() + " did not count their records.");
+            }
+            return lines;
+        } catch (CommandFailure | ExecutionException unavailable) {
+            return List.of("The records were not counted. "
+                    + (address.isPresent() ? unavailable.getMessage() : "To count them, specify --http."));
+        }
+    }
+
+    private static String pathOf(String topic) {
+        return "/admin/topics/" + BrokerHttpClient.urlEncode(topic);
     }
 
     private static TopicDependentList dependents(BrokerHttpClient http, TopicDescription topic)
             throws InterruptedException {
-        TopicDependentList found = http.get(
-                "/admin/topics/" + BrokerHttpClient.urlEncode(topic.name()) + "/dependents", TopicDependentList.class);
+        TopicDependentList found = http.get(pathOf(topic.name()) + "/dependents", TopicDependentList.class);
         if (!topic.topicId().toString().equals(found.topicId())) {
             throw CommandFailure.failed("The HTTP address belongs to another cluster.");
         }
         return found;
     }
 
-    /** {@link DependentTopics} lists the views, and the effect on schedule topics. */
-    private static List<String> linesOf(TopicDependentList found) {
+    /** {@link DependentTopics} lists the views, and the effect on schedule topics. Only the broker knows whether a view can be restored. */
+    private static List<String> linesOf(TopicDependentList found, boolean restorable) {
         return found.dependents().stream()
-                .filter(dependent -> dependent.kind() != TopicDependent.Kind.VIEW)
+                .filter(dependent -> dependent.kind() != TopicDependent.Kind.VIEW || restorable)
                 .map(dependent -> dependent.kind() == TopicDependent.Kind.SCHEDULE
                         ? dependent.description()
                         : dependent.planLine())

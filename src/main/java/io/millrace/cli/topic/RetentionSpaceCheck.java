@@ -29,8 +29,9 @@ final class RetentionSpaceCheck {
         Config described = topics.config(name);
         TopicConfig config = TopicConfig.defaults();
         for (String key : KEYS) {
-            Optional<String> value =
-                    Optional.ofNullable(overrides.get(key)).or(() -> DependentTopics.value(described, key));
+            Optional<String> value = Optional.ofNullable(overrides.get(key))
+                    .or(() -> DependentTopics.value(described, key)
+                            .filter(any -> !described.get(key).isDefault()));
             config = value.isPresent() ? config.with(key, value.get()) : config;
         }
         if (!RetentionCapacity.isLimited(config)) {

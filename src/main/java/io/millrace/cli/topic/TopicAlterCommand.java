@@ -10,12 +10,14 @@ import io.millrace.cli.terminal.ExitCode;
 import io.millrace.common.config.key.ConfigTable;
 import io.millrace.common.config.source.Quantity;
 import io.millrace.common.config.topic.RetentionChange;
+import io.millrace.metadata.TopicChangeWarnings;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -25,18 +27,24 @@ import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
 import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Adds partitions to a topic or changes its configs. Asks for confirmation if records would be deleted. */
+/** Adds partitions to a topic or changes its configs. Asks for confirmation if records would be deleted, or keys of a compacted topic would move. */
 @Command(name = "alter", description = "Add partitions to a topic or change its configs.")
 public final class TopicAlterCommand implements Callable<Integer> {
     private final Console console;
 
     @Mixin
     private ClientOptions client = new ClientOptions();
+
+    @Mixin
+    private BrokerDependents brokerPlans = new BrokerDependents();
 
     @Parameters(paramLabel = "topic", description = "Name of the topic.")
     private String name = "";
@@ -61,7 +69,7 @@ public final class TopicAlterCommand implements Callable<Integer> {
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Skip the confirmation prompt for changes that can delete records.")
+            description = "Skip the confirmation prompt for changes that can delete records or move compacted keys.")
     private boolean yes;
 
     TopicAlterCommand(Console console) {
@@ -92,7 +100,13 @@ public final class TopicAlterCommand implements Callable<Integer> {
         }
         configs = Quantity.normalize(configs);
         try (Topics topics = Topics.connect(client)) {
-            topics.describe(List.of(name));
+            TopicDescription topic =
+                    Objects.requireNonNull(topics.describe(List.of(name)).get(name));
+            List<String> plan = new ArrayList<>(configPlan(topics, topic));
+            plan.addAll(partitionPlan(topics, topic));
+            if (!plan.isEmpty()) {
+                Confirmation.require(console, plan, yes);
+            }
             if (!configs.isEmpty() || !deletedConfigs.isEmpty()) {
                 Config before = topics.config(name);
                 alterConfigs(topics);
@@ -108,14 +122,48 @@ public final class TopicAlterCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    private void alterConfigs(Topics topics) throws InterruptedException, ExecutionException, IOException {
-        List<String> losses = dataLossWarnings(topics.config(name));
+    private List<String> configPlan(Topics topics, TopicDescription topic)
+            throws InterruptedException, ExecutionException {
+        List<String> losses =
+                configs.isEmpty() && deletedConfigs.isEmpty() ? List.of() : dataLossWarnings(topics.config(name));
+        List<String> plan = new ArrayList<>();
         if (!losses.isEmpty()) {
-            List<String> plan = new ArrayList<>();
             plan.add("This change to topic " + name + " can permanently delete records:");
             losses.forEach(loss -> plan.add("  " + loss));
-            Confirmation.require(console, plan, yes);
+            Map<String, @Nullable String> changes = new HashMap<>(configs);
+            deletedConfigs.forEach(key -> changes.put(key, null));
+            plan.addAll(brokerPlans.losses(client, topics.admin(), topic, changes));
         }
+        return plan;
+    }
+
+    /** An empty topic has no keys that could move. Adding partitions does not need the permission to describe configs. */
+    private List<String> partitionPlan(Topics topics, TopicDescription topic)
+            throws InterruptedException, ExecutionException {
+        if (partitions.orElse(0) <= topic.partitions().size()) {
+            return List.of();
+        }
+        try {
+            Optional<String> policy = Optional.ofNullable(configs.get("cleanup.policy"));
+            boolean compacted = (policy.isPresent()
+                            ? policy
+                            : DependentTopics.value(topics.config(name), "cleanup.policy"))
+                    .orElse("")
+                    .contains("compact");
+            return compacted && topics.recordCounts(List.of(topic)).getOrDefault(name, 1L) > 0
+                    ? List.of(TopicChangeWarnings.ofCompactedPartitions(name))
+                    : List.of();
+        } catch (ExecutionException failed) {
+            if (!(failed.getCause() instanceof AuthorizationException)) {
+                throw failed;
+            }
+            console.printErr("Warning: if " + name
+                    + " is compacted, tombstones will miss the keys that move to another partition.");
+            return List.of();
+        }
+    }
+
+    private void alterConfigs(Topics topics) throws InterruptedException, ExecutionException {
         List<AlterConfigOp> operations = new ArrayList<>();
         configs.forEach((key, value) -> operations.add(new AlterConfigOp(new ConfigEntry(key, value), OpType.SET)));
         deletedConfigs.forEach(key -> operations.add(new AlterConfigOp(new ConfigEntry(key, ""), OpType.DELETE)));

@@ -8,6 +8,7 @@ import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.common.RecordAmount;
 import io.millrace.common.text.Amounts;
 import io.millrace.http.admin.ClusterOverview;
 import io.millrace.http.deleted.DeletedTopics;
@@ -15,6 +16,7 @@ import io.millrace.metadata.controller.SoftDeleteDecisions.Restorable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +72,8 @@ final class TopicDeleteCommand implements Callable<Integer> {
                 purge(topics);
             } else {
                 Map<String, TopicDescription> described = topics.describe(names);
-                BrokerDependents.Plan reported = brokerDependents.plan(client, topics.admin(), described.values());
+                BrokerDependents.Plan reported =
+                        brokerDependents.plan(client, topics.admin(), described.values(), false);
                 Confirmation.require(console, plan(topics, described, reported), yes);
                 topics.admin().deleteTopics(described.keySet()).all().get();
                 for (String name : described.keySet()) {
@@ -102,7 +105,7 @@ final class TopicDeleteCommand implements Callable<Integer> {
                 .toList();
         Map<String, TopicDescription> described =
                 topics.describe(names.stream().filter(existing::contains).toList());
-        BrokerDependents.Plan reported = brokerDependents.plan(client, topics.admin(), described.values());
+        BrokerDependents.Plan reported = brokerDependents.plan(client, topics.admin(), described.values(), true);
         if (reported.restorable().size() < described.size()) {
             throw CommandFailure.failed("Nothing was changed: --purge needs the HTTP API of this cluster. "
                     + String.join(" ", reported.lines()));
@@ -112,9 +115,9 @@ final class TopicDeleteCommand implements Callable<Integer> {
             for (DeletedTopics.Topic topic : http.delete(
                             DELETED + BrokerHttpClient.urlEncode(name) + "?dry_run=true", DeletedTopics.class)
                     .topics()) {
-                plan.add("The deleted topic " + name + " (ID " + topic.id() + ", "
-                        + DisplayFormat.count(topic.records(), "record")
-                        + ") will be erased, and can no longer be restored.");
+                if (!plan.contains(topic.purgeWarning())) {
+                    plan.add(topic.purgeWarning());
+                }
             }
         }
         Confirmation.require(console, plan, yes);
@@ -159,7 +162,10 @@ final class TopicDeleteCommand implements Callable<Integer> {
 
     private List<String> plan(Topics topics, Map<String, TopicDescription> described, BrokerDependents.Plan reported)
             throws InterruptedException, ExecutionException {
-        Map<String, Long> counts = topics.recordCounts(described.values());
+        Map<String, RecordAmount> counts = new HashMap<>();
+        topics.recordCounts(described.values())
+                .forEach((name, offsets) -> counts.put(name, RecordAmount.ofOffsets(offsets)));
+        counts.putAll(reported.records());
         DependentTopics dependents = DependentTopics.find(topics.admin());
         List<TopicDescription> withLogs = described.values().stream()
                 .filter(topic -> !dependents.isView(topic.name()))
@@ -187,16 +193,16 @@ final class TopicDeleteCommand implements Callable<Integer> {
 
     /** Lists the topics under the headings that state what happens to them. */
     static List<String> plan(
-            List<TopicDescription> topics, Map<String, Long> recordCounts, UnaryOperator<String> headings) {
+            List<TopicDescription> topics, Map<String, RecordAmount> recordCounts, UnaryOperator<String> headings) {
         Map<String, List<String>> byHeading = new LinkedHashMap<>();
         for (TopicDescription topic : topics) {
             byHeading
                     .computeIfAbsent(headings.apply(topic.name()), heading -> new ArrayList<>(List.of(heading)))
                     .add("  " + topic.name() + ": "
                             + DisplayFormat.count(topic.partitions().size(), "partition") + ", "
-                            + (recordCounts.containsKey(topic.name())
-                                    ? DisplayFormat.count(recordCounts.get(topic.name()), "record")
-                                    : "an unknown number of records"));
+                            + Optional.ofNullable(recordCounts.get(topic.name()))
+                                    .map(count -> RecordAmount.describe(count.records(), count.estimated()))
+                                    .orElse("an unknown number of records"));
         }
         List<String> plan = new ArrayList<>();
         byHeading.values().forEach(plan::addAll);

@@ -8,6 +8,8 @@ import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.JsonOption;
 import io.millrace.cli.terminal.Table;
+import io.millrace.common.RecordAmount;
+import io.millrace.common.text.Amounts;
 import io.millrace.http.deleted.DeletedTopics;
 import io.millrace.http.deleted.RestoredTopic;
 import java.util.List;
@@ -90,9 +92,12 @@ final class TopicRestoreCommand implements Callable<Integer> {
     private void print(RestoredTopic restored) {
         String summary = (restored.dryRun() ? "Would restore topic " : "Restored topic ") + restored.topic() + " with "
                 + DisplayFormat.count(restored.partitions(), "partition") + " and "
-                + DisplayFormat.count(restored.records(), "record");
+                + RecordAmount.describe(restored.records(), restored.recordsEstimated());
         console.printlnAndFlush(summary + (restored.missing().isEmpty() ? "." : ", but these records may be lost:"));
         restored.missing().forEach(line -> console.printlnAndFlush("  " + line));
+        if (!restored.views().isEmpty()) {
+            console.printlnAndFlush("Views that come back with it: " + String.join(", ", restored.views()) + ".");
+        }
         restored.warnings().forEach(console::printlnAndFlush);
     }
 
@@ -102,8 +107,12 @@ final class TopicRestoreCommand implements Callable<Integer> {
             return;
         }
         Table table = new Table("topic", "partitions", "records", "restorable until", "id");
-        topics.forEach(one ->
-                table.row(one.name(), one.partitions(), one.records(), Objects.toString(one.until(), "-"), one.id()));
+        topics.forEach(one -> table.row(
+                one.name(),
+                one.partitions(),
+                one.recordsEstimated() ? "about " + Amounts.count(one.records()) : one.records(),
+                Objects.toString(one.until(), "-"),
+                one.id()));
         table.print(console);
         for (DeletedTopics.Topic one : topics) {
             if (one.remoteOnly()) {

@@ -29,6 +29,7 @@ public final class TopicConfig {
     private final TopicSettings settings;
     private final TierSettings tier;
     private final boolean validatesRecords;
+    private final boolean chosenSegmentSize;
 
     TopicConfig(BrokerConfig broker, Map<String, String> overrides) {
         this.broker = broker;
@@ -37,6 +38,11 @@ public final class TopicConfig {
         this.tier = broker.hasRemoteStore() ? settings.tier() : settings.tier().withoutRemoteStorage();
         this.validatesRecords =
                 settings.schemaChecks().isEnabled() || settings.schedule().enabled();
+        this.chosenSegmentSize = isSet("segment.bytes") || isSet("internal.segment.bytes");
+    }
+
+    private boolean isSet(String name) {
+        return resolve(ConfigTable.TOPIC.find(name).orElseThrow()).source() != ConfigSource.DEFAULT;
     }
 
     private ConfigValue resolve(ConfigKey key) {
@@ -131,12 +137,23 @@ public final class TopicConfig {
         return cleanupDelete()
                 && (!other.cleanupDelete()
                         || hold().holdsLessThan(other.hold())
+                        || (expiresWithinSegments() && other.chosenSegmentSize)
                         || RetentionChange.isLower(retentionMs(), other.retentionMs())
                         || RetentionChange.isLower(retentionBytes(), other.retentionBytes()));
     }
 
     public int segmentBytes() {
         return settings.segmentBytes();
+    }
+
+    /** Whether the topic or the broker sets the segment size. Retention then follows Kafka, and deletes only whole segments. */
+    public boolean hasChosenSegmentSize() {
+        return chosenSegmentSize;
+    }
+
+    /** Whether retention deletes the expired records at the start of a segment. Remote storage holds only whole segments. */
+    public boolean expiresWithinSegments() {
+        return !chosenSegmentSize && !tier.enabled();
     }
 
     public long segmentMs() {
@@ -333,7 +350,10 @@ public final class TopicConfig {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof TopicConfig config && settings.equals(config.settings) && tier.equals(config.tier);
+        return other instanceof TopicConfig config
+                && settings.equals(config.settings)
+                && tier.equals(config.tier)
+                && chosenSegmentSize == config.chosenSegmentSize;
     }
 
     @Override

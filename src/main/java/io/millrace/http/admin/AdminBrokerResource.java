@@ -141,8 +141,11 @@ public final class AdminBrokerResource {
         List<ConfigValue> before = other ? List.of() : ConfigDescriptions.ofBroker(configs.effective());
         return configs.alter(List.of(command), dryRun).compose(outcomes -> {
             MetadataChange change = Problems.valueOf(outcomes.get(0));
-            ConfigPlan plan =
-                    ConfigPlan.of(command, before, ConfigChanges.warnings(body.configs(), ignoredConfigs(command)));
+            ConfigPlan plan = ConfigPlan.of(
+                    command,
+                    before,
+                    other ? List.of() : configs.describeAfter(change),
+                    ConfigChanges.warnings(body.configs(), ignoredConfigs(command)));
             return dryRun ? effects.of(change).map(plan::asDryRun) : Future.succeededFuture(plan);
         });
     }

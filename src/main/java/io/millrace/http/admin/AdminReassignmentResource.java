@@ -20,8 +20,10 @@ import io.millrace.http.json.Required;
 import io.millrace.http.proxy.NamedPartition;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.MetadataChange.PartitionChanged;
+import io.millrace.metadata.TopicChangeWarnings;
 import io.millrace.metadata.controller.AlterReassignment;
 import io.millrace.metadata.controller.ElectLeader;
+import io.millrace.metadata.service.ConfigService;
 import io.millrace.metadata.service.PartitionAdminService;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -54,6 +56,7 @@ public final class AdminReassignmentResource {
     record PartitionChanges(boolean dryRun, List<Result> partitions) {}
 
     private final ClusterView cluster;
+    private final ConfigService configs;
     private final PartitionAdminService partitions;
     private final PartitionAdminService dryRunPartitions;
 
@@ -63,7 +66,11 @@ public final class AdminReassignmentResource {
      * @param dryRunPartitions the dry-run service, which validates without committing
      */
     public AdminReassignmentResource(
-            ClusterView cluster, PartitionAdminService partitions, PartitionAdminService dryRunPartitions) {
+            ClusterView cluster,
+            ConfigService configs,
+            PartitionAdminService partitions,
+            PartitionAdminService dryRunPartitions) {
+        this.configs = configs;
         this.cluster = cluster;
         this.partitions = partitions;
         this.dryRunPartitions = dryRunPartitions;
@@ -91,13 +98,32 @@ public final class AdminReassignmentResource {
                 .toList();
         requireNonEmpty(commands);
         boolean dryRun = request.dryRun();
+        List<Optional<String>> warnings =
+                commands.stream().map(this::replicaWarning).toList();
         return (dryRun ? dryRunPartitions : partitions).reassign(commands).map(outcomes -> {
             List<Result> plan = new ArrayList<>();
             for (int index = 0; index < commands.size(); index++) {
-                plan.add(result(commands.get(index).topic(), commands.get(index).partition(), outcomes.get(index)));
+                Result result =
+                        result(commands.get(index).topic(), commands.get(index).partition(), outcomes.get(index));
+                plan.add(
+                        result instanceof ChangedPartition changed
+                                ? new ChangedPartition(
+                                        changed.state(), warnings.get(index).orElse(null))
+                                : result);
             }
             return new PartitionChanges(dryRun, plan);
         });
+    }
+
+    private Optional<String> replicaWarning(AlterReassignment command) {
+        int replicas = command.replicas().map(List::size).orElse(Integer.MAX_VALUE);
+        return cluster.image()
+                .topic(command.topic())
+                .filter(topic -> topic.partition(command.partition())
+                        .filter(before -> replicas < before.targetReplicas().size())
+                        .isPresent())
+                .flatMap(topic -> TopicChangeWarnings.ofReplicas(
+                        replicas, configs.effective(topic).minInsyncReplicas()));
     }
 
     private Future<PartitionChanges> elect(ApiRequest request, Elections body) {

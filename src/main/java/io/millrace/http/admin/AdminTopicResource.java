@@ -7,7 +7,6 @@ import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.http.RequiredPermissions.onTopic;
 import static io.millrace.security.access.Operation.ALTER;
 import static io.millrace.security.access.Operation.ALTER_CONFIGS;
-import static io.millrace.security.access.Operation.DELETE;
 import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.Operation.DESCRIBE_CONFIGS;
 
@@ -24,10 +23,6 @@ import io.millrace.http.RouteTable;
 import io.millrace.http.admin.TopicStats.TopicMetrics;
 import io.millrace.http.admin.TopicUsage.TopicUse;
 import io.millrace.http.cluster.ReportedState;
-import io.millrace.http.dependents.TopicDependent;
-import io.millrace.http.dependents.TopicDependents;
-import io.millrace.http.dependents.TopicDependents.TopicDependentList;
-import io.millrace.http.json.Doc;
 import io.millrace.http.json.Range;
 import io.millrace.http.proxy.ConfigChanges;
 import io.millrace.http.proxy.TopicViews;
@@ -37,19 +32,14 @@ import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.PartitionRegistration;
-import io.millrace.metadata.ScheduleTopics;
-import io.millrace.metadata.SoftDeletedTopic;
+import io.millrace.metadata.TopicChangeWarnings;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.ViewRegistration;
 import io.millrace.metadata.controller.AddPartitions;
 import io.millrace.metadata.controller.AlterConfig;
-import io.millrace.metadata.controller.SoftDeleteDecisions.Restorable;
-import io.millrace.metadata.controller.TopicSelector;
-import io.millrace.metadata.runtime.RequestScope;
 import io.millrace.metadata.service.ConfigService;
 import io.millrace.metadata.service.TopicService;
 import io.millrace.monitoring.QuorumStatus;
-import io.millrace.partition.disk.TopicSpace;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -60,7 +50,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves topic administration: listing, configs, adding partitions and deletion. Thread-safe because it has no mutable
+ * Serves topic administration: listing, configs and adding partitions. Thread-safe because it has no mutable
  * state.
  */
 public final class AdminTopicResource {
@@ -103,65 +93,37 @@ public final class AdminTopicResource {
 
     record PartitionCount(@Range(min = 1, max = 100_000) int count) {}
 
-    record AddedPartitions(boolean dryRun, String topic, int count, List<PartitionState> added) {}
-
-    record TopicDeletion(
+    record AddedPartitions(
             boolean dryRun,
             String topic,
-            int partitions,
-            @JsonInclude(NON_EMPTY) List<String> views,
-            @JsonInclude(NON_EMPTY) List<String> scheduleTopics,
-            @JsonInclude(NON_NULL) @Nullable TopicUse use,
-
-            @Doc("Only in a dry run") @JsonInclude(NON_EMPTY)
-            List<TopicDependent> dependents,
-
-            @Doc("How long the topic can be restored. Absent if the deletion is permanent")
-            @JsonInclude(NON_NULL)
-            @Nullable
-            Restorable restorable,
-
-            @Doc("IDs of the deleted topics with the same name, which a purge erases too") @JsonInclude(NON_EMPTY)
-            List<String> purgedTopicIds) {}
+            int count,
+            List<PartitionState> added,
+            @JsonInclude(NON_EMPTY) List<String> warnings) {}
 
     private final ClusterView cluster;
     private final Supplier<QuorumStatus> quorum;
     private final TopicViews views;
     private final TopicService topics;
-    private final TopicService dryRunTopics;
     private final ConfigService configs;
     private final TopicStats topicStats;
     private final TopicUsage topicUsage;
-    private final TopicDependents dependents;
     private final RetentionEffects effects;
-    private final TopicSpace space;
 
-    /**
-     * Creates the resource.
-     *
-     * @param dryRunTopics the dry-run service, which validates without committing
-     */
     public AdminTopicResource(
             ClusterView cluster,
             Supplier<QuorumStatus> quorum,
             TopicService topics,
-            TopicService dryRunTopics,
             ConfigService configs,
             TopicStats topicStats,
             TopicUsage topicUsage,
-            TopicDependents dependents,
-            RetentionEffects effects,
-            TopicSpace space) {
-        this.space = space;
+            RetentionEffects effects) {
         this.topicStats = topicStats;
         this.topicUsage = topicUsage;
-        this.dependents = dependents;
         this.effects = effects;
         this.cluster = cluster;
         this.quorum = quorum;
         this.views = new TopicViews(cluster);
         this.topics = topics;
-        this.dryRunTopics = dryRunTopics;
         this.configs = configs;
     }
 
@@ -175,18 +137,6 @@ public final class AdminTopicResource {
                 .handleSync(ConfigList.class, this::defaults);
         routes.get("/admin/topics/{topic}", onTopic(DESCRIBE), "Describes a topic and the state of its partitions")
                 .handleSync(TopicDetails.class, this::describe);
-        routes.delete("/admin/topics/{topic}", onTopic(DELETE), "Deletes a topic and its records")
-                .query(
-                        Param.flag(
-                                "purge",
-                                "Whether to erase the records at once, so that neither the topic nor a deleted one with its name can be restored"))
-                .destructive()
-                .handle(TopicDeletion.class, this::delete);
-        routes.get(
-                        "/admin/topics/{topic}/dependents",
-                        onTopic(DESCRIBE),
-                        "Lists the views and their groups, tables, subjects and pending deliveries that depend on a topic")
-                .handle(TopicDependentList.class, this::dependents);
         routes.get(
                         "/admin/topics/{topic}/configs",
                         onTopic(DESCRIBE_CONFIGS),
@@ -292,11 +242,15 @@ public final class AdminTopicResource {
         boolean dryRun = request.dryRun();
         AlterConfig command =
                 body.toCommand(new AlterConfig.TopicTarget(topic.name())).byReaderOf(request.permissions()::mayRead);
-        List<ConfigValue> before = configs.effective(topic).describe();
+        List<ConfigValue> before = configs.describe(topic);
         return configs.alter(List.of(command), dryRun).compose(outcomes -> {
             MetadataChange change = Problems.valueOf(outcomes.get(0));
             return configs.warnings(topic, change)
-                    .map(warnings -> ConfigPlan.of(command, before, ConfigChanges.warnings(body.configs(), warnings)))
+                    .map(warnings -> ConfigPlan.of(
+                            command,
+                            before,
+                            configs.describeAfter(change),
+                            ConfigChanges.warnings(body.configs(), warnings)))
                     .compose(plan -> dryRun
                             ? topicUsage
                                     .of(topic, request.permissions())
@@ -308,66 +262,14 @@ public final class AdminTopicResource {
     }
 
     private Future<AddedPartitions> addPartitions(ApiRequest request, PartitionCount body) {
-        String topic = views.topic(request).name();
-        return topics.addPartitions(List.of(new AddPartitions(topic, body.count(), Optional.empty())), request.dryRun())
-                .map(outcomes -> states(topic, Problems.valueOf(outcomes.get(0)).partitions(), false))
-                .map(added -> new AddedPartitions(request.dryRun(), topic, body.count(), added));
-    }
-
-    private Future<TopicDeletion> delete(ApiRequest request) {
         TopicRegistration topic = views.topic(request);
-        boolean dryRun = request.dryRun();
-        List<String> itsViews = cluster.image().views().of(topic.id()).stream()
-                .map(ViewRegistration::name)
-                .filter(request.permissions()::canSeeTopic)
-                .sorted()
-                .toList();
-        List<String> itsSchedules = ScheduleTopics.withTarget(cluster.image(), topic.name()).stream()
-                .filter(request.permissions()::canSeeTopic)
-                .toList();
-        boolean purge = request.queryFlag("purge");
-        List<String> earlier = cluster.image().deletions().restorable().values().stream()
-                .map(SoftDeletedTopic::topic)
-                .filter(deleted -> purge && !topic.isView() && deleted.name().equals(topic.name()))
-                .map(deleted -> cluster.image().publicId(deleted.id()).toString())
-                .sorted()
-                .toList();
-        Future<Optional<Restorable>> restorable = purge ? Future.succeededFuture(Optional.empty()) : restorable(topic);
-        return restorable
-                .compose(RequestScope.carry(known ->
-                        (dryRun ? dryRunTopics : topics).delete(List.of(new TopicSelector.ById(topic.id())), purge)))
-                .compose(outcomes -> {
-                    TopicRegistration deleted = Problems.valueOf(outcomes.get(0));
-                    Future<TopicUse> usage =
-                            dryRun ? topicUsage.of(topic, request.permissions()) : Future.succeededFuture();
-                    Future<List<TopicDependent>> affected = dryRun
-                            ? dependents.of(List.of(topic), request.permissions())
-                            : Future.succeededFuture(List.of());
-                    return Future.all(usage, affected)
-                            .map(both -> new TopicDeletion(
-                                    dryRun,
-                                    deleted.name(),
-                                    deleted.partitions().size(),
-                                    itsViews,
-                                    itsSchedules,
-                                    usage.result(),
-                                    affected.result(),
-                                    restorable.result().orElse(null),
-                                    earlier));
-                });
-    }
-
-    private Future<TopicDependentList> dependents(ApiRequest request) {
-        TopicRegistration topic = views.topic(request);
-        return dependents
-                .of(List.of(topic), request.permissions())
-                .compose(found -> restorable(topic)
-                        .map(kept -> new TopicDependentList(
-                                cluster.image().publicId(topic.id()).toString(), found, kept.orElse(null))));
-    }
-
-    private Future<Optional<Restorable>> restorable(TopicRegistration topic) {
-        return space.restorable(topic, topics.restorable(cluster, topic));
+        String name = topic.name();
+        List<String> warnings = configs.effective(topic).cleanupCompact()
+                ? List.of(TopicChangeWarnings.ofCompactedPartitions(name))
+                : List.of();
+        return topics.addPartitions(List.of(new AddPartitions(name, body.count(), Optional.empty())), request.dryRun())
+                .map(outcomes -> states(name, Problems.valueOf(outcomes.get(0)).partitions(), false))
+                .map(added -> new AddedPartitions(request.dryRun(), name, body.count(), added, warnings));
     }
 
     private record PartitionEntry(String topic, PartitionRegistration partition) {}

@@ -28,20 +28,32 @@ record ConfigPlan(
     }
 
     record Change(
-            String name, @Nullable String before, @Nullable String value) {}
+            String name,
+            @Nullable String before,
+            @Nullable String value,
 
-    /** @param before the target's current values, as far as this broker knows them */
-    static ConfigPlan of(AlterConfig command, List<ConfigValue> before, List<String> warnings) {
+            @Doc("The effective value after the change, which is inherited if value is null") @Nullable
+            String after) {}
+
+    /** The values before and after the change are the target's effective ones, as far as this broker knows them. */
+    static ConfigPlan of(
+            AlterConfig command, List<ConfigValue> before, List<ConfigValue> after, List<String> warnings) {
+        Map<String, String> now = visibleValues(before);
+        Map<String, String> then = visibleValues(after);
+        List<Change> changes = command.operations().stream()
+                .map(change -> new Change(
+                        change.key(), now.get(change.key()), change.value().orElse(null), then.get(change.key())))
+                .toList();
+        return new ConfigPlan(false, changes, null, warnings);
+    }
+
+    private static Map<String, String> visibleValues(List<ConfigValue> values) {
         Map<String, String> known = new HashMap<>();
-        before.stream()
+        values.stream()
                 .filter(value -> !value.key().sensitive())
                 .forEach(value ->
                         value.value().ifPresent(text -> known.put(value.key().name(), text)));
-        List<Change> changes = command.operations().stream()
-                .map(change -> new Change(
-                        change.key(), known.get(change.key()), change.value().orElse(null)))
-                .toList();
-        return new ConfigPlan(false, changes, null, warnings);
+        return known;
     }
 
     ConfigPlan asDryRun(RetentionEffects.DataLosses losses) {

@@ -52,10 +52,10 @@ public final class GroupConfigResource {
         AlterConfig command = body.toCommand(new AlterConfig.GroupTarget(request.pathParameter("group")));
         List<ConfigValue> before = describe(request);
         return configs.alter(List.of(command), request.dryRun()).map(outcomes -> {
-            Problems.valueOf(outcomes.get(0));
             ConfigPlan plan = ConfigPlan.of(
                     command,
                     before,
+                    configs.describeAfter(Problems.valueOf(outcomes.get(0))),
                     ConfigChanges.warnings(
                             body.configs(), dlqWarning(request, body.configs().get(DLQ_TOPIC))));
             return new ConfigPlan(request.dryRun(), plan.changes(), null, plan.warnings());

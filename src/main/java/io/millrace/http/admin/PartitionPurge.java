@@ -1,17 +1,21 @@
 package io.millrace.http.admin;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_DEFAULT;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.millrace.common.RecordAmount;
 import io.millrace.common.TimestampOffset;
 import io.millrace.http.Problem;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
+import io.millrace.monitoring.LeaderRecords.Range;
 import io.millrace.partition.service.FetchIsolation;
 import io.millrace.partition.service.OffsetService;
 import io.millrace.partition.service.OffsetService.OffsetQuery;
 import io.millrace.partition.service.PartitionRef;
 import io.vertx.core.Future;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,14 +23,13 @@ import org.jspecify.annotations.Nullable;
  * no mutable state.
  */
 final class PartitionPurge {
-    private static final long TO_THE_END = -1;
-
     /** How long to wait for the ISR to apply the deletion. Shorter than the timeout of requests to other brokers. */
     private static final int DELETE_TIMEOUT_MS = 4_000;
 
     record PurgedPartition(
             int partition,
             long records,
+            @JsonInclude(NON_DEFAULT) boolean recordsEstimated,
             @JsonInclude(NON_NULL) @Nullable Long logStartOffset,
             @JsonInclude(NON_NULL) @Nullable Long endOffset,
             @JsonInclude(NON_NULL) @Nullable Integer errorCode,
@@ -35,6 +38,7 @@ final class PartitionPurge {
             return new PurgedPartition(
                     partition,
                     records,
+                    recordsEstimated,
                     logStartOffset,
                     endOffset,
                     problem.code().code(),
@@ -48,33 +52,45 @@ final class PartitionPurge {
         this.offsets = offsets;
     }
 
-    Future<PurgedPartition> purge(PartitionRef place, boolean dryRun) {
-
+    /** @param counter counts the records of a range, or fails if they may not be deleted */
+    Future<PurgedPartition> purge(PartitionRef place, Function<Range, Future<RecordAmount>> counter, boolean dryRun) {
+        int partition = place.partition();
         return start(place)
                 .compose(start -> offsets.find(place, new OffsetQuery.Latest(FetchIsolation.HIGH_WATERMARK))
-                        .compose(end -> {
-                            long endOffset = Problems.valueOf(end).offset();
-                            return dryRun
-                                    ? Future.succeededFuture(new PurgedPartition(
-                                            place.partition(), endOffset - start, start, endOffset, null, null))
-                                    : delete(place, start, endOffset);
-                        }))
+                        .map(end -> new Range(
+                                partition, start, Problems.valueOf(end).offset())))
+                .compose(range -> counter.apply(range)
+                        .compose(count -> dryRun
+                                ? Future.succeededFuture(purged(range, count, range.fromOffset()))
+                                : delete(place, range, count)))
                 .otherwise(failure -> {
                     if (failure instanceof RequestRejectedException refused) {
-                        return new PurgedPartition(place.partition(), 0, null, null, null, null)
+                        return new PurgedPartition(partition, 0, false, null, null, null, null)
                                 .failed(refused.problem());
                     }
                     throw new IllegalStateException("Failed to delete the records of " + place, failure);
                 });
     }
 
-    /** Counts the deleted records. All may be deleted even if a replica did not acknowledge in time. */
-    private Future<PurgedPartition> delete(PartitionRef place, long start, long end) {
-        return offsets.deleteRecords(place, TO_THE_END, DELETE_TIMEOUT_MS)
+    /** Deletes exactly the counted records. They may be deleted even if a replica did not acknowledge in time. */
+    private Future<PurgedPartition> delete(PartitionRef place, Range range, RecordAmount count) {
+        return offsets.deleteRecords(place, range.toOffsetExclusive(), DELETE_TIMEOUT_MS)
                 .compose(deleted -> start(place).map(now -> {
-                    PurgedPartition purged = new PurgedPartition(place.partition(), now - start, now, end, null, null);
+                    PurgedPartition purged =
+                            purged(range, now >= range.toOffsetExclusive() ? count : RecordAmount.NONE, now);
                     return deleted.fold(offset -> purged, error -> purged.failed(Problems.of(error)));
                 }));
+    }
+
+    private static PurgedPartition purged(Range range, RecordAmount count, long logStartOffset) {
+        return new PurgedPartition(
+                range.partition(),
+                count.records(),
+                count.estimated(),
+                logStartOffset,
+                range.toOffsetExclusive(),
+                null,
+                null);
     }
 
     private Future<Long> start(PartitionRef place) {

@@ -6,6 +6,8 @@ import static io.millrace.http.RequiredPermissions.onTopic;
 import static io.millrace.security.access.Operation.DELETE;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.millrace.common.OperationError;
+import io.millrace.common.RecordAmount;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
@@ -22,6 +24,8 @@ import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopicDefinition;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.protection.DeletionProtection;
+import io.millrace.monitoring.LeaderRecords;
+import io.millrace.monitoring.LeaderRecords.Range;
 import io.millrace.partition.service.OffsetService;
 import io.millrace.partition.service.PartitionRef;
 import io.vertx.core.Future;
@@ -30,8 +34,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deletes all records of a topic but keeps the topic. Each broker handles the partitions it leads, and the plan reports
- * the number of offsets. Thread-safe because it has no mutable state.
+ * Deletes all records of a topic but keeps the topic. Each broker handles the partitions it leads. Thread-safe because it has no mutable state.
  */
 public final class TopicPurge {
     private static final String EMPTY_HERE = "topic-empty";
@@ -40,6 +43,7 @@ public final class TopicPurge {
             boolean dryRun,
             String topic,
             long records,
+            @Doc("Whether records is an estimate") boolean recordsEstimated,
             List<PurgedPartition> partitions,
             int missingPartitions,
             @JsonInclude(NON_NULL) @Nullable TopicUse use,
@@ -50,6 +54,7 @@ public final class TopicPurge {
     private final ClusterView cluster;
     private final TopicViews views;
     private final PartitionPurge partitions;
+    private final LeaderRecords records;
     private final ScatterGather nodes;
     private final TopicUsage topicUsage;
     private final TopicDependents dependents;
@@ -63,6 +68,7 @@ public final class TopicPurge {
     public TopicPurge(
             ClusterView cluster,
             OffsetService offsets,
+            LeaderRecords records,
             ScatterGather nodes,
             TopicUsage topicUsage,
             TopicDependents dependents,
@@ -70,6 +76,7 @@ public final class TopicPurge {
         this.cluster = cluster;
         this.views = new TopicViews(cluster);
         this.partitions = new PartitionPurge(offsets);
+        this.records = records;
         this.nodes = nodes;
         this.topicUsage = topicUsage;
         this.dependents = dependents;
@@ -106,11 +113,18 @@ public final class TopicPurge {
             List<PurgedPartition> purged = responses.as(PurgedPartition.class).stream()
                     .sorted(Comparator.comparingInt(PurgedPartition::partition))
                     .toList();
-            long records = purged.stream().mapToLong(PurgedPartition::records).sum();
+            long total = purged.stream().mapToLong(PurgedPartition::records).sum();
             int missing = topic.partitions().size() - purged.size();
             return Future.all(usage, affected)
                     .map(both -> new PurgePlan(
-                            dryRun, topic.name(), records, purged, missing, usage.result(), affected.result()));
+                            dryRun,
+                            topic.name(),
+                            total,
+                            purged.stream().anyMatch(PurgedPartition::recordsEstimated),
+                            purged,
+                            missing,
+                            usage.result(),
+                            affected.result()));
         });
     }
 
@@ -119,9 +133,21 @@ public final class TopicPurge {
         boolean dryRun = request.dryRun();
         List<Future<PurgedPartition>> emptied = cluster.image().topic(topic.id()).orElse(topic).partitions().stream()
                 .filter(partition -> partition.leader() == nodeId)
-                .map(partition ->
-                        partitions.purge(new PartitionRef(topic.id(), topic.name(), partition.partition(), -1), dryRun))
+                .map(partition -> partitions.purge(
+                        new PartitionRef(topic.id(), topic.name(), partition.partition(), -1),
+                        range -> count(topic, range),
+                        dryRun))
                 .toList();
         return Future.all(emptied).map(all -> all.list());
+    }
+
+    /** Fails if the partition would refuse the deletion. */
+    private Future<RecordAmount> count(TopicRegistration topic, Range range) {
+        Problems.throwIfPresent(records.deletionError(topic, range.partition(), range.toOffsetExclusive())
+                .map(message -> new OperationError(OperationError.Reason.POLICY_VIOLATION, message)));
+        return records.count(topic, List.of(range))
+                .map(counted -> counted.isEmpty()
+                        ? RecordAmount.ofOffsets(range.toOffsetExclusive() - range.fromOffset())
+                        : counted.get(0).amount());
     }
 }

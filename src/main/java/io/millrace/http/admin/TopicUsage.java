@@ -2,7 +2,6 @@ package io.millrace.http.admin;
 
 import io.millrace.common.ActiveProducer;
 import io.millrace.common.Outcome;
-import io.millrace.common.RecordAmount;
 import io.millrace.coordinator.group.service.GroupDiagnostics;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.cluster.BrokerCall;
@@ -37,8 +36,9 @@ public final class TopicUsage {
     private static final long RECENT_MS = 600_000;
 
     /** The totals are null if a leader did not respond. */
-    record TopicUse(
-            @Nullable Long records,
+    public record TopicUse(
+            @Doc("The committed records") @Nullable Long records,
+            @Doc("Whether records is an estimate") boolean recordsEstimated,
             @Nullable Long bytes,
             @Nullable Double recordsInPerS,
             @Nullable Integer producers,
@@ -46,8 +46,14 @@ public final class TopicUsage {
 
             @Doc(ScatterGather.UNRESPONSIVE) List<Integer> unresponsiveBrokers) {}
 
+    /** A broker that does not count its records omits {@code counted}. */
     private record LocalUse(
-            long records, long bytes, double recordsInPerS, Set<Long> producers, List<TopicGroup> groups) {}
+            long records,
+            boolean counted,
+            long bytes,
+            double recordsInPerS,
+            Set<Long> producers,
+            List<TopicGroup> groups) {}
 
     private final ClusterView cluster;
     private final BrokerDiagnostics insight;
@@ -87,12 +93,13 @@ public final class TopicUsage {
                             .filter(group -> group.isVisibleTo(callerPermissions))
                             .toList();
                     if (!responses.coversAllLeaders(topic)) {
-                        return new TopicUse(null, null, null, null, visible, responses.unresponsive());
+                        return new TopicUse(null, false, null, null, null, visible, responses.unresponsive());
                     }
                     Set<Long> producerIds = new HashSet<>();
                     found.forEach(use -> producerIds.addAll(use.producers()));
                     return new TopicUse(
                             found.stream().mapToLong(LocalUse::records).sum(),
+                            found.stream().anyMatch(use -> !use.counted() && use.records() > 0),
                             found.stream().mapToLong(LocalUse::bytes).sum(),
                             found.stream().mapToDouble(LocalUse::recordsInPerS).sum(),
                             producerIds.size(),
@@ -104,11 +111,14 @@ public final class TopicUsage {
     private Future<List<LocalUse>> here(OfTopic query) {
         TopicRegistration topic = cluster.image().topic(query.topic()).orElseThrow();
         var reading = TopicGroup.local(groups, UnavailablePartitions.NONE, topic.name());
-        RecordAmount held = insight.replicas().leaderData(topic);
         Rate none = new Rate(topic.name(), Rate.ALL, 0, 0, 0);
         Rate rate = insight.history().rates().topics().getOrDefault(topic.name(), none);
         return producersOf(topic)
-                .map(ids -> List.of(new LocalUse(held.records(), held.bytes(), rate.recordsIn(), ids, reading)));
+                .compose(ids -> insight.replicas()
+                        .leaderRecords()
+                        .all(topic)
+                        .map(held -> List.of(new LocalUse(
+                                held.records(), !held.estimated(), held.bytes(), rate.recordsIn(), ids, reading))));
     }
 
     /** Returns the IDs of recently active idempotent producers. Other producers show up only in the rate. */

@@ -14,11 +14,17 @@ public record RestoredTopic(
         String id,
         int partitions,
         long records,
+        @Doc(DeletedTopics.RECORDS_ESTIMATED) boolean recordsEstimated,
+
+        @Doc("The views that come back with the topic") @JsonInclude(NON_EMPTY)
+        List<String> views,
+
         List<TopicRestorePlan.Offsets> offsets,
         boolean dryRun,
         @Doc("The records that were not found") List<String> missing,
         @JsonInclude(NON_EMPTY) List<String> warnings) {
     public RestoredTopic {
+        views = Objects.requireNonNullElse(views, List.of());
         warnings = Objects.requireNonNullElse(warnings, List.of());
     }
 }

@@ -28,6 +28,10 @@ public record TopicDependent(
         SCHEDULE
     }
 
+    public TopicDependent withEffect(String other) {
+        return new TopicDependent(topic, kind, name, description, other);
+    }
+
     /** Returns the line for a deletion plan. */
     public String planLine() {
         return description + " " + effect;

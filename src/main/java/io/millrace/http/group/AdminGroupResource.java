@@ -15,6 +15,7 @@ import io.millrace.http.Problems;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.BrokerCall.OfTopic;
 import io.millrace.http.cluster.ForwardedRequests;
+import io.millrace.http.cluster.RecordCounts;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.json.Doc;
 import io.millrace.http.proxy.TopicViews;
@@ -42,6 +43,7 @@ public final class AdminGroupResource {
     private final Supplier<UnavailablePartitions> unavailable;
     private final GroupLookup lookup;
     private final OffsetResetService reset;
+    private final RecordCounts counts;
 
     record TopicGroups(
             List<TopicGroup> groups,
@@ -58,7 +60,9 @@ public final class AdminGroupResource {
             ScatterGather nodes,
             GroupDiagnostics diagnostics,
             Supplier<UnavailablePartitions> unavailable,
-            OffsetResetService reset) {
+            OffsetResetService reset,
+            RecordCounts counts) {
+        this.counts = counts;
         this.groups = groups;
         this.coordinators = coordinators;
         this.forwarded = forwarded;
@@ -85,7 +89,7 @@ public final class AdminGroupResource {
                 .handle(
                         GroupOffsetReset.OffsetReset.class,
                         GroupOffsetReset.OffsetResetPlan.class,
-                        (request, body) -> GroupOffsetReset.handle(reset, request, body));
+                        (request, body) -> GroupOffsetReset.handle(reset, counts, request, body));
         routes.delete("/admin/groups/{group}", onGroup(DELETE), "Deletes an empty group and its committed offsets")
                 .destructive()
                 .via(forwarding.as("group-delete"))

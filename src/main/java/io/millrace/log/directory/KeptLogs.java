@@ -3,12 +3,14 @@ package io.millrace.log.directory;
 import io.millrace.common.ActiveProducer;
 import io.millrace.common.KeptLog;
 import io.millrace.common.PartitionId;
+import io.millrace.common.RecordAmount;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.config.TopicConfig;
 import io.millrace.common.file.FileReplacement;
 import io.millrace.log.LogEnvironment;
 import io.millrace.log.PartitionLog;
+import io.millrace.log.RecordCounter;
 import io.millrace.log.checkpoint.MissingRecordsMarker;
 import io.millrace.log.file.DestructionReason;
 import io.millrace.log.file.LogFiles;
@@ -29,6 +31,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,6 +55,9 @@ public final class KeptLogs {
 
     /** The restored logs that still have their notes. */
     private final Set<PartitionLog> restored = ConcurrentHashMap.newKeySet();
+
+    /** A closed log does not change, so it is counted once. */
+    private final Map<Entry, RecordAmount> counts = new ConcurrentHashMap<>();
 
     /** A kept log and its directory. Immutable. */
     public record Entry(Path directory, KeptLog log) {
@@ -137,6 +143,17 @@ public final class KeptLogs {
     /** Returns the kept logs without disk access. */
     public List<Entry> all() {
         return List.copyOf(entries.values());
+    }
+
+    /** Counts the committed records of one topic's kept logs. Blocks on disk I/O. */
+    public Map<Entry, RecordAmount> count(List<Entry> logs) {
+        counts.keySet().removeIf(entry -> !entry.equals(entries.get(entry.log().partition())));
+        long budgetBytes = RecordCounter.BUDGET_BYTES / Math.max(1, logs.size());
+        return logs.stream()
+                .collect(Collectors.toMap(
+                        log -> log,
+                        log -> counts.computeIfAbsent(
+                                log, entry -> KeptRecords.count(entry, environment.opener(), budgetBytes))));
     }
 
     public Optional<Entry> find(PartitionId partition) {

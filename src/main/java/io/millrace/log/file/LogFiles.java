@@ -11,7 +11,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Names of the files in a partition's directory as Kafka writes them. */
@@ -151,5 +154,17 @@ public final class LogFiles {
                 }
             }
         }
+    }
+
+    /** Lists the log files of a closed log in order, starting with the one that holds an offset. */
+    public static List<Path> segmentsFrom(Path directory, long offset) throws IOException {
+        NavigableMap<Long, Path> segments = new TreeMap<>();
+        try (Stream<Path> files = Files.list(directory)) {
+            files.filter(file -> file.toString().endsWith(RECORDS))
+                    .forEach(file ->
+                            offsetOf(file.getFileName().toString()).ifPresent(base -> segments.put(base, file)));
+        }
+        return List.copyOf(segments.tailMap(Objects.requireNonNullElse(segments.floorKey(offset), 0L))
+                .values());
     }
 }

@@ -6,14 +6,9 @@ import io.millrace.log.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
-import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** Finds the open transactions of a kept log in its batch headers, because a backup has no producer snapshots. Stateless. */
 public final class KeptTransactions {
@@ -21,15 +16,8 @@ public final class KeptTransactions {
 
     /** Returns their producer IDs. Reads only the segments from {@link KeptLog#openTransactionOffset} on. */
     public static Set<Long> openProducers(Path directory, KeptLog log) throws IOException {
-        NavigableMap<Long, Path> segments = new TreeMap<>();
-        try (Stream<Path> files = Files.list(directory)) {
-            files.filter(file -> file.toString().endsWith(LogFiles.RECORDS))
-                    .forEach(file -> LogFiles.offsetOf(file.getFileName().toString())
-                            .ifPresent(offset -> segments.put(offset, file)));
-        }
-        long first = Objects.requireNonNullElse(segments.floorKey(log.openTransactionOffset()), 0L);
         Set<Long> open = new HashSet<>();
-        for (Path segment : segments.tailMap(first).values()) {
+        for (Path segment : LogFiles.segmentsFrom(directory, log.openTransactionOffset())) {
             scan(segment, open);
         }
         return open;

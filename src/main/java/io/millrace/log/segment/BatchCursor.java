@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BatchCursor {
     /** Enough for lookups, where the target batch is a few KB away. */
-    static final int LOOKUP_WINDOW_BYTES = 8 << 10;
+    public static final int LOOKUP_WINDOW_BYTES = 8 << 10;
     /** For scans of a whole file. */
     public static final int SCAN_WINDOW_BYTES = 128 << 10;
 
@@ -134,6 +134,13 @@ public final class BatchCursor {
         }
         batch.wrap(window, load(position, sizeBytes));
         return true;
+    }
+
+    /** Returns a copy of the whole current batch on the heap. */
+    public RecordBatch readWhole() throws IOException {
+        ByteBuffer bytes = ByteBuffer.allocate(sizeBytes);
+        file.readFully(bytes, position);
+        return new RecordBatch().wrap(bytes, 0);
     }
 
     /** Reads the current batch through the window and checks its CRC. */

@@ -1,10 +1,15 @@
 package io.millrace.log.segment;
 
+import io.millrace.common.config.SegmentLimits;
 import io.millrace.common.config.TopicConfig;
 import java.io.IOException;
 
-/** Decides when the active segment is rolled by size or age, following Kafka's rules. Pure. */
+/** Decides when the active segment is rolled by size or age, following Kafka's rules and {@link SegmentLimits}. Pure.
+ */
 public final class RollPolicy {
+    /** A fast producer or a hold must not fill a log that has a small limit with small files. */
+    private static final int MAX_SMALL_SEGMENTS = 1_000;
+
     private RollPolicy() {}
 
     /**
@@ -13,8 +18,9 @@ public final class RollPolicy {
      * @param maxTimestampMs the largest timestamp to be appended; records without one do not trigger a time-based roll
      */
     public static boolean shouldRoll(
-            LogSegment active, TopicConfig config, int appendBytes, long lastOffset, long maxTimestampMs, long nowMs)
+            LogSegments segments, TopicConfig config, int appendBytes, long lastOffset, long maxTimestampMs, long nowMs)
             throws IOException {
+        LogSegment active = segments.active();
         int sizeBytes = active.records().sizeBytes();
         if (!fits(active, lastOffset)) {
             return true;
@@ -22,9 +28,25 @@ public final class RollPolicy {
         if (sizeBytes == 0) {
             return false;
         }
-        return appendBytes > config.segmentBytes() - sizeBytes
+        return appendBytes > maxBytes(config, segments.count()) - sizeBytes
                 || exceedsMaxAge(active, config, maxTimestampMs, nowMs)
                 || active.indexesAreFull();
+    }
+
+    /** Returns the size at which the active segment of a log with this many segments is rolled. */
+    public static int maxBytes(TopicConfig config, int segmentCount) {
+        return segmentCount < MAX_SMALL_SEGMENTS ? SegmentLimits.maxBytes(config) : config.segmentBytes();
+    }
+
+    /**
+     * Returns whether a round of retention must roll the active segment because of its age. Appends do not check this, because replayed
+     * timestamps would then start a segment with each batch.
+     */
+    public static boolean shouldRollForRetention(LogSegments segments, TopicConfig config, long nowMs) {
+        long firstMs = segments.active().firstTimestampMs();
+        return segments.count() < MAX_SMALL_SEGMENTS
+                && firstMs >= 0
+                && nowMs - firstMs > SegmentLimits.maxAgeMs(config);
     }
 
     /** Returns whether an offset fits in the four-byte relative offset that the indexes store. */

@@ -71,7 +71,7 @@ public final class Controller {
         this.startup = startup;
         this.reassignments = new ReassignmentDecisions(startup);
         this.topics = new TopicDecisions(startup, random, topicNames);
-        this.restores = new RestoreDecisions(topicNames, random);
+        this.restores = new RestoreDecisions(topicNames);
         this.configs = new ConfigDecisions(startup);
     }
 

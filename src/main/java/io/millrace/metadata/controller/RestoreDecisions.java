@@ -25,10 +25,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.random.RandomGenerator;
 
-/** Decides how a deleted topic is restored. Owned by the controller's worker, because of its random source for topic IDs. */
-record RestoreDecisions(TopicNameIndex names, RandomGenerator random) {
+/** Decides how a deleted topic is restored. Owned by the controller's worker, as its index of names is. */
+record RestoreDecisions(TopicNameIndex names) {
     /** The topic keeps its storage ID. See {@link RestoreState}. */
     Decision<Outcome<TopicRestorePlan>> restore(ClusterState state, RestoreTopic command) {
         String name = command.name();
@@ -91,8 +90,9 @@ record RestoreDecisions(TopicNameIndex names, RandomGenerator random) {
         changes.add(new RestoreStateChanged(
                 id,
                 renamed
-                        ? RestoreState.renamedAt(plan.endOffsets(), TopicId.random(random))
+                        ? RestoreState.renamedAt(plan.endOffsets(), plan.publicId())
                         : before.restoredAt(plan.endOffsets())));
+        List<String> views = new ArrayList<>();
         List<String> warnings = new ArrayList<>();
         for (ViewRegistration view : before.views()) {
             if (view.name().equals(topic.name())
@@ -102,10 +102,11 @@ record RestoreDecisions(TopicNameIndex names, RandomGenerator random) {
             } else {
                 Map<String, String> configs = new HashMap<>(view.overrides());
                 configs.put(ViewRegistration.OF, topic.name());
+                views.add(view.name());
                 changes.add(new ViewChanged(new ViewRegistration(view.id(), view.name(), id, configs)));
             }
         }
-        return new Decision<>(changes, Outcome.done(plan.withWarnings(warnings)));
+        return new Decision<>(changes, Outcome.done(plan.withViews(views, warnings)));
     }
 
     private static Decision<Outcome<TopicRestorePlan>> reject(Reason reason, String message) {

@@ -24,6 +24,7 @@ import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MinInsyncReplicas;
 import io.millrace.metadata.MirrorLink;
 import io.millrace.metadata.ScheduleTopics;
+import io.millrace.metadata.TopicChangeWarnings;
 import io.millrace.metadata.TopicNames;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.AlterConfig;
@@ -133,11 +134,27 @@ public final class ConfigService {
 
     /** Returns the effective topic configs that an uncommitted change would result in. */
     public Function<TopicRegistration, TopicConfig> effectiveAfter(MetadataChange change) {
-        ClusterImage then = new ClusterState(cluster.image(), 0, 0, ImportedKafkaMetadata.NONE, 0)
-                .apply(List.of(change))
-                .image();
+        ClusterImage then = imageAfter(change);
         BrokerConfig broker = EffectiveConfigs.ofBroker(startup, then);
         return topic -> EffectiveConfigs.ofTopic(broker, then.topic(topic.id()).orElse(topic));
+    }
+
+    /** Returns the configs that a change gives its topic, view or group, or else this broker. */
+    public List<ConfigValue> describeAfter(MetadataChange change) {
+        ClusterImage then = imageAfter(change);
+        BrokerConfig broker = EffectiveConfigs.ofBroker(startup, then);
+        if (change instanceof MetadataChange.GroupConfigChanged group) {
+            return GroupOverrides.of(broker, group.overrides()).describe();
+        }
+        return definitionAfter(change)
+                .map(topic -> EffectiveConfigs.describe(broker, then, topic.overrides()))
+                .orElseGet(() -> ConfigDescriptions.ofBroker(broker));
+    }
+
+    private ClusterImage imageAfter(MetadataChange change) {
+        return new ClusterState(cluster.image(), 0, 0, ImportedKafkaMetadata.NONE, 0)
+                .apply(List.of(change))
+                .image();
     }
 
     /**
@@ -259,10 +276,26 @@ public final class ConfigService {
     public Future<List<String>> warnings(TopicRegistration before, MetadataChange change) {
         return definitionAfter(change)
                 .map(after -> withCheckedWarnings(
-                        ViewWarnings.ofChange(startup, cluster.image(), before, after.overrides()),
+                        Stream.concat(
+                                        ViewWarnings.ofChange(startup, cluster.image(), before, after.overrides())
+                                                .stream(),
+                                        minIsrWarning(before, after).stream())
+                                .toList(),
                         before.overrides(),
                         after))
                 .orElse(Future.succeededFuture(List.of()));
+    }
+
+    private Optional<String> minIsrWarning(TopicRegistration before, TopicRegistration after) {
+        if (before.isView()
+                || effective(after).minInsyncReplicas() <= effective(before).minInsyncReplicas()) {
+            return Optional.empty();
+        }
+        int replicas = before.partitions().stream()
+                .mapToInt(partition -> partition.targetReplicas().size())
+                .min()
+                .orElseThrow();
+        return TopicChangeWarnings.ofReplicas(replicas, effective(after).minInsyncReplicas());
     }
 
     private Future<List<String>> withCheckedWarnings(

@@ -1,5 +1,6 @@
 package io.millrace.metadata.service;
 
+import io.millrace.common.config.SegmentLimits;
 import io.millrace.common.config.TopicConfig;
 import io.millrace.common.text.Amounts;
 import java.util.Optional;
@@ -26,7 +27,8 @@ public final class RetentionCapacity {
     public static Optional<String> warning(
             String topic, TopicConfig config, int nodeId, long replicas, long availableBytes) {
         long limitBytes = config.tier().localRetentionBytes(config);
-        double neededBytes = replicas * ((double) limitBytes + config.segmentBytes());
+        int segmentBytes = SegmentLimits.maxBytes(config);
+        double neededBytes = replicas * ((double) limitBytes + segmentBytes);
         if (!isLimited(config) || neededBytes <= availableBytes) {
             return Optional.empty();
         }
@@ -35,7 +37,7 @@ public final class RetentionCapacity {
                 "Broker " + nodeId + " can run out of disk space before " + key + " limits topic " + topic + ". It has "
                         + Amounts.bytes(availableBytes) + " for " + Amounts.count(replicas, "replica")
                         + ", and each can grow to " + key + " ("
-                        + Amounts.bytes(limitBytes) + ") plus segment.bytes (" + Amounts.bytes(config.segmentBytes())
-                        + "). Reduce these configs, or enlarge the disk.");
+                        + Amounts.bytes(limitBytes) + ") plus one segment (" + Amounts.bytes(segmentBytes)
+                        + "). Reduce " + key + " or segment.bytes, or enlarge the disk.");
     }
 }

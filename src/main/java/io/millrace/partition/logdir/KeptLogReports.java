@@ -14,11 +14,14 @@ import io.millrace.log.directory.KeptLogs;
 import io.millrace.log.directory.LogManager;
 import io.millrace.log.producer.KeptTransactions;
 import io.millrace.metadata.ClusterView;
+import io.millrace.partition.logdir.KeptRecordCounts.Counted;
 import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Future;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * Asks brokers for their logs of deleted topics. Thread-safe because its one mutable field is volatile.
@@ -27,6 +30,7 @@ public final class KeptLogReports {
     private static final PeerRequest<Request, List<KeptLog>> KIND =
             new PeerRequest<>("kept-logs", WireFormat.SHORT_STRINGS) {};
     private static final PeerRequest<PartitionId, List<Long>> TRANSACTIONS = new PeerRequest<>("kept-transactions") {};
+    private static final PeerRequest<List<TopicId>, List<Counted>> RECORDS = new PeerRequest<>("kept-records") {};
 
     private static final long TIMEOUT_MS = 10_000;
 
@@ -60,7 +64,27 @@ public final class KeptLogReports {
     public Future<Void> serve() {
         return peers.serve(KIND, request -> workers.run(() -> Outcome.done(respond(request))))
                 .compose(served ->
-                        peers.serve(TRANSACTIONS, partition -> workers.run(() -> readTransactions(partition))));
+                        peers.serve(TRANSACTIONS, partition -> workers.run(() -> readTransactions(partition))))
+                .compose(served -> peers.serve(RECORDS, topics -> workers.run(() -> Outcome.done(countLocal(topics)))));
+    }
+
+    /** Has the brokers count the records in their kept logs of some topics. */
+    public Future<KeptRecordCounts> count(List<TopicId> topics) {
+        List<Integer> brokers = topics.isEmpty() ? List.of() : cluster.image().reachableNodeIds();
+        return peers.callEach(brokers, RECORDS, topics, TIMEOUT_MS).map(KeptRecordCounts::new);
+    }
+
+    private List<Counted> countLocal(List<TopicId> topics) {
+        KeptLogs kept = logs.disposal().kept();
+        Map<TopicId, List<KeptLogs.Entry>> byTopic = kept.all().stream()
+                .collect(Collectors.groupingBy(entry -> entry.log().partition().topicId()));
+        List<Counted> counted = new ArrayList<>();
+        for (TopicId topic : topics) {
+            kept.count(byTopic.getOrDefault(topic, List.of()))
+                    .forEach((entry, amount) -> counted.add(
+                            new Counted(entry.log().partition(), entry.log().startOffset(), amount)));
+        }
+        return counted;
     }
 
     /** Returns the producer IDs of the transactions that are open in one broker's kept log. */

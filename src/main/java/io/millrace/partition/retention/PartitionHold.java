@@ -46,7 +46,7 @@ public interface PartitionHold {
     /** Called when the broker deletes the local segments before an offset for their space, without asking this hold. */
     default void onGivenUp(long endOffset) {}
 
-    /** Returns why DeleteRecords may not remove the records before an offset; normally empty. */
+    /** Returns why DeleteRecords may not remove the records before an offset; normally empty. Any thread. */
     default Optional<String> deletionError(long beforeOffset) {
         return Optional.empty();
     }

@@ -72,7 +72,9 @@ public final class PartitionHolds {
                     count = givenUp + hold.deletableCount(expired.subList(givenUp, count), remote, nowMs);
                 }
             }
-            yieldable = List.copyOf(expired.subList(count, allowed));
+            yieldable = expired.subList(count, allowed).stream()
+                    .filter(range -> range.sizeBytes() > 0)
+                    .toList();
             return count;
         };
     }
@@ -100,8 +102,12 @@ public final class PartitionHolds {
         };
     }
 
-    /** Returns the first {@link PartitionHold#deletionError}. */
+    /** Returns why the cleanup policy or a {@link PartitionHold#deletionError hold} forbids DeleteRecords. Any thread. */
     public Optional<String> deletionError(long beforeOffset) {
+        if (!partitionLog.config().cleanupDelete()) {
+            return Optional.of(partitionLog.topicPartition()
+                    + " is compacted (cleanup.policy=compact), so its records cannot be deleted by offset");
+        }
         if (partitionLog.config().schedule().enabled() && isHoldMissing()) {
             return Optional.of(partitionLog.topicPartition() + " belongs to a schedule topic, and this build cannot"
                     + " determine which of its records are pending. Run a build that includes schedules.");

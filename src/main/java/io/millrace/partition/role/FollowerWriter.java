@@ -184,8 +184,7 @@ public final class FollowerWriter {
      */
     private int endOfChunk(ByteBuffer records) {
         int end = records.position();
-        long room = (long) partitionLog.config().segmentBytes()
-                - partitionLog.logEnd().position();
+        long room = (long) partitionLog.rollBytes() - partitionLog.logEnd().position();
         while (records.limit() - end >= RecordBatch.LOG_OVERHEAD_BYTES) {
             int sizeBytes = batch.wrap(records, end).sizeBytes();
             boolean cut = sizeBytes < RecordBatch.HEADER_BYTES || sizeBytes > records.limit() - end;

@@ -7,11 +7,12 @@ import io.millrace.common.TopicPartition;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The committed offsets that a reset would store. Each is within its partition's range. Immutable. */
-public record ResetPlan(List<Change> changes) {
+public record ResetPlan(List<Change> changes, List<Move> moves) {
     /** A committed offset or a timestamp lookup that does not exist. */
     public static final long NONE = -1;
 
@@ -20,13 +21,29 @@ public record ResetPlan(List<Change> changes) {
      *
      * @param atTimestamp the first offset at the time of a {@link ResetTarget.Timestamp}
      */
-    public record Bounds(TopicPartition partition, long start, long endExclusive, long committed, long atTimestamp) {}
+    public record Bounds(TopicPartition partition, long start, long endExclusive, long committed, long atTimestamp) {
+        long clamp(long offset) {
+            return Math.max(start, Math.min(offset, endExclusive));
+        }
+    }
 
     /** The committed offset of a partition before and after the reset. */
     public record Change(
             String topic, int partition, @Nullable Long before, long offset) {}
 
+    /** The position of the group before and after a {@link Change}. Without a committed offset in range, it has consumed no record that is left. */
+    public record Move(int partition, long from, long to) {
+        public boolean skips() {
+            return to > from;
+        }
+
+        public long offsets() {
+            return Math.abs(to - from);
+        }
+    }
+
     public ResetPlan {
+        moves = List.copyOf(moves);
         changes = List.copyOf(changes);
     }
 
@@ -39,6 +56,7 @@ public record ResetPlan(List<Change> changes) {
             }
         }
         List<Change> changes = new ArrayList<>();
+        List<Move> moves = new ArrayList<>();
         for (Bounds bounds : partitions) {
             Long before = bounds.committed() < 0 ? null : bounds.committed();
             if (before == null && target instanceof ResetTarget.Shift shift && !shift.orFromStart()) {
@@ -46,11 +64,12 @@ public record ResetPlan(List<Change> changes) {
                         Reason.ILLEGAL_STATE,
                         "Group " + groupId + " has no committed offset to shift for " + bounds.partition() + ".");
             }
-            long offset = Math.max(bounds.start(), Math.min(requested(target, bounds), bounds.endExclusive()));
+            long offset = bounds.clamp(requested(target, bounds));
+            moves.add(new Move(bounds.partition().partition(), bounds.clamp(bounds.committed()), offset));
             changes.add(
                     new Change(bounds.partition().topic(), bounds.partition().partition(), before, offset));
         }
-        return Outcome.done(new ResetPlan(changes));
+        return Outcome.done(new ResetPlan(changes, moves));
     }
 
     /** Returns whether the group would consume records again. */
@@ -61,6 +80,10 @@ public record ResetPlan(List<Change> changes) {
     private static long requested(ResetTarget target, Bounds bounds) {
         if (target instanceof ResetTarget.Offset at) {
             return at.offset();
+        }
+        if (target instanceof ResetTarget.Planned planned) {
+            return Objects.requireNonNull(
+                    planned.offsets().get(bounds.partition().partition()));
         }
         if (target instanceof ResetTarget.Timestamp) {
             return bounds.atTimestamp() < 0 ? bounds.endExclusive() : bounds.atTimestamp();

@@ -1,5 +1,7 @@
 package io.millrace.service.reset;
 
+import java.util.Map;
+
 /** Where an offset reset moves a group in each partition. Immutable. */
 public sealed interface ResetTarget {
     record Earliest() implements ResetTarget {}
@@ -7,6 +9,9 @@ public sealed interface ResetTarget {
     record Latest() implements ResetTarget {}
 
     record Offset(long offset) implements ResetTarget {}
+
+    /** The offsets of an earlier plan, by partition. The reset must select exactly these partitions. */
+    record Planned(Map<Integer, Long> offsets) implements ResetTarget {}
 
     /** The first record at or after a time, or the end of a partition that has none. */
     record Timestamp(long timestampMs) implements ResetTarget {}

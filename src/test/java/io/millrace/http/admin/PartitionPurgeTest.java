@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.common.EpochEnd;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
+import io.millrace.common.RecordAmount;
 import io.millrace.common.TimestampOffset;
 import io.millrace.common.TopicId;
+import io.millrace.monitoring.LeaderRecords.Range;
 import io.millrace.partition.service.OffsetService;
 import io.millrace.partition.service.PartitionRef;
 import io.vertx.core.Future;
@@ -37,10 +39,15 @@ class PartitionPurgeTest {
         }
     }
 
+    private static Future<RecordAmount> count(Range range) {
+        return Future.succeededFuture(RecordAmount.ofOffsets(range.toOffsetExclusive() - range.fromOffset()));
+    }
+
     @Test
     void countsWhatIsGoneAlthoughNotAllConfirmedIt() {
-        var emptied =
-                new PartitionPurge(new SlowFollowers()).purge(PLACE, false).result();
+        var emptied = new PartitionPurge(new SlowFollowers())
+                .purge(PLACE, PartitionPurgeTest::count, false)
+                .result();
 
         assertThat(emptied.records()).isEqualTo(5_000);
         assertThat(emptied.message()).contains("not on every replica");
@@ -50,7 +57,9 @@ class PartitionPurgeTest {
     void deletesNothingInAPlan() {
         SlowFollowers offsets = new SlowFollowers();
 
-        var plan = new PartitionPurge(offsets).purge(PLACE, true).result();
+        var plan = new PartitionPurge(offsets)
+                .purge(PLACE, PartitionPurgeTest::count, true)
+                .result();
 
         assertThat(plan.records()).isEqualTo(5_000);
         assertThat(offsets.start).isEqualTo(100);

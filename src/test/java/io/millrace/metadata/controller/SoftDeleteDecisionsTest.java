@@ -301,9 +301,7 @@ class SoftDeleteDecisionsTest {
     }
 
     private static Decision<Outcome<TopicRestorePlan>> restore(ClusterState state, RestoreTopic command) {
-        return new RestoreDecisions(
-                        new TopicNameIndex(), new Random(1000 + state.image().version()))
-                .restore(state, command);
+        return new RestoreDecisions(new TopicNameIndex()).restore(state, command);
     }
 
     private static ClusterState delete(ClusterState state, String name) {

@@ -48,7 +48,12 @@ final class TopicKeys {
 
     private static List<ConfigKey> segments() {
         return List.of(
-                topic("segment.bytes", INT, "1073741824", atLeast(1 << 20), "The maximum size of a log segment file.")
+                topic(
+                                "segment.bytes",
+                                INT,
+                                "1073741824",
+                                atLeast(1 << 20),
+                                "The maximum size of a log segment file. If it is set, retention deletes only whole segments.")
                         .fallsBackTo("log.segment.bytes"),
                 topic(
                                 "internal.segment.bytes",
@@ -129,7 +134,7 @@ final class TopicKeys {
                                 LONG,
                                 "-1",
                                 any(),
-                                "The size of a partition above which its oldest segments are deleted. If -1, there is no size"
+                                "The size of a partition above which its oldest records are deleted. If -1, there is no size"
                                         + " limit.")
                         .fallsBackTo("log.retention.bytes"),
                 topic(

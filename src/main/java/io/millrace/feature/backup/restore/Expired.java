@@ -75,13 +75,15 @@ public final class Expired {
             if (batch.isControl() || batch.nextOffset() <= found.startOffset()) {
                 return true;
             }
-            if (nowMs - batch.maxTimestampMs() <= retentionMs) {
+            boolean whole = nowMs - batch.maxTimestampMs() > retentionMs;
+            if (!whole && (batch.isLogAppendTime() || nowMs - batch.baseTimestampMs() <= retentionMs)) {
                 return false;
             }
-            records += Math.min(batch.recordCount(), batch.nextOffset() - found.startOffset());
+            // Of a batch that has expired in part, the header shows only the first record.
+            records += whole ? Math.min(batch.recordCount(), batch.nextOffset() - found.startOffset()) : 1;
             topics.add(topic.name());
             endOffsets.put(new PartitionId(topic.id(), partition), batch.nextOffset());
-            return true;
+            return whole;
         };
         for (Segment segment : found.segments()) {
             if (!BatchHeaders.visitWhile(segment.file(), segment.sizeBytes(), countIfExpired)) {

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
  * starts again after a restart. Confined to one context; bounded by the number of segments.
  */
 public final class TableRetentionHold {
-    /** When each segment expired, by base offset. */
+    /** When each segment expired, by end offset, so that the time starts again when more of a segment expires. */
     private final TreeMap<Long, Long> expiredAtMs = new TreeMap<>();
 
     /**
@@ -22,12 +22,12 @@ public final class TableRetentionHold {
     public int deletableCount(List<OffsetRange> expired, long freeBelow, long holdMs, long nowMs) {
         expiredAtMs
                 .keySet()
-                .retainAll(expired.stream().map(OffsetRange::baseOffset).collect(Collectors.toSet()));
-        expired.forEach(segment -> expiredAtMs.putIfAbsent(segment.baseOffset(), nowMs));
+                .retainAll(expired.stream().map(OffsetRange::endOffset).collect(Collectors.toSet()));
+        expired.forEach(segment -> expiredAtMs.putIfAbsent(segment.endOffset(), nowMs));
         int count = 0;
         for (OffsetRange segment : expired) {
             if (segment.endOffset() > freeBelow
-                    && nowMs - expiredAtMs.getOrDefault(segment.baseOffset(), nowMs) < holdMs) {
+                    && nowMs - expiredAtMs.getOrDefault(segment.endOffset(), nowMs) < holdMs) {
                 return count;
             }
             count++;

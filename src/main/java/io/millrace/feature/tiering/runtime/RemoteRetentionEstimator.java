@@ -3,6 +3,7 @@ package io.millrace.feature.tiering.runtime;
 import io.millrace.common.Clock;
 import io.millrace.common.PartitionId;
 import io.millrace.common.RecordAmount;
+import io.millrace.common.config.TierSettings;
 import io.millrace.common.config.TopicConfig;
 import io.millrace.feature.tiering.format.Manifest;
 import io.millrace.metadata.RemoteLogRange;
@@ -66,7 +67,7 @@ public final class RemoteRetentionEstimator {
                     long lost = Math.max(0, keptFrom(hosted, list, then) - keptFrom(hosted, list, now));
                     double bytes = (double) behind
                             + mark.map(RemoteLogRange::sizeBytes).orElse(0L);
-                    return new RecordAmount(lost, (long) (bytes * lost / Math.max(1, end - first)));
+                    return new RecordAmount(lost, (long) (bytes * lost / Math.max(1, end - first)), true);
                 }));
     }
 
@@ -84,15 +85,13 @@ public final class RemoteRetentionEstimator {
         long copiedEnd = hosted.remoteRange().map(RemoteLogRange::endOffset).orElse(0L);
         long inStore = RemoteRetention.startOffset(
                 list.segments(), first, hosted.log().bytesFrom(copiedEnd), config, clock.nowMs());
-        long localStart;
-        long onDisk;
-        do { // Uploaded segments can be deleted at any time, and the count must match the start offset it is added to.
-            localStart = hosted.log().logStartOffset();
-            onDisk = hosted.log()
-                    .lookup()
-                    .expiring(config, hosted.snapshot().highWatermark().offset())
-                    .records();
-        } while (localStart != hosted.log().logStartOffset());
-        return onDisk == 0 ? inStore : Math.max(inStore, localStart + onDisk);
+        long localStart = hosted.log().logStartOffset();
+        long onDisk = hosted.log()
+                .lookup()
+                .retainedFrom(
+                        config.with(TierSettings.ENABLE_KEY, "false"),
+                        hosted.snapshot().highWatermark().offset());
+        // Uploaded segments can be deleted at any time, which moves the local start although nothing has expired.
+        return onDisk <= Math.max(localStart, copiedEnd) ? inStore : Math.max(inStore, onDisk);
     }
 }

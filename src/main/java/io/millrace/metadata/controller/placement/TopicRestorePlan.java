@@ -1,6 +1,7 @@
 package io.millrace.metadata.controller.placement;
 
 import io.millrace.common.KeptLog;
+import io.millrace.common.TopicId;
 import io.millrace.common.text.Amounts;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ElectionState;
@@ -9,6 +10,7 @@ import io.millrace.metadata.RemoteLogRange;
 import io.millrace.metadata.SoftDeletedTopic;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.security.access.AclEntry;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -17,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -24,6 +28,8 @@ import java.util.stream.Stream;
  * What restoring a deleted topic brings back. Each partition continues in a new leader epoch, and its ISR consists of the replicas that
  * were eligible at the deletion and have just confirmed an intact log. Immutable.
  *
+ * @param publicId the ID that clients will see
+ * @param views the names of the views that come back
  * @param offsets the offsets of the partitions that have a local log or remote segments
  * @param missing a sentence for each partition that may lack records
  * @param warnings what else the operator must know
@@ -31,6 +37,8 @@ import java.util.stream.Stream;
  */
 public record TopicRestorePlan(
         TopicRegistration topic,
+        TopicId publicId,
+        List<String> views,
         List<Offsets> offsets,
         List<String> missing,
         List<String> warnings,
@@ -94,10 +102,23 @@ public record TopicRestorePlan(
         describeLostDenials(image, topic.name(), name).ifPresent(warnings::add);
         return new TopicRestorePlan(
                 new TopicRegistration(topic.id(), name, topic.overrides(), partitions),
+                publicId(image, deleted, name),
+                List.of(),
                 offsets,
                 missing,
                 warnings,
                 withOpenTransactions);
+    }
+
+    /** Another name gets another ID. It is derived from the deletion, so that a dry run shows the ID that the restore assigns. */
+    private static TopicId publicId(ClusterImage image, SoftDeletedTopic deleted, String name) {
+        TopicId before = image.publicId(deleted.topic().id());
+        if (name.equals(deleted.topic().name())) {
+            return before;
+        }
+        UUID hash = UUID.nameUUIDFromBytes(
+                (before + " " + deleted.deletedVersion() + " " + name).getBytes(StandardCharsets.UTF_8));
+        return TopicId.random(new SplittableRandom(hash.getMostSignificantBits() ^ hash.getLeastSignificantBits()));
     }
 
     /** ACLs are bound to names, so they do not follow the records. */
@@ -182,9 +203,11 @@ public record TopicRestorePlan(
                 Math.max(remote.get().endOffset(), local.map(KeptLog::endOffset).orElse(0L))));
     }
 
-    public TopicRestorePlan withWarnings(List<String> more) {
+    public TopicRestorePlan withViews(List<String> restored, List<String> more) {
         return new TopicRestorePlan(
                 topic,
+                publicId,
+                restored,
                 offsets,
                 missing,
                 Stream.concat(warnings.stream(), more.stream()).toList(),
@@ -196,12 +219,5 @@ public record TopicRestorePlan(
         List<Long> ends = new ArrayList<>(Collections.nCopies(topic.partitions().size(), 0L));
         offsets.forEach(range -> ends.set(range.partition(), range.endOffset()));
         return ends;
-    }
-
-    /** Returns the number of offsets, which includes transaction markers and the records that compaction has removed. */
-    public long records() {
-        return offsets.stream()
-                .mapToLong(range -> range.endOffset() - range.startOffset())
-                .sum();
     }
 }
