@@ -12,6 +12,7 @@ import { PlanDialog } from '../components/PlanDialog.js';
 import { copy } from '../components/clipboard.js';
 import { CopyButton } from '../components/parts.js';
 import { RuleList } from './access-effects.js';
+import { PasswordPlan } from './access-password-clients.js';
 
 const given = (password) => (password ? { password } : {});
 
@@ -34,12 +35,15 @@ export function CreateUserDialog({ onDone, onClose }) {
 /** Users who change their own password are signed out and would not see a generated one, so they must enter it. */
 export function PasswordDialog({ user, isCaller, onDone, onClose }) {
   const [password, setPassword] = useState('');
+  const [keepOld, setKeepOld] = useState('');
+  const body = { ...given(password), keep_old: keepOld.trim() || undefined };
   const own = isCaller && { placeholder: '', required: true, hint: 'You must sign in again with the new password.' };
-  return html`<${PlanDialog} title="Change password for ${user}" action="Change password" danger ready=${!isCaller || password !== ''}
-      run=${(dryRun) => (dryRun ? Promise.resolve({}) : post(path`/admin/users/${user}/password`, given(password)))}
-      plan=${() => html`<p>Clients and browsers that authenticated with the old password will be disconnected immediately.</p>`}
+  return html`<${PlanDialog} title="Change password for ${user}" action="Change password" danger ready=${!isCaller || password !== ''} inputs=${body}
+      run=${(dryRun) => post(path`/admin/users/${user}/password`, body, { dry_run: dryRun })}
+      plan=${(plan) => html`<${PasswordPlan} plan=${plan} />`}
       done="Password for ${user} changed." onDone=${onDone} onClose=${onClose}>
     <${PasswordField} value=${password} onInput=${setPassword} autofocus ...${own} />
+    <${Field} label="Keep the old one for" name="keep-old" value=${keepOld} onInput=${setKeepOld} placeholder="It ends at once" hint="A duration such as 1h or 7d, in which clients can use either password." />
   <//>`;
 }
 

@@ -3,13 +3,14 @@ import { html } from '../lib/html.js';
 import { get } from '../lib/api.js';
 import { usePages } from '../lib/load.js';
 import { Link, useQuery } from '../lib/router.js';
-import { count, plural } from '../lib/format.js';
+import { count, exactTime, plural } from '../lib/format.js';
 import { Icon } from '../components/Icon.js';
 import { LongList } from '../components/LongList.js';
 import { Menu } from '../components/Menu.js';
 import { SearchBox } from '../components/SearchBox.js';
 import { Badge, ChangeButton } from '../components/parts.js';
 import { Empty } from '../components/states.js';
+import { PasswordClientsDialog } from './access-password-clients.js';
 import { RecipeDialog } from './access-recipes.js';
 import { CreateUserDialog, DeleteUserDialog, PasswordDialog, PasswordNews } from './access-user-changes.js';
 import { accessHref } from './links.js';
@@ -19,12 +20,13 @@ const PAGE_SIZE = 100;
 const rulesHref = (user) => accessHref('rules', { who: `User:${user}` });
 
 const columns = (open, noPasswords) => [
-  { key: 'name', title: 'User', least: 120, cell: ({ name, is_caller: isCaller }) => html`<${Link} href=${rulesHref(name)} title=${name}>${name}<//>${isCaller && html` <${Badge} tone="accent">you<//>`}` },
+  { key: 'name', title: 'User', least: 120, cell: ({ name, is_caller: isCaller, old_password_until_ms: untilMs }) => html`<${Link} href=${rulesHref(name)} title=${name}>${name}<//>${isCaller && html` <${Badge} tone="accent">you<//>`}
+    ${untilMs && html` <span title="Valid until ${exactTime(untilMs)}"><${Badge}>old password<//></span>`}` },
   { key: 'mechanisms', title: 'SASL mechanisms', spare: true, width: '290px', cell: ({ mechanisms }) => mechanisms.join(', ') },
   { key: 'acls', title: 'ACLs', number: true, width: '78px', cell: ({ acls }) => count(acls) },
   { key: 'change', title: 'Actions', hidden: true, stays: true, width: '124px', cell: ({ name, is_caller: isCaller }) => html`<${Menu} label="Actions" aria-label="Actions for ${name}">${(close) => {
     const item = (what, label, reason = '') => html`<${ChangeButton} needs=${{ cluster: 'ALTER' }} class="item" reason=${reason} onClick=${() => { close(); open({ what, name, isCaller }); }}>${label}<//>`;
-    return html`<${Link} href=${accessHref('why', { who: `User:${name}` })}>Effective permissions<//>${item('rights', 'Grant permissions')}${item('password', 'Change password', noPasswords)}${item('delete', 'Delete')}`;
+    return html`<${Link} href=${accessHref('why', { who: `User:${name}` })}>Effective permissions<//><button type="button" class="item" onClick=${() => { close(); open({ what: 'clients', name }); }}>Clients</button>${item('rights', 'Grant permissions')}${item('password', 'Change password', noPasswords)}${item('delete', 'Delete')}`;
   }}<//>` },
 ];
 
@@ -58,6 +60,7 @@ export function Users({ head }) {
         : html`<${Empty} title="No users">The same credentials work for Kafka clients, the HTTP API and this console. Create a user here, or with <code>millrace user create NAME</code>.<//>`} />
     ${what === 'create' && html`<${CreateUserDialog} onClose=${close} onDone=${tell} />`}
     ${what === 'password' && html`<${PasswordDialog} user=${name} isCaller=${isCaller} onClose=${close} onDone=${tell} />`}
+    ${what === 'clients' && html`<${PasswordClientsDialog} user=${name} onClose=${close} />`}
     ${what === 'news' && html`<${PasswordNews} user=${name} password=${dialog.password} protocol=${login.protocol} onClose=${close} onRights=${() => setDialog({ what: 'rights', name })} />`}
     ${what === 'rights' && html`<${RecipeDialog} who=${`User:${name}`} ...${shown} />`}
     ${what === 'delete' && html`<${DeleteUserDialog} user=${name} ...${shown} />`}`;

@@ -55,7 +55,8 @@ public enum ChangeKind {
     /** See {@link RestoreState}. */
     RESTORE_STATE(180, "A restore under another name"),
     /** Has no metadata change. Brokers at this level take part in the instant of a backup. */
-    CLUSTER_BACKUPS(190, "Backups of a cluster");
+    CLUSTER_BACKUPS(190, "Backups of a cluster"),
+    OLD_PASSWORD(250, "An old password that stays valid");
 
     /** The highest feature level that this version supports. */
     public static final int HIGHEST = values()[values().length - 1].number;

@@ -16,6 +16,7 @@ import io.millrace.metadata.MetadataChange.KafkaImported;
 import io.millrace.metadata.MetadataChange.MirrorLinked;
 import io.millrace.metadata.MetadataChange.MirrorTopicChanged;
 import io.millrace.metadata.MetadataChange.MoveChanged;
+import io.millrace.metadata.MetadataChange.OldPasswordKept;
 import io.millrace.metadata.MetadataChange.ProducerIdsAllocated;
 import io.millrace.metadata.MetadataChange.QuotaChanged;
 import io.millrace.metadata.MetadataChange.RoleChanged;
@@ -173,6 +174,7 @@ public record ClusterState(
         }
         ImportedUsers.deletedUsers(imported, users).forEach(user -> changes.add(new UserChanged(user, List.of())));
         users.credentials().forEach((user, credentials) -> changes.add(new UserChanged(user, credentials)));
+        users.oldPasswords().forEach((user, old) -> changes.add(new OldPasswordKept(user, old)));
         if (!users.revokedSessions().equals(RevokedSessions.NONE)) {
             changes.add(new SessionsRevoked(users.revokedSessions()));
         }

@@ -21,6 +21,7 @@ import io.millrace.metadata.MetadataChange.MirrorLinked;
 import io.millrace.metadata.MetadataChange.MirrorTopicChanged;
 import io.millrace.metadata.MetadataChange.MirrorUnlinked;
 import io.millrace.metadata.MetadataChange.MoveChanged;
+import io.millrace.metadata.MetadataChange.OldPasswordKept;
 import io.millrace.metadata.MetadataChange.PartitionChanged;
 import io.millrace.metadata.MetadataChange.PartitionsAdded;
 import io.millrace.metadata.MetadataChange.ProducerIdsAllocated;
@@ -150,6 +151,8 @@ final class ClusterStateBuilder {
             controllerEpoch = elected.controllerEpoch();
         } else if (change instanceof UserChanged user) {
             security = security.with(security.users().with(user.user(), user.credentials()));
+        } else if (change instanceof OldPasswordKept kept) {
+            security = security.with(security.users().withOldPassword(kept.user(), kept.password()));
         } else if (change instanceof SessionsRevoked sessions) {
             security = security.with(security.users().withRevokedSessions(sessions.revoked()));
         } else if (change instanceof QuotaChanged quota) {

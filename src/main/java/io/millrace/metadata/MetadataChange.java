@@ -9,6 +9,7 @@ import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.ResourcePattern;
 import io.millrace.security.delegation.ApiToken;
 import io.millrace.security.delegation.DelegationToken;
+import io.millrace.security.login.OldPassword;
 import io.millrace.security.login.RevokedSessions;
 import io.millrace.security.login.ScramCredential;
 import io.millrace.security.quota.QuotaEntity;
@@ -202,7 +203,7 @@ public sealed interface MetadataChange {
         }
     }
 
-    /** Replaces a user's credentials. An empty list deletes the user. */
+    /** Replaces a user's credentials, and ends its old password. An empty list deletes the user. */
     record UserChanged(String user, List<ScramCredential> credentials) implements MetadataChange {
         public UserChanged {
             credentials = List.copyOf(credentials);
@@ -211,6 +212,14 @@ public sealed interface MetadataChange {
         @Override
         public ChangeKind kind() {
             return ChangeKind.USER;
+        }
+    }
+
+    /** Keeps a user's old password valid. Follows the {@link UserChanged} that replaced it. */
+    record OldPasswordKept(String user, OldPassword password) implements MetadataChange {
+        @Override
+        public ChangeKind kind() {
+            return ChangeKind.OLD_PASSWORD;
         }
     }
 

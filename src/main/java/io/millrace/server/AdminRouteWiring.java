@@ -353,7 +353,8 @@ final class AdminRouteWiring {
                                 .map(config::protocol)
                                 .filter(SecurityProtocol::usesSasl)
                                 .max(Comparator.comparing(SecurityProtocol::isEncrypted))
-                                .map(Enum::name))
+                                .map(Enum::name),
+                        clock)
                 .addTo(routes);
     }
 

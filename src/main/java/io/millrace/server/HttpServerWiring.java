@@ -22,6 +22,7 @@ import io.millrace.http.server.HttpServerState;
 import io.millrace.http.server.HttpVerticle;
 import io.millrace.http.server.RestartChecks;
 import io.millrace.http.user.ApiTokenResource;
+import io.millrace.http.user.LocalPasswordClients;
 import io.millrace.log.directory.LogManager.LogDirState;
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.service.ApiTokenService;
@@ -148,18 +149,20 @@ final class HttpServerWiring {
                 UnauthenticatedPorts.healthChecks(config); // Computed once, because it may need DNS lookups.
         health = () -> health(resources, services, openPorts, staleLeaderError.get());
         UserService accounts = new UserService(services.metadata(), services.cluster());
-        ListenerUserDirectory directory = new ListenerUserDirectory(accounts::users, security.passwords(config));
+        ListenerUserDirectory directory = new ListenerUserDirectory(accounts::users, security.passwords(config), clock);
         ApiTokenService tokens = new ApiTokenService(services.metadata(), services.cluster(), directory, config, clock);
+        HttpAuthMechanisms users = HttpAuthMechanisms.of(
+                        directory, security.httpIdentityProvider(), accounts::revokeSessions, clock)
+                .withSingleSignOn(security.signIn(), accounts::ensureSharedSecret);
         RouteTable routes = httpRoutes.table(
                 resources.vertx(),
                 Peers.of(resources, config.nodeId()),
                 metrics(resources.vertx(), telemetry, sources, health),
                 new ApiTokenResource(tokens, services.access()),
+                new LocalPasswordClients(
+                        resources.vertx(), services.cluster(), security::logins, users.logins(), clock),
                 health,
                 serverState::isOpen);
-        HttpAuthMechanisms users = HttpAuthMechanisms.of(
-                        directory, security.httpIdentityProvider(), accounts::revokeSessions, clock)
-                .withSingleSignOn(security.signIn(), accounts::ensureSharedSecret);
         HttpAccess access = new HttpAccess(services.access(), http.metricsOpen() ? Set.of("/metrics") : Set.of());
         serverState.enableApiTokens(tokens);
         serverState.enableClientTracking(clients);

@@ -94,6 +94,7 @@ final class KafkaListenerWiring {
     List<String> start() {
         Vertx vertx = broker.vertx();
         security.startReloading(vertx, metadata::config);
+        security.startPasswordExpiry(vertx, broker.clock());
         List<KafkaServerVerticle> servers = Stream.generate(() -> new KafkaServerVerticle(endpoint))
                 .limit(broker.config().networkInstances())
                 .toList();

@@ -52,7 +52,10 @@ import io.millrace.http.stream.StreamConnections;
 import io.millrace.http.stream.StreamOffsets;
 import io.millrace.http.stream.TopicStreamResource;
 import io.millrace.http.user.ApiTokenResource;
+import io.millrace.http.user.LocalPasswordClients;
+import io.millrace.http.user.PasswordResource;
 import io.millrace.metadata.service.TopicAutoCreation;
+import io.millrace.metadata.service.UserService;
 import io.millrace.monitoring.BrokerDiagnostics;
 import io.millrace.partition.service.ProduceValidator;
 import io.millrace.partition.service.ScheduleValidator;
@@ -126,6 +129,7 @@ final class RouteWiring {
             PeerCalls peers,
             MetricsResource metrics,
             ApiTokenResource tokens,
+            LocalPasswordClients passwordClients,
             Supplier<List<HealthCheck>> health,
             BooleanSupplier isServing) {
         vertx.setTimer(JSON_WARM_UP_DELAY_MS, afterStartup -> background.execute(ApiJson::warmUp));
@@ -201,6 +205,8 @@ final class RouteWiring {
         addConsumerRoutes(vertx, routes, http, codec);
         Supplier<ClusterStream.ClusterState> state = new AdminRouteWiring(http, clock, features, extensions, alerts)
                 .addTo(vertx, routes, offsets, forwarded, allBrokers, health, isServing);
+        UserService users = new UserService(mutatingServices.metadata(), services.cluster());
+        new PasswordResource(vertx, users, services.cluster(), allBrokers, clock).addTo(routes, passwordClients);
         metrics.addTo(routes);
         DiagnosticsResource.Sources sources = new DiagnosticsResource.Sources(
                 services.cluster(), services.configs(), metrics::text, state, health, BuildVersion.text());

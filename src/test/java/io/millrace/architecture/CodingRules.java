@@ -70,6 +70,9 @@ final class CodingRules {
             "http.records.RecordProducer",
             "http.server.HttpClientTracker",
             "http.stream.StreamCheckpoints",
+            "http.user.LocalPasswordClients",
+            "http.user.PasswordResource",
+            "http.user.UserResource",
             "kafka.net.tracking.ConnectionTracker",
             "log.LogEnvironment",
             "log.LogState",
@@ -91,6 +94,7 @@ final class CodingRules {
             "partition.housekeeping.LogScrubber",
             "partition.service.HostedTransactionMarkers",
             "security.audit.AuditLog",
+            "security.login.ListenerUserDirectory",
             "security.login.OidcSessions",
             "security.login.SessionTokens",
             "security.tls.KeyReloader",
@@ -99,6 +103,7 @@ final class CodingRules {
             "server.port.CertificateExpiry",
             "server.port.EncryptedPort",
             "server.port.InterBrokerTls",
+            "server.port.PortSecurity",
             "server.port.SecureListenerSetup"));
 
     private CodingRules() {}

@@ -35,15 +35,27 @@ public final class WireLogin {
 
     public static boolean delegated(WireClient wire, CreateDelegationTokenResponseData token)
             throws GeneralSecurityException, SaslException {
-        SaslClient scram = new ScramSaslClient(ScramMechanism.SCRAM_SHA_256, callbacks -> {
+        String hmac = Base64.getEncoder().encodeToString(token.hmac());
+        return scram(wire, ScramMechanism.SCRAM_SHA_256, token.tokenId(), hmac, Map.of("tokenauth", "true"));
+    }
+
+    /** Uses SCRAM-SHA-512. */
+    public static boolean scram(WireClient wire, String user, String password)
+            throws GeneralSecurityException, SaslException {
+        return scram(wire, ScramMechanism.SCRAM_SHA_512, user, password, Map.of());
+    }
+
+    private static boolean scram(
+            WireClient wire, ScramMechanism mechanism, String user, String secret, Map<String, String> attributes)
+            throws GeneralSecurityException, SaslException {
+        SaslClient scram = new ScramSaslClient(mechanism, callbacks -> {
             for (Callback callback : callbacks) {
                 if (callback instanceof NameCallback name) {
-                    name.setName(token.tokenId());
+                    name.setName(user);
                 } else if (callback instanceof PasswordCallback password) {
-                    password.setPassword(
-                            Base64.getEncoder().encodeToString(token.hmac()).toCharArray());
+                    password.setPassword(secret.toCharArray());
                 } else if (callback instanceof ScramExtensionsCallback extensions) {
-                    extensions.extensions(Map.of("tokenauth", "true"));
+                    extensions.extensions(attributes);
                 }
             }
         });

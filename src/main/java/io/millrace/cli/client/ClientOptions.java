@@ -150,6 +150,11 @@ public final class ClientOptions implements ConnectionOptions {
         return profile.flatMap(Profile::http).isPresent();
     }
 
+    /** Returns whether the command connects to the default address, whose broker also has the default HTTP address. */
+    public boolean usesDefaultBootstrap() {
+        return bootstrap().replace("localhost", "127.0.0.1").equals(DEFAULT_BOOTSTRAP);
+    }
+
     /** Returns the user's settings: the file plus command-line overrides. */
     private Map<String, String> userSettings() {
         Map<String, String> given =

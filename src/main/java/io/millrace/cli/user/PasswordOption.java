@@ -3,6 +3,7 @@ package io.millrace.cli.user;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.JsonOption;
+import io.millrace.http.user.PasswordJson.PasswordPlan;
 import io.millrace.security.login.PasswordGenerator;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,16 @@ final class PasswordOption {
         }
         return console.readPassword()
                 .orElseThrow(() -> CommandFailure.usage("No password was provided on standard input."));
+    }
+
+    /** Prints the plan of a change that has not been made. */
+    void showPlan(Console console, PasswordPlan plan) {
+        json.print(console, plan, planned -> PasswordClientText.plan(planned).forEach(console::println));
+    }
+
+    /** Like {@link #show(Console, String, String)}, with the plan that was carried out in the JSON. */
+    void show(Console console, PasswordPlan done, String password) {
+        json.print(console, done.withPassword(given ? null : password), text -> show(console, done.name(), password));
     }
 
     /** Prints a generated password on its own line, for scripts. It cannot be retrieved later. */

@@ -21,6 +21,7 @@ public final class UserCommand implements Runnable {
                 .addSubcommand("create", new UserCreateCommand(console))
                 .addSubcommand("list", new UserListCommand(console))
                 .addSubcommand("password", new UserPasswordCommand(console))
+                .addSubcommand("clients", new UserClientsCommand(console))
                 .addSubcommand("delete", new UserDeleteCommand(console));
     }
 

@@ -1,11 +1,18 @@
 package io.millrace.cli.user;
 
+import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.client.ClientOptions;
+import io.millrace.cli.terminal.CommandFailure;
+import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.http.user.PasswordJson.NewPassword;
+import io.millrace.http.user.PasswordJson.PasswordPlan;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
@@ -14,9 +21,13 @@ import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.security.scram.ScramLoginModule;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Changes a user's password. Clients connected with the old one must authenticate again. */
+/**
+ * Changes a user's password according to the broker's plan. Without an HTTP address it uses the Kafka protocol, which has
+ * no plan and keeps no old password.
+ */
 @Command(
         name = "password",
         description = "Change a user's password. By default, a new password is generated and printed.")
@@ -32,13 +43,69 @@ final class UserPasswordCommand implements Callable<Integer> {
     @Parameters(paramLabel = "name", description = "Name of the user.")
     private String name = "";
 
+    @Option(
+            names = "--keep-old",
+            paramLabel = "duration",
+            description = "Keep the old password valid for this long, such as 1h or 7d. Default: it ends at once.")
+    private Optional<Duration> keepOld = Optional.empty();
+
+    @Option(
+            names = "--http",
+            paramLabel = "host:port",
+            description =
+                    "HTTP address of any broker, which the plan and --keep-old need. Default: that of the profile.")
+    private Optional<String> http = Optional.empty();
+
+    @Option(names = "--dry-run", description = "Show the clients that would be cut off, and change nothing.")
+    private boolean dryRun;
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Skip the confirmation prompt if clients are cut off at once.")
+    private boolean yes;
+
     UserPasswordCommand(Console console) {
         this.console = console;
     }
 
     @Override
     public Integer call() throws InterruptedException, ExecutionException, IOException {
+        boolean hasHttp = http.isPresent() || client.hasHttpAddress();
+        boolean needsHttp = dryRun || keepOld.isPresent();
+        if (needsHttp && !hasHttp && !client.usesDefaultBootstrap()) {
+            throw CommandFailure.usage("--keep-old and --dry-run use the HTTP API. Add --http with the HTTP address of "
+                    + client.bootstrap() + ".");
+        }
         String password = source.password(console);
+        if (hasHttp || needsHttp) {
+            changeOverHttp(password);
+        } else {
+            changeOverKafka(password);
+        }
+        return ExitCode.OK;
+    }
+
+    private void changeOverHttp(String password) throws InterruptedException, IOException {
+        BrokerHttpClient broker = client.http(http);
+        String route = PasswordClientText.route(name) + "/password";
+        NewPassword request =
+                new NewPassword(password, keepOld.map(Duration::toString).orElse(null));
+        PasswordPlan plan = broker.post(route + "?dry_run=true", request, PasswordPlan.class);
+        if (dryRun) {
+            source.showPlan(console, plan);
+            return;
+        }
+        Confirmation.require(
+                console, PasswordClientText.plan(plan), yes || plan.cutOffNow().isEmpty());
+        PasswordPlan done = broker.post(route, request, PasswordPlan.class);
+        console.printErr("Changed the password of " + name + "."
+                + (done.oldPasswordUntilMs() == null
+                        ? ""
+                        : " To see who still uses the old one, run: millrace user clients " + name));
+        source.show(console, done, password);
+    }
+
+    private void changeOverKafka(String password) throws InterruptedException, ExecutionException {
         try (UserAccounts users = UserAccounts.connect(client)) {
             String user = users.find(name).name();
             try {
@@ -52,9 +119,8 @@ final class UserPasswordCommand implements Callable<Integer> {
                 logIn(user, password);
             }
         }
-        console.printErr("Changed the password of " + name + ".");
+        console.printErr("Changed the password of " + name + ", and closed the connections that used the old one.");
         source.show(console, name, password);
-        return ExitCode.OK;
     }
 
     /** Fails unless the password is in effect. */

@@ -129,6 +129,12 @@ public final class ScatterGather {
         return query(call, argument, reachable());
     }
 
+    /** Like {@link #queryAll(String, ApiRequest)}. */
+    public <Q, T> Future<Gathered<T>> queryAll(BrokerCall<Q, List<T>> call, Q argument) {
+        Stream<Integer> down = unreachable();
+        return query(call, argument).map(found -> found.without(down));
+    }
+
     /** Like {@link #queryLeaders(String, ApiRequest, String...)}. */
     public <Q, T> Future<Gathered<T>> queryLeaders(BrokerCall<Q, List<T>> call, Q argument, String... topics) {
         ClusterImage image = cluster.image();

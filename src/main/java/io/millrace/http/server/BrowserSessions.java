@@ -7,6 +7,7 @@ import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
 import io.millrace.security.login.OidcSessions;
 import io.millrace.security.login.SessionTokens;
+import io.millrace.security.login.VerifiedPassword;
 import io.millrace.security.token.LoginAttempt;
 import io.millrace.security.token.TokenOwner;
 import io.vertx.core.Future;
@@ -16,7 +17,6 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.Base64;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -59,10 +59,8 @@ final class BrowserSessions {
     Optional<AuthenticatedUser> authenticatedUser(HttpServerRequest request) {
         return cookie(name(request), request)
                 .flatMap(token -> tokens.session(token)
-                        .map(session -> new AuthenticatedUser(
-                                session.user(),
-                                Set.of(),
-                                () -> tokens.session(token).isPresent()))
+                        .map(session -> AuthenticatedUser.of(
+                                session.password(), () -> tokens.session(token).isPresent()))
                         .or(() -> oidcSession(token)
                                 .map(guest -> new AuthenticatedUser(
                                         guest.name(),
@@ -103,9 +101,9 @@ final class BrowserSessions {
                                 ProblemCode.CROSS_SITE, "Cross-site requests cannot use a console session."));
     }
 
-    /** Starts a session. Returns false if the user does not exist. */
-    boolean begin(HttpServerRequest request, String user) {
-        Optional<Secret> token = tokens.issue(user);
+    /** Starts a session. Returns false if the password is no longer valid. */
+    boolean begin(HttpServerRequest request, VerifiedPassword password) {
+        Optional<Secret> token = tokens.issue(password);
         token.ifPresent(issued -> set(request, issued.reveal(), SessionTokens.LIFETIME.toSeconds()));
         return token.isPresent();
     }

@@ -6,6 +6,7 @@ import io.millrace.security.issuer.OidcLoginFlow;
 import io.millrace.security.login.ListenerUserDirectory;
 import io.millrace.security.login.OidcSessions;
 import io.millrace.security.login.PasswordCheck;
+import io.millrace.security.login.RecentLogins;
 import io.millrace.security.login.SessionTokens;
 import io.vertx.core.Future;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import java.util.function.Supplier;
  * @param loginFlow the single sign-on provider, if any
  * @param secret creates the shared cluster secret if it does not exist yet
  * @param revoker revokes sessions before they expire
+ * @param logins records who uses which password
  */
 public record HttpAuthMechanisms(
         PasswordCheck passwords,
@@ -28,7 +30,8 @@ public record HttpAuthMechanisms(
         Optional<IdentityProvider> identityProvider,
         Optional<OidcLoginFlow> loginFlow,
         Supplier<Future<Void>> secret,
-        SessionRevoker revoker) {
+        SessionRevoker revoker,
+        RecentLogins logins) {
     /**
      * Creates the mechanisms for a cluster's users.
      *
@@ -46,11 +49,13 @@ public record HttpAuthMechanisms(
                 identityProvider,
                 Optional.empty(),
                 Future::succeededFuture,
-                revoker);
+                revoker,
+                new RecentLogins(clock));
     }
 
     /** Returns a copy with single sign-on through an identity provider. */
     public HttpAuthMechanisms withSingleSignOn(Optional<OidcLoginFlow> way, Supplier<Future<Void>> sharing) {
-        return new HttpAuthMechanisms(passwords, sessions, oidcSessions, identityProvider, way, sharing, revoker);
+        return new HttpAuthMechanisms(
+                passwords, sessions, oidcSessions, identityProvider, way, sharing, revoker, logins);
     }
 }

@@ -9,6 +9,8 @@ import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.audit.HttpAudit;
 import io.millrace.security.access.Caller;
+import io.millrace.security.login.PasswordLogin;
+import io.millrace.security.login.VerifiedPassword;
 import io.millrace.security.token.TokenValidationResult;
 import io.millrace.security.transport.TlsPort;
 import io.vertx.core.Handler;
@@ -109,7 +111,7 @@ final class HttpAuthenticator implements Handler<RoutingContext> {
         if (foreign.isPresent()) {
             reject(context, foreign.get());
         } else if (user.isPresent()) {
-            admit(context, user.get());
+            admit(context, user.get(), owner.isPresent() ? "TLS" : "console");
         } else if (isOpen(request)) {
             context.next();
         } else if (isBrowserNavigation(request)) {
@@ -171,13 +173,13 @@ final class HttpAuthenticator implements Handler<RoutingContext> {
         HttpServerRequest request = context.request();
         request.pause();
         passwords
-                .accepts(request.remoteAddress().hostAddress(), given.user(), given.password())
-                .onComplete(accepted -> {
-                    audit.recordAuthentication(
-                            request, given.user(), "PASSWORD", accepted.succeeded() && accepted.result());
-                    if (accepted.succeeded() && accepted.result()) {
+                .verify(request.remoteAddress().hostAddress(), given.user(), given.password())
+                .onComplete(outcome -> {
+                    Optional<VerifiedPassword> verified = outcome.succeeded() ? outcome.result() : Optional.empty();
+                    audit.recordAuthentication(request, given.user(), "PASSWORD", verified.isPresent());
+                    if (verified.isPresent()) {
                         request.resume();
-                        admit(context, byPassword(given.user()));
+                        admit(context, byPassword(verified.get()), "HTTP Basic");
                     } else {
                         reject(context, unauthenticated("Invalid username or password."));
                     }
@@ -191,7 +193,7 @@ final class HttpAuthenticator implements Handler<RoutingContext> {
             if (found.result() instanceof TokenValidationResult.Accepted accepted) {
                 audit.recordAuthentication(request, accepted.owner().name(), "OAUTHBEARER", "");
                 request.resume();
-                admit(context, guard.authenticatedUser(accepted.owner()));
+                admit(context, guard.authenticatedUser(accepted.owner()), "OAUTHBEARER");
             } else {
                 boolean isJudged = found.result() instanceof TokenValidationResult.Rejected;
                 TokenValidationResult.Rejected refused = isJudged
@@ -206,20 +208,31 @@ final class HttpAuthenticator implements Handler<RoutingContext> {
         });
     }
 
-    private AuthenticatedUser byPassword(String user) {
-        Object basis = mechanisms.passwords().credentialOf(user);
-        return new AuthenticatedUser(
-                user, Set.of(), () -> mechanisms.passwords().credentialOf(user).equals(basis));
+    private AuthenticatedUser byPassword(VerifiedPassword password) {
+        return AuthenticatedUser.of(password, () -> mechanisms.passwords().isStillValid(password));
     }
 
     private static AuthenticatedUser byCertificate(String user) {
-        return new AuthenticatedUser(user, Set.of(), Optional.empty());
+        return new AuthenticatedUser(user, Set.of(), Optional.empty(), Optional.empty());
     }
 
-    private static void admit(RoutingContext context, AuthenticatedUser authenticatedUser) {
-        String host = context.request().remoteAddress().hostAddress();
-        context.put(CALLER, new Caller("User:" + authenticatedUser.user(), host, authenticatedUser.groups()));
-        authenticatedUser.stillValid().ifPresent(isValid -> context.put(VALIDITY_ERROR, validityError(isValid)));
+    private void admit(RoutingContext context, AuthenticatedUser user, String mechanism) {
+        HttpServerRequest request = context.request();
+        String host = request.remoteAddress().hostAddress();
+        Optional<PasswordLogin> login = user.credential()
+                .map(used -> new PasswordLogin(
+                        user.user(),
+                        used,
+                        UserAgent.parse(request.getHeader("User-Agent")).name(),
+                        host,
+                        mechanism));
+        login.ifPresent(mechanisms.logins()::add);
+        context.put(CALLER, new Caller("User:" + user.user(), host, user.groups()));
+        user.stillValid()
+                .ifPresent(isValid -> context.put(VALIDITY_ERROR, validityError(() -> {
+                    login.ifPresent(mechanisms.logins()::add); // A stream keeps using its password.
+                    return isValid.getAsBoolean();
+                })));
         context.next();
     }
 

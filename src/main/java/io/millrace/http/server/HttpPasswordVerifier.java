@@ -3,9 +3,11 @@ package io.millrace.http.server;
 import io.millrace.common.Secret;
 import io.millrace.security.login.FailedLogins;
 import io.millrace.security.login.PasswordCheck;
+import io.millrace.security.login.VerifiedPassword;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,21 +28,22 @@ final class HttpPasswordVerifier {
         this.failures = failures;
     }
 
-    /** Returns whether the password is correct for the user. */
-    Future<Boolean> accepts(String address, String user, Secret password) {
-        if (passwords.canVerifyFast(user, password)) {
-            return Future.succeededFuture(true);
+    /** Returns empty unless the password is valid for the user. */
+    Future<Optional<VerifiedPassword>> verify(String address, String user, Secret password) {
+        Optional<VerifiedPassword> cached = passwords.verifyFromCache(user, password);
+        if (cached.isPresent()) {
+            return Future.succeededFuture(cached);
         }
         return context.executeBlocking(() -> passwords.verify(user, password), false)
-                .compose(accepted -> {
-                    if (accepted) {
+                .compose(verified -> {
+                    if (verified.isPresent()) {
                         failures.recordSuccess(address);
-                        return Future.succeededFuture(true);
+                        return Future.succeededFuture(verified);
                     }
                     log.warn("{}: HTTP authentication failed: invalid username or password", address);
-                    Promise<Boolean> late = Promise.promise();
+                    Promise<Optional<VerifiedPassword>> late = Promise.promise();
                     context.owner()
-                            .setTimer(Math.max(1, failures.recordFailure(address)), timer -> late.complete(false));
+                            .setTimer(Math.max(1, failures.recordFailure(address)), timer -> late.complete(verified));
                     return late.future();
                 });
     }

@@ -107,11 +107,12 @@ final class SessionRoutes {
         JsonObject login = login(body);
         String user = login.getString("user", "");
         return passwords
-                .accepts(request.remoteAddress().hostAddress(), user, Secret.of(login.getString("password", "")))
-                .compose(accepted -> accepted ? secret.get().map(true) : Future.succeededFuture(false))
-                .map(accepted -> {
-                    audit.recordAuthentication(request, user, "CONSOLE", accepted);
-                    if (!accepted || !sessions.begin(request, user)) {
+                .verify(request.remoteAddress().hostAddress(), user, Secret.of(login.getString("password", "")))
+                .compose(verified ->
+                        verified.isPresent() ? secret.get().map(verified) : Future.succeededFuture(verified))
+                .map(verified -> {
+                    audit.recordAuthentication(request, user, "CONSOLE", verified.isPresent());
+                    if (verified.isEmpty() || !sessions.begin(request, verified.get())) {
                         throw new RequestRejectedException(ProblemCode.LOGIN_NEEDED, "Invalid username or password.");
                     }
                     return true;

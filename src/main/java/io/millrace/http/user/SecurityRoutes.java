@@ -1,5 +1,6 @@
 package io.millrace.http.user;
 
+import io.millrace.common.Clock;
 import io.millrace.http.RouteTable;
 import io.millrace.metadata.access.AccessService;
 import io.millrace.metadata.service.UserService;
@@ -27,9 +28,10 @@ public final class SecurityRoutes {
             AccessService access,
             AclAuthorizer control,
             List<String> open,
-            Optional<String> protocol) {
+            Optional<String> protocol,
+            Clock clock) {
         KnownPrincipals knownPrincipals = new KnownPrincipals(users::users, open, protocol);
-        this.users = new UserResource(vertx, users, access, control, knownPrincipals);
+        this.users = new UserResource(vertx, users, access, control, knownPrincipals, clock);
         this.acls = new AclResource(access, control, knownPrincipals);
         this.roles = new RoleResource(access, control, knownPrincipals);
         this.explanations = new ExplainResource(access);

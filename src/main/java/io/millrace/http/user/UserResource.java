@@ -7,6 +7,7 @@ import static io.millrace.security.access.Operation.DESCRIBE;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.millrace.common.Clock;
 import io.millrace.common.Secret;
 import io.millrace.common.text.Whitespace;
 import io.millrace.http.ApiRequest;
@@ -40,14 +41,19 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves users and their passwords. A password is shown once and cannot be retrieved later. Thread-safe because it has
+ * Lists, creates and deletes users. A password is shown once and cannot be retrieved later. Thread-safe because it has
  * no state of its own.
  */
 final class UserResource {
 
     private static final int MAX_NAME = 1_000;
 
-    record User(String name, List<String> mechanisms, long acls, boolean isCaller) {}
+    record User(
+            String name,
+            List<String> mechanisms,
+            long acls,
+            boolean isCaller,
+            @Doc(PasswordJson.OLD_UNTIL) @Nullable Long oldPasswordUntilMs) {}
 
     record UserList(
             @JsonUnwrapped Page.Position position,
@@ -79,14 +85,6 @@ final class UserResource {
         }
     }
 
-    record NewPassword(
-            @Doc("Omit to generate a password") @Nullable String password) {
-        @Override
-        public String toString() {
-            return "NewPassword";
-        }
-    }
-
     record UserDeletion(
             String name,
             List<Acl> acls,
@@ -101,6 +99,7 @@ final class UserResource {
     private final AccessService access;
     private final AclAuthorizer authorizer;
     private final KnownPrincipals knownPrincipals;
+    private final Clock clock;
 
     /**
      * Creates the resource.
@@ -112,7 +111,9 @@ final class UserResource {
             UserService users,
             AccessService access,
             AclAuthorizer authorizer,
-            KnownPrincipals knownPrincipals) {
+            KnownPrincipals knownPrincipals,
+            Clock clock) {
+        this.clock = clock;
         this.vertx = vertx;
         this.users = users;
         this.access = access;
@@ -130,12 +131,6 @@ final class UserResource {
                         "Creates a user. If no password is specified, one is generated and returned only in this response")
                 .creates()
                 .handle(UserCredentials.class, CreatedUser.class, this::create);
-        routes.post(
-                        "/admin/users/{user}/password",
-                        onCluster(ALTER),
-                        "Changes a user's password and closes the connections that authenticated with the old one")
-                .destructive()
-                .handle(NewPassword.class, UserCredentials.class, this::changePassword);
         routes.delete("/admin/users/{user}", onCluster(ALTER), "Deletes a user. dry_run returns the effects")
                 .destructive()
                 .query(Param.flag("acls", "Whether to also delete the user's ACLs and role memberships"))
@@ -154,7 +149,8 @@ final class UserResource {
                         user,
                         mechanisms(known.getOrDefault(user, List.of())),
                         rules.getOrDefault(KnownPrincipals.principal(user), 0L),
-                        isCaller(user, request)))
+                        isCaller(user, request),
+                        PasswordResource.untilMs(users.users().oldPassword(user, clock.nowMs()))))
                 .toList();
         return new UserList(
                 page.in(found),
@@ -210,12 +206,7 @@ final class UserResource {
                 .map(user -> new CreatedUser(name, user.password(), aclWarning()));
     }
 
-    private Future<UserCredentials> changePassword(ApiRequest request, NewPassword body) {
-        requireSecureTransport(request);
-        return setPassword(existingUser(request), givenPassword(body.password()), request.dryRun());
-    }
-
-    private static Optional<Secret> givenPassword(@Nullable String text) {
+    static Optional<Secret> givenPassword(@Nullable String text) {
         Optional<String> password = Optional.ofNullable(text);
         if (password.filter(String::isEmpty).isPresent()) {
             throw new RequestRejectedException(
@@ -225,7 +216,7 @@ final class UserResource {
         return password.map(Secret::of);
     }
 
-    private static void requireSecureTransport(ApiRequest request) {
+    static void requireSecureTransport(ApiRequest request) {
         SecureTransportCheck.rejection(request).ifPresent(problem -> {
             throw new RequestRejectedException(problem);
         });
@@ -247,7 +238,7 @@ final class UserResource {
      * to it.
      */
     private Future<UserDeletion> delete(ApiRequest request) {
-        String user = existingUser(request);
+        String user = existingUser(request, users);
         boolean withRules = request.queryFlag("acls");
         List<AclEntry> rules = access.acls().stream()
                 .filter(rule -> rule.principal().equals(KnownPrincipals.principal(user)))
@@ -285,7 +276,7 @@ final class UserResource {
         return AclChangeImpact.hasAnyAdmin(authorizer, before) && !AclChangeImpact.hasAnyAdmin(authorizer, after);
     }
 
-    private String existingUser(ApiRequest request) {
+    static String existingUser(ApiRequest request, UserService users) {
         String user = request.pathParameter("user");
         if (users.users().of(user).isEmpty()) {
             throw new RequestRejectedException(

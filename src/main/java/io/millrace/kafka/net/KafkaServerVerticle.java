@@ -137,7 +137,10 @@ public final class KafkaServerVerticle extends VerticleBase {
         KafkaConnection connection = new KafkaConnection(
                 (ContextInternal) vertx.getOrCreateContext(), channel, connectionAuthenticator, endpoint);
         pipeline.addBefore(VERTX_HANDLER, "kafka", connection);
-        listenerSecurity.policy().ifPresent(policy -> policy.addSessionCheck(channel, connection::checkAuthentication));
+        listenerSecurity
+                .policy()
+                .ifPresent(policy ->
+                        policy.addSessionCheck(channel, connectionAuthenticator, connection::checkAuthentication));
     }
 
     /** Counts a connection until it closes, unless a limit rejects it. */

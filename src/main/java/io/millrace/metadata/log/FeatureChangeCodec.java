@@ -13,6 +13,7 @@ import io.millrace.metadata.MetadataChange.MirrorLinked;
 import io.millrace.metadata.MetadataChange.MirrorTopicChanged;
 import io.millrace.metadata.MetadataChange.MirrorUnlinked;
 import io.millrace.metadata.MetadataChange.MoveChanged;
+import io.millrace.metadata.MetadataChange.OldPasswordKept;
 import io.millrace.metadata.MetadataChange.QuorumElectionsEnabled;
 import io.millrace.metadata.MetadataChange.QuotaChanged;
 import io.millrace.metadata.MetadataChange.RoleChanged;
@@ -26,6 +27,7 @@ import io.millrace.metadata.MetadataChange.UserChanged;
 import io.millrace.metadata.MetadataChange.ViewChanged;
 import io.millrace.metadata.SkippedMarkers;
 import io.millrace.metadata.imported.ImportedKafkaMetadata;
+import io.millrace.security.login.OldPassword;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -46,6 +48,10 @@ final class FeatureChangeCodec {
         } else if (change instanceof UserChanged user) {
             out.writeUTF(user.user());
             Fields.writeList(out, user.credentials(), CredentialFields::write);
+        } else if (change instanceof OldPasswordKept kept) {
+            out.writeUTF(kept.user());
+            Fields.writeList(out, kept.password().credentials(), CredentialFields::write);
+            out.writeLong(kept.password().untilMs());
         } else if (change instanceof SharedSecretSet shared) {
             out.writeUTF(shared.secret().reveal());
         } else if (change instanceof AclsChanged ruled) {
@@ -111,6 +117,9 @@ final class FeatureChangeCodec {
                 new KafkaImported(
                         new ImportedKafkaMetadata(in.readUTF(), Fields.readList(in, Fields::readKafkaRecord)));
             case USER -> new UserChanged(in.readUTF(), Fields.readList(in, CredentialFields::read));
+            case OLD_PASSWORD ->
+                new OldPasswordKept(
+                        in.readUTF(), new OldPassword(Fields.readList(in, CredentialFields::read), in.readLong()));
             case SHARED_SECRET -> new SharedSecretSet(Secret.of(in.readUTF()));
             case ACL -> AclFields.read(in);
             case QUOTA -> QuotaFields.read(in);

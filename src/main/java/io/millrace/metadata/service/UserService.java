@@ -6,20 +6,15 @@ import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.controller.security.UserChange;
 import io.millrace.metadata.controller.security.UserDecisions;
 import io.millrace.metadata.runtime.MetadataCommands;
-import io.millrace.security.login.SaltFormat;
-import io.millrace.security.login.ScramCredential;
-import io.millrace.security.login.ScramMechanism;
+import io.millrace.security.login.PasswordChange;
 import io.millrace.security.login.Users;
 import io.vertx.core.Future;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Manages users with password credentials. Stateless and thread-safe. */
 public final class UserService {
-    private static final int SCRAM_ITERATIONS = 8_192;
-
     private final MetadataCommands metadata;
     private final ClusterView cluster;
     private final SecureRandom random = new SecureRandom();
@@ -34,17 +29,16 @@ public final class UserService {
     }
 
     /** Returns the changes that set a user's password for every mechanism. Takes tens of milliseconds. */
-    public static List<UserChange> passwordChanges(String user, Secret passwordChanges) {
-        SecureRandom random = new SecureRandom();
-        return Stream.of(ScramMechanism.values())
-                .map(mechanism -> {
-                    byte[] salt = SaltFormat.DEFAULT.generate(random);
-                    return new UserChange(
-                            user,
-                            mechanism,
-                            Optional.of(ScramCredential.of(mechanism, passwordChanges, salt, SCRAM_ITERATIONS)));
-                })
+    public static List<UserChange> passwordChanges(String user, Secret password) {
+        return PasswordChange.newCredentials(password).stream()
+                .map(credential -> new UserChange(user, credential.mechanism(), Optional.of(credential)))
                 .toList();
+    }
+
+    /** Commits the change of an existing user's password. */
+    public Future<Outcome<Boolean>> changePassword(PasswordChange change) {
+        return metadata.submit(state -> UserDecisions.changePassword(state, change, random))
+                .map(outcome -> outcome.flatMap(decided -> decided));
     }
 
     /**

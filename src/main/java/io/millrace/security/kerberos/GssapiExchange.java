@@ -9,6 +9,7 @@ import io.millrace.security.login.LoginStep.Challenge;
 import io.millrace.security.login.LoginStep.Failure;
 import java.nio.charset.Charset;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.ietf.jgss.GSSContext;
 import org.ietf.jgss.GSSException;
@@ -115,7 +116,7 @@ final class GssapiExchange implements LoginExchange {
         byte[] choice = accepted.unwrap(token, 0, token.length, new MessageProp(false));
         accepted.dispose();
         return choice.length >= OFFER_BYTES && (choice[0] & NO_SECURITY_LAYER) != 0
-                ? new LoginStep.Success(user, "")
+                ? new LoginStep.Success(user, Set.of(), "")
                 : Failure.disclosed(user, "the client requires a SASL security layer. Use SASL_SSL for encryption");
     }
 

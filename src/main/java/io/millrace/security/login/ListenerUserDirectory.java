@@ -1,8 +1,12 @@
 package io.millrace.security.login;
 
+import io.millrace.common.Clock;
 import io.millrace.common.Secret;
 import java.math.BigInteger;
 import java.security.SecureRandom;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -13,7 +17,8 @@ import java.util.function.Supplier;
  * @param cluster supplies the cluster's current users; called on every use
  * @param passwords the passwords from the config, by user name
  */
-public record ListenerUserDirectory(Supplier<Users> cluster, Map<String, Secret> passwords) implements UserDirectory {
+public record ListenerUserDirectory(Supplier<Users> cluster, Map<String, Secret> passwords, Clock clock)
+        implements UserDirectory {
     private static final String OWN_SECRET = new BigInteger(256, new SecureRandom()).toString();
 
     public ListenerUserDirectory {
@@ -21,8 +26,23 @@ public record ListenerUserDirectory(Supplier<Users> cluster, Map<String, Secret>
     }
 
     @Override
-    public Optional<ScramCredential> credential(String user, ScramMechanism mechanism) {
-        return cluster.get().credential(user, mechanism);
+    public List<ScramCredential> credentials(String user, ScramMechanism mechanism) {
+        return cluster.get().validPasswords(user, clock.nowMs()).stream()
+                .flatMap(List::stream)
+                .filter(credential -> credential.mechanism() == mechanism)
+                .toList();
+    }
+
+    @Override
+    public List<ScramCredential> plainCredentials(String user) {
+        return cluster.get().validPasswords(user, clock.nowMs()).stream()
+                .map(ListenerUserDirectory::forPlaintext)
+                .toList();
+    }
+
+    /** Returns the one of a password's credentials that its plaintext is verified against: SHA-512 if there is one. */
+    static ScramCredential forPlaintext(List<ScramCredential> credentials) {
+        return Collections.max(credentials, Comparator.comparing(ScramCredential::mechanism));
     }
 
     @Override

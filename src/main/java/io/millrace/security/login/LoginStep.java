@@ -20,16 +20,23 @@ public sealed interface LoginStep {
      *     provider
      * @param lifetimeMs how long the authentication remains valid; 0 for no limit
      * @param token the ID of the delegation token that the client used instead of a password; normally empty
+     * @param credential the stored credential that the client's password matched, if any
      * @param message the final server message
      */
-    record Success(String user, Set<String> groups, long lifetimeMs, Optional<String> token, String message)
+    record Success(
+            String user,
+            Set<String> groups,
+            long lifetimeMs,
+            Optional<String> token,
+            Optional<ScramCredential> credential,
+            String message)
             implements LoginStep {
         public Success {
             groups = Set.copyOf(groups);
         }
 
         public Success(String user, Set<String> groups, long lifetimeMs, String message) {
-            this(user, groups, lifetimeMs, Optional.empty(), message);
+            this(user, groups, lifetimeMs, Optional.empty(), Optional.empty(), message);
         }
 
         public Success(String user, Set<String> groups, String message) {
@@ -37,8 +44,8 @@ public sealed interface LoginStep {
         }
 
         /** Creates the result for a user of the cluster, who has no groups. */
-        public Success(String user, String message) {
-            this(user, Set.of(), message);
+        public Success(VerifiedPassword password, String message) {
+            this(password.user(), Set.of(), 0, Optional.empty(), password.credential(), message);
         }
 
         @Override

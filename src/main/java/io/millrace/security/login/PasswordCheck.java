@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.millrace.common.Clock;
 import io.millrace.common.Secret;
+import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -24,10 +25,10 @@ public final class PasswordCheck {
     private final UserDirectory users;
     private final Clock clock;
     private final byte[] key = new byte[32];
-    private final Map<String, CacheEntry> cache = new ConcurrentHashMap<>();
+    private final Map<ScramCredential, CacheEntry> cache = new ConcurrentHashMap<>();
 
     /** A cached successful verification. */
-    private record CacheEntry(Secret passwordMac, ScramCredential credential, long untilNanos) {}
+    private record CacheEntry(Secret passwordMac, long untilNanos) {}
 
     public PasswordCheck(UserDirectory users, Clock clock) {
         this.users = users;
@@ -35,59 +36,64 @@ public final class PasswordCheck {
         new SecureRandom().nextBytes(key);
     }
 
-    /** Returns whether the password is correct for the user. May take milliseconds. */
-    public boolean verify(String user, Secret password) {
-        Optional<Secret> known = users.password(user);
-        if (known.isPresent() && known.get().equals(password)) {
-            return true;
+    /** Returns empty unless the password is valid for the user. May take milliseconds. */
+    public Optional<VerifiedPassword> verify(String user, Secret password) {
+        if (users.password(user).filter(password::equals).isPresent()) {
+            return Optional.of(new VerifiedPassword(user, Optional.empty()));
         }
-        Optional<ScramCredential> credential =
-                users.credential(user, ScramMechanism.SHA_512).or(() -> users.credential(user, ScramMechanism.SHA_256));
-        if (credential.isEmpty()) {
-            // Do the same work as for an existing user, to prevent a timing attack.
+        return verifyFromCache(user, password).or(() -> hash(user, password));
+    }
+
+    /** Returns empty unless the password is known to be valid without hashing. Safe on an event loop. */
+    public Optional<VerifiedPassword> verifyFromCache(String user, Secret password) {
+        return users.plainCredentials(user).stream()
+                .filter(credential -> isCached(password, credential))
+                .findFirst()
+                .map(credential -> new VerifiedPassword(user, credential));
+    }
+
+    /** Returns whether a password has been neither changed nor deleted since it was verified, nor has expired. */
+    public boolean isStillValid(VerifiedPassword verified) {
+        return verified.credential()
+                .map(credential -> users.plainCredentials(verified.user()).contains(credential))
+                .orElse(true);
+    }
+
+    /** Hashes once for a user with no, one or two passwords, so that the time does not reveal which it is. */
+    private Optional<VerifiedPassword> hash(String user, Secret password) {
+        List<ScramCredential> valid = users.plainCredentials(user);
+        if (valid.isEmpty()) {
             users.decoyCredential(user).matches(password);
-            return false;
+            return Optional.empty();
         }
-        return isCached(user, password, credential.get()) || matches(user, password, credential.get());
+        ScramCredential derived = null;
+        for (ScramCredential credential : valid) {
+            if (derived == null || !derived.hasSaltOf(credential)) {
+                derived = ScramCredential.of(
+                        credential.mechanism(), password, credential.salt(), credential.iterations());
+            }
+            if (MessageDigest.isEqual(derived.storedKey(), credential.storedKey())) {
+                remember(password, credential);
+                return Optional.of(new VerifiedPassword(user, credential));
+            }
+        }
+        return Optional.empty();
     }
 
-    /** Returns whether {@link #verify} can decide without hashing. Safe on any thread, including an event loop. */
-    public boolean canVerifyFast(String user, Secret password) {
-        Optional<ScramCredential> credential =
-                users.credential(user, ScramMechanism.SHA_512).or(() -> users.credential(user, ScramMechanism.SHA_256));
-        return credential.isPresent() && isCached(user, password, credential.get());
-    }
-
-    /**
-     * Returns the credential on which a user's authentication is based. If it changes, the authentication is no longer
-     * valid.
-     */
-    public Object credentialOf(String user) {
-        return List.of(
-                users.password(user),
-                users.credential(user, ScramMechanism.SHA_512),
-                users.credential(user, ScramMechanism.SHA_256));
-    }
-
-    private boolean isCached(String user, Secret password, ScramCredential credential) {
-        CacheEntry before = cache.get(user);
+    private boolean isCached(Secret password, ScramCredential credential) {
+        CacheEntry before = cache.get(credential);
         return before != null
                 && before.untilNanos() - clock.nowNanos() > 0
-                && before.credential().equals(credential)
                 && before.passwordMac().equals(passwordMac(password));
     }
 
-    private boolean matches(String user, Secret password, ScramCredential credential) {
-        if (!credential.matches(password)) {
-            return false;
-        }
+    private void remember(Secret password, ScramCredential credential) {
         long nowNanos = clock.nowNanos();
         cache.values().removeIf(entry -> entry.untilNanos() - nowNanos <= 0); // Cheap next to the hashing.
         if (cache.size() >= MAX_CACHED) {
             cache.clear();
         }
-        cache.put(user, new CacheEntry(passwordMac(password), credential, nowNanos + CACHE_TTL_NANOS));
-        return true;
+        cache.put(credential, new CacheEntry(passwordMac(password), nowNanos + CACHE_TTL_NANOS));
     }
 
     int cachedCount() {

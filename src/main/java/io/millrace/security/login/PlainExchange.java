@@ -24,8 +24,8 @@ public final class PlainExchange implements LoginExchange {
             return new LoginStep.Failure(user, "the authorization ID differs from the user name");
         }
         return check.verify(user, Secret.of(parts[2]))
-                ? new LoginStep.Success(user, "")
-                : new LoginStep.Failure(user, "invalid user name or password");
+                .<LoginStep>map(verified -> new LoginStep.Success(verified, ""))
+                .orElseGet(() -> new LoginStep.Failure(user, "invalid user name or password"));
     }
 
     @Override

@@ -49,6 +49,11 @@ public final class ScramCredential {
         return MessageDigest.isEqual(storedKey, of(mechanism, password, salt, iterations).storedKey);
     }
 
+    /** Returns whether one password would yield equal credentials, so that a difference proves that the passwords differ. */
+    public boolean hasSaltOf(ScramCredential other) {
+        return mechanism == other.mechanism && iterations == other.iterations && Arrays.equals(salt, other.salt);
+    }
+
     public ScramMechanism mechanism() {
         return mechanism;
     }
@@ -72,9 +77,7 @@ public final class ScramCredential {
     @Override
     public boolean equals(Object other) {
         return other instanceof ScramCredential credential
-                && mechanism == credential.mechanism
-                && iterations == credential.iterations
-                && Arrays.equals(salt, credential.salt)
+                && hasSaltOf(credential)
                 && MessageDigest.isEqual(storedKey, credential.storedKey)
                 && MessageDigest.isEqual(serverKey, credential.serverKey);
     }

@@ -21,6 +21,8 @@ public final class ScramExchange implements LoginExchange {
     private static final Pattern CLIENT_FINAL = Pattern.compile(
             "(c=([a-zA-Z0-9/+=]+),r=([\\x21-\\x2b\\x2d-\\x7e]+)(?:,[a-zA-Z]+=[^,]*)*),p=([a-zA-Z0-9/+=]+)");
     private static final int NONCE_BYTES = 24;
+    /** The current password and the old one. */
+    private static final int MAX_PASSWORDS = 2;
 
     private final ScramMechanism mechanism;
     private final UserDirectory users;
@@ -34,15 +36,16 @@ public final class ScramExchange implements LoginExchange {
      * @param user the user name or delegation token ID
      * @param token the resolved delegation token; empty for a user
      * @param failureReason the failure reason to use if the final message is wrong
+     * @param credentials those that the client may prove; empty if the user or token does not exist
      * @param nonce the server's part of the nonce; older librdkafka versions repeat the client's part before it, which
      *     Kafka accepts
      */
     private record FirstRound(
             String user,
             Optional<TokenCredential> token,
-            boolean exists,
             String failureReason,
-            ScramCredential credential,
+            List<ScramCredential> credentials,
+            ScramCredential decoy,
             String header,
             String nonce,
             String messages) {
@@ -85,11 +88,11 @@ public final class ScramExchange implements LoginExchange {
                     user, "delegation token authentication is disabled: delegation.token.secret.key is not set");
         }
         Optional<TokenCredential> token = byToken ? tokens.find(user, mechanism) : Optional.empty();
-        Optional<ScramCredential> known =
-                byToken ? token.map(TokenCredential::credential) : users.credential(user, mechanism);
+        List<ScramCredential> known =
+                byToken ? token.map(TokenCredential::credential).stream().toList() : users.credentials(user, mechanism);
         // Computed for every user: extra work for unknown users alone would leak through timing.
         ScramCredential invented = users.decoyCredential(user, mechanism);
-        ScramCredential credential = known.orElse(invented);
+        ScramCredential credential = known.isEmpty() ? invented : known.get(0);
         byte[] own = new byte[NONCE_BYTES];
         random.nextBytes(own);
         String nonce = base64(own);
@@ -98,11 +101,11 @@ public final class ScramExchange implements LoginExchange {
         firstRound = Optional.of(new FirstRound(
                 user,
                 token,
-                known.isPresent(),
                 byToken
                         ? "the delegation token is no longer valid, or its HMAC is incorrect"
                         : "invalid user name or password",
-                credential,
+                known,
+                invented,
                 parts.group(1),
                 nonce,
                 parts.group(3) + "," + challenge));
@@ -117,18 +120,35 @@ public final class ScramExchange implements LoginExchange {
             return new LoginStep.Failure(before.user(), "the client final message does not match the first message");
         }
         byte[] signed = (before.messages() + "," + parts.group(1)).getBytes(UTF_8);
-        byte[] storedKey = before.credential().storedKey();
-        byte[] clientKey = xor(decoded(parts.group(4)), mechanism.mac(storedKey, signed));
-        boolean right = MessageDigest.isEqual(mechanism.hash(clientKey), storedKey);
-        if (!right || !before.exists()) {
+        byte[] clientProof = decoded(parts.group(4));
+        ScramCredential proven = null;
+        for (int i = 0; i < MAX_PASSWORDS; i++) { // The same work for every user, to prevent a timing attack.
+            boolean exists = i < before.credentials().size();
+            ScramCredential candidate = exists ? before.credentials().get(i) : before.decoy();
+            if (proves(clientProof, signed, candidate) && exists) {
+                proven = candidate;
+            }
+        }
+        if (proven == null) {
             return new LoginStep.Failure(before.user(), before.failureReason());
         }
-        byte[] signature = mechanism.mac(before.credential().serverKey(), signed);
-        String proof = "v=" + base64(signature);
+        String proof = "v=" + base64(mechanism.mac(proven.serverKey(), signed));
+        VerifiedPassword password = new VerifiedPassword(before.user(), proven);
         return before.token()
                 .map(token -> new LoginStep.Success(
-                        token.user(), token.groups(), token.lifetimeMs(), Optional.of(before.user()), proof))
-                .orElseGet(() -> new LoginStep.Success(before.user(), proof));
+                        token.user(),
+                        token.groups(),
+                        token.lifetimeMs(),
+                        Optional.of(before.user()),
+                        Optional.empty(),
+                        proof))
+                .orElseGet(() -> new LoginStep.Success(password, proof));
+    }
+
+    private boolean proves(byte[] clientProof, byte[] signed, ScramCredential credential) {
+        byte[] storedKey = credential.storedKey();
+        byte[] clientKey = xor(clientProof, mechanism.mac(storedKey, signed));
+        return MessageDigest.isEqual(mechanism.hash(clientKey), storedKey);
     }
 
     /** Unescapes a name: messages encode equals signs and commas as {@code =3D} and {@code =2C}. */

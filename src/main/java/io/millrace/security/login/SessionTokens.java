@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 
 /**
  * Session tokens that a browser sends instead of a password, in the format {@code user.end.signature}. They are signed
- * with the cluster secret, so every broker accepts them. A password change or logout invalidates them. Thread-safe
+ * with the cluster secret, so every broker accepts them. They end with a logout, or with the password that was used to log in. Thread-safe
  * because the user store is.
  */
 public final class SessionTokens {
@@ -28,7 +28,11 @@ public final class SessionTokens {
      *
      * @param owner the owner key under which {@link RevokedSessions} revokes this session
      */
-    public record Session(String user, String owner, long expiryMs) {}
+    public record Session(VerifiedPassword password, String owner, long expiryMs) {
+        public String user() {
+            return password.user();
+        }
+    }
 
     private final ListenerUserDirectory directory;
     private final Clock clock;
@@ -46,22 +50,29 @@ public final class SessionTokens {
         return signature(directory.cluster().get().secret(), "mark").reveal().substring(0, TAG_CHARS);
     }
 
-    /** Issues a session token, or returns empty if the user does not exist or the cluster has no secret yet. */
-    public Optional<Secret> issue(String user) {
+    /** Issues a session token, or returns empty if the password is no longer valid or the cluster has no secret yet. */
+    public Optional<Secret> issue(VerifiedPassword password) {
+        String user = password.user();
         Users now = directory.cluster().get();
-        if (now.secret().isEmpty() || !exists(now, user)) {
+        Optional<List<ScramCredential>> used = passwords(now, user).stream()
+                .filter(credentials ->
+                        password.credential().map(credentials::contains).orElse(true))
+                .findFirst();
+        if (now.secret().isEmpty() || used.isEmpty()) {
             return Optional.empty();
         }
         String name = Base64.getUrlEncoder().withoutPadding().encodeToString(user.getBytes(UTF_8));
         // Expire after the revocation cutoff, even if another broker's clock was ahead.
         long endMs = Math.max(
                 clock.nowMs() + LIFETIME.toMillis(), now.revokedSessions().revokedUntilMs(owner(user)) + 1);
-        return Optional.of(
-                Secret.of(name + "." + endMs + "." + signature(now, user, endMs).reveal()));
+        return Optional.of(Secret.of(name + "." + endMs + "."
+                + signature(now, user, used.get(), endMs).reveal()));
     }
 
-    private boolean exists(Users now, String user) {
-        return !now.of(user).isEmpty() || directory.password(user).isPresent();
+    /** Returns the credentials of each valid password. A user who is only in the config has one password without any. */
+    private List<List<ScramCredential>> passwords(Users now, String user) {
+        List<List<ScramCredential>> stored = now.validPasswords(user, clock.nowMs());
+        return stored.isEmpty() && directory.password(user).isPresent() ? List.of(List.of()) : stored;
     }
 
     /** Returns the current time of the clock used for session expiry. */
@@ -87,17 +98,23 @@ public final class SessionTokens {
         }
         Users now = directory.cluster().get();
         long endMs = Long.parseLong(parts.group(2));
-        boolean counts = !now.secret().isEmpty()
-                && exists(now, user)
-                && clock.nowMs() < endMs
-                && endMs > now.revokedSessions().revokedUntilMs(owner(user))
-                && signature(now, user, endMs).equals(Secret.of(parts.group(3)));
-        return counts ? Optional.of(new Session(user, owner(user), endMs)) : Optional.empty();
+        if (now.secret().isEmpty()
+                || clock.nowMs() >= endMs
+                || endMs <= now.revokedSessions().revokedUntilMs(owner(user))) {
+            return Optional.empty();
+        }
+        Secret signature = Secret.of(parts.group(3));
+        return passwords(now, user).stream()
+                .filter(credentials -> signature(now, user, credentials, endMs).equals(signature))
+                .findFirst()
+                .map(credentials -> credentials.isEmpty()
+                        ? new VerifiedPassword(user, Optional.empty())
+                        : new VerifiedPassword(user, ListenerUserDirectory.forPlaintext(credentials)))
+                .map(password -> new Session(password, owner(user), endMs));
     }
 
-    private Secret signature(Users users, String user, long endMs) {
+    private Secret signature(Users users, String user, List<ScramCredential> credentials, long endMs) {
         StringBuilder signed = new StringBuilder("session\n").append(endMs).append('\n');
-        List<ScramCredential> credentials = users.of(user);
         credentials.forEach(credential ->
                 signed.append(HexFormat.of().formatHex(credential.storedKey())).append('\n'));
         directory

@@ -1,22 +1,23 @@
 package io.millrace.security.login;
 
 import io.millrace.common.Secret;
+import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Looks up the users that can authenticate. Thread-safe. Results may change between calls. */
 public interface UserDirectory {
-    /** Returns a user's credential, or empty if the user does not exist or has none for this mechanism. */
-    Optional<ScramCredential> credential(String user, ScramMechanism mechanism);
+    /** Returns a user's valid credentials for a mechanism, the current one first. They have the same salt. */
+    List<ScramCredential> credentials(String user, ScramMechanism mechanism);
+
+    /** Returns the credentials that a plaintext password is verified against, one for each valid password. */
+    List<ScramCredential> plainCredentials(String user);
 
     /** Returns the user's plaintext password from the config, if any. */
     Optional<Secret> password(String user);
 
     /** Returns whether the user can authenticate with a password. */
     default boolean hasPassword(String user) {
-        return password(user).isPresent()
-                || Stream.of(ScramMechanism.values())
-                        .anyMatch(mechanism -> credential(user, mechanism).isPresent());
+        return password(user).isPresent() || !plainCredentials(user).isEmpty();
     }
 
     /**

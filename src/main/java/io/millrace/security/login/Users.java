@@ -12,6 +12,7 @@ public final class Users {
 
     private final String secret;
     private final PersistentMap<String, List<ScramCredential>> credentials;
+    private final PersistentMap<String, OldPassword> oldPasswords;
     private final RevokedSessions revokedSessions;
 
     /** Created on first authentication: users change one at a time, and many instances are never queried. */
@@ -23,29 +24,39 @@ public final class Users {
      * @param secret the cluster secret, known only to the brokers; empty until the first user exists
      */
     public Users(String secret, Map<String, List<ScramCredential>> credentials) {
-        this(secret, credentials, RevokedSessions.NONE);
+        this(secret, credentials, Map.of(), RevokedSessions.NONE);
     }
 
-    private Users(String secret, Map<String, List<ScramCredential>> credentials, RevokedSessions revokedSessions) {
+    private Users(
+            String secret,
+            Map<String, List<ScramCredential>> credentials,
+            Map<String, OldPassword> oldPasswords,
+            RevokedSessions revokedSessions) {
         this.secret = secret;
         this.credentials = PersistentMap.copyOf(credentials);
+        this.oldPasswords = PersistentMap.copyOf(oldPasswords);
         this.revokedSessions = revokedSessions;
     }
 
-    /** Returns a copy with one user's credentials replaced. An empty list removes the user. */
+    /** Returns a copy with one user's credentials replaced, which ends its old password. An empty list removes the user. */
     public Users with(String user, List<ScramCredential> changed) {
         return new Users(
                 secret,
                 changed.isEmpty() ? credentials.without(user) : credentials.with(user, List.copyOf(changed)),
+                oldPasswords.without(user),
                 revokedSessions);
     }
 
+    public Users withOldPassword(String user, OldPassword old) {
+        return reusingDecoys(new Users(secret, credentials, oldPasswords.with(user, old), revokedSessions));
+    }
+
     public Users withSecret(String changed) {
-        return reusingDecoys(new Users(changed, credentials, revokedSessions));
+        return reusingDecoys(new Users(changed, credentials, oldPasswords, revokedSessions));
     }
 
     public Users withRevokedSessions(RevokedSessions changed) {
-        return reusingDecoys(new Users(secret, credentials, changed));
+        return reusingDecoys(new Users(secret, credentials, oldPasswords, changed));
     }
 
     /** Unchanged credentials have the same decoys. */
@@ -75,6 +86,26 @@ public final class Users {
     /** Returns a user's credentials, or an empty list if the user does not exist. */
     public List<ScramCredential> of(String user) {
         return credentials.getOrDefault(user, List.of());
+    }
+
+    /** Returns the old passwords by user name, including those that are no longer valid. */
+    public Map<String, OldPassword> oldPasswords() {
+        return oldPasswords;
+    }
+
+    /** Returns a user's old password, if it is still valid. */
+    public Optional<OldPassword> oldPassword(String user, long nowMs) {
+        return Optional.ofNullable(oldPasswords.get(user)).filter(old -> old.isValidAt(nowMs));
+    }
+
+    /** Returns the credentials of each valid password of a user: the current one, and then the old one. */
+    public List<List<ScramCredential>> validPasswords(String user, long nowMs) {
+        List<ScramCredential> current = of(user);
+        return current.isEmpty()
+                ? List.of()
+                : oldPassword(user, nowMs)
+                        .map(old -> List.of(current, old.credentials()))
+                        .orElseGet(() -> List.of(current));
     }
 
     public Optional<ScramCredential> credential(String user, ScramMechanism mechanism) {
@@ -116,6 +147,7 @@ public final class Users {
                 || (other instanceof Users users
                         && secret.equals(users.secret)
                         && credentials.equals(users.credentials)
+                        && oldPasswords.equals(users.oldPasswords)
                         && revokedSessions.equals(users.revokedSessions));
     }
 

@@ -20,6 +20,7 @@ import io.millrace.security.issuer.OidcLoginFlow;
 import io.millrace.security.keys.Identity;
 import io.millrace.security.keys.UnusableKeysException;
 import io.millrace.security.login.JaasFile;
+import io.millrace.security.login.PasswordLogin;
 import io.millrace.security.login.TokenDirectory;
 import io.millrace.security.login.Users;
 import io.millrace.security.tls.TlsSettings;
@@ -35,6 +36,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -47,6 +49,7 @@ import org.slf4j.LoggerFactory;
 public final class PortSecurity {
     private static final Logger log = LoggerFactory.getLogger(PortSecurity.class);
     private static final long RELOAD_INTERVAL_MS = 10_000;
+    private static final long EXPIRY_INTERVAL_MS = 1_000;
 
     private final Map<String, EncryptedPort> listeners = new HashMap<>();
     private final Map<String, SaslPolicy> policies = new HashMap<>();
@@ -165,6 +168,27 @@ public final class PortSecurity {
             policies.values().forEach(SaslPolicy::usersChanged);
         }
         return Future.succeededFuture();
+    }
+
+    /** Starts closing the idle connections of old passwords when these expire. Busy ones notice it themselves. */
+    public void startPasswordExpiry(Vertx vertx, Clock clock) {
+        if (policies.isEmpty()) {
+            return;
+        }
+        AtomicLong checkedMs = new AtomicLong(clock.nowMs());
+        vertx.setPeriodic(EXPIRY_INTERVAL_MS, tick -> {
+            long nowMs = clock.nowMs();
+            long beforeMs = checkedMs.getAndSet(nowMs);
+            if (users.oldPasswords().values().stream()
+                    .anyMatch(old -> old.isValidAt(beforeMs) && !old.isValidAt(nowMs))) {
+                policies.values().forEach(SaslPolicy::usersChanged);
+            }
+        });
+    }
+
+    /** Returns one login for each open Kafka connection that has authenticated with a stored password. */
+    public Stream<PasswordLogin> logins() {
+        return policies.values().stream().flatMap(SaslPolicy::logins);
     }
 
     /** Returns the handshake handlers by listener name. Unsecured listeners have none. */

@@ -63,7 +63,7 @@ class ProductionClusterIT {
     private void replacesAMachine(Site site) throws Exception {
         // The new machine's initial-password must not undo this.
         site.run("""
-                echo changed-password | millrace user password admin --password-stdin
+                echo changed-password | millrace user password admin --password-stdin --yes
                 sed -i 's/password="[^"]*"/password="changed-password"/' profiles/production.properties""");
         site.run("seq 1 5000 | kcat -F shop.conf -P -t orders");
         site.destroy(2);

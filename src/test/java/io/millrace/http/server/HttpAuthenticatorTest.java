@@ -66,7 +66,7 @@ class HttpAuthenticatorTest {
                 routes,
                 List::of,
                 HttpAuthMechanisms.of(
-                        new ListenerUserDirectory(() -> users, Map.of("config", Secret.of("in config"))),
+                        new ListenerUserDirectory(() -> users, Map.of("config", Secret.of("in config")), clock),
                         Optional.empty(),
                         (owner, endMs, nowMs) -> {
                             users = users.withRevokedSessions(

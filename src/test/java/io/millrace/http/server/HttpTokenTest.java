@@ -62,7 +62,7 @@ class HttpTokenTest {
                 routes,
                 List::of,
                 HttpAuthMechanisms.of(
-                        new ListenerUserDirectory(() -> Users.NONE, Map.of()),
+                        new ListenerUserDirectory(() -> Users.NONE, Map.of(), clock),
                         identityProviders.of(new PortConfig(config, "")),
                         (owner, endMs, nowMs) -> Future.succeededFuture(),
                         clock));

@@ -86,7 +86,7 @@ class SignInTest {
                 routes,
                 List::of,
                 HttpAuthMechanisms.of(
-                                new ListenerUserDirectory(() -> users, Map.of()),
+                                new ListenerUserDirectory(() -> users, Map.of(), clock),
                                 Optional.of(known),
                                 (owner, endMs, nowMs) -> Future.succeededFuture(),
                                 clock)

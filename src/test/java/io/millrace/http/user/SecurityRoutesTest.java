@@ -15,6 +15,7 @@ import io.millrace.security.access.AccessPolicy;
 import io.millrace.security.access.AclAuthorizer;
 import io.millrace.security.login.ScramMechanism;
 import io.millrace.testkit.FakeMetadata;
+import io.millrace.testkit.ManualClock;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -57,7 +58,8 @@ class SecurityRoutesTest {
                         new AccessService(metadata, metadata, access),
                         access,
                         List.of(),
-                        Optional.of("SASL_SSL"))
+                        Optional.of("SASL_SSL"),
+                        new ManualClock(0))
                 .addTo(table);
         return table.build().routes();
     }
@@ -70,7 +72,7 @@ class SecurityRoutesTest {
                 : List.of(parts[1].split("&")).stream()
                         .map(each -> each.split("=", 2))
                         .collect(Collectors.toMap(each -> each[0], each -> each.length == 1 ? "" : each[1]));
-        String user = parts[0].replaceFirst("/admin/users/?", "").replaceFirst("/password$", "");
+        String user = parts[0].replaceFirst("/admin/users/?", "");
         boolean ofUser = parts[0].startsWith("/admin/users/");
         String path = ofUser ? parts[0].replace(user, "{user}") : parts[0];
         Map<String, String> known = new HashMap<>(Map.of("principal", caller, "client", "127.0.0.1", "scheme", "http"));
@@ -140,9 +142,6 @@ class SecurityRoutesTest {
                 get("/admin/users?search=O'HARA").getJsonArray("users").getJsonObject(0);
         assertThat(listed.getString("name")).isEqualTo(STRANGE);
         assertThat(listed.encode()).doesNotContain(made.getString("password"));
-        assertThat(ask("POST", "/admin/users/" + STRANGE + "/password", "{\"password\":\"given\"}")
-                        .fieldNames())
-                .containsExactly("name");
     }
 
     @Test

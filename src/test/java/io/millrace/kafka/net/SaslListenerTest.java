@@ -23,6 +23,7 @@ import io.millrace.security.quota.ClientQuotas;
 import io.millrace.security.quota.QuotaMeters;
 import io.millrace.testkit.ManualClock;
 import io.millrace.testkit.WireClient;
+import io.millrace.testkit.WireLogin;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -58,7 +59,8 @@ class SaslListenerTest {
     private int port;
 
     private static List<ScramCredential> password(String password) {
-        return List.of(ScramCredential.of(ScramMechanism.SHA_512, Secret.of(password), new byte[9], 4_096));
+        byte[] salt = ("salt of " + password).getBytes(UTF_8);
+        return List.of(ScramCredential.of(ScramMechanism.SHA_512, Secret.of(password), salt, 4_096));
     }
 
     @BeforeEach
@@ -279,12 +281,26 @@ class SaslListenerTest {
         disconnectProducerByPasswordChange();
         assertClosedWithoutError("secret");
 
-        assertClosedWithoutError("another");
-
         try (WireClient restarted = new WireClient(port)) {
             choose(restarted, 1, "PLAIN");
             send(restarted, "ann", "another");
             assertThat(who(restarted)).isEqualTo("User:ann");
+        }
+    }
+
+    @Test
+    void aScramClientThatDoesNotRetryIsAlwaysSentTheCurrentSalt() throws Exception {
+        try (WireClient producer = new WireClient(port)) {
+            assertThat(WireLogin.scram(producer, "ann", "secret")).isTrue();
+            users = users.with("ann", password("another"));
+            producer.send(ApiKeys.END_TXN, 3, 1, new EndTxnRequestData().setTransactionalId("tx"));
+            assertThat(producer.isClosedByServer()).isTrue();
+        }
+
+        try (WireClient outdated = new WireClient(port);
+                WireClient restarted = new WireClient(port)) {
+            assertThat(WireLogin.scram(outdated, "ann", "secret")).isFalse();
+            assertThat(WireLogin.scram(restarted, "ann", "another")).isTrue();
         }
     }
 
@@ -327,9 +343,7 @@ class SaslListenerTest {
     void aPasswordThatIsReplacedDuringTheLoginLetsNobodyIn() {
         try (WireClient ann = new WireClient(port)) {
             choose(ann, 1, "PLAIN");
-            users = users.with(
-                    "ann",
-                    List.of(ScramCredential.of(ScramMechanism.SHA_512, Secret.of("secret"), new byte[10], 4_096)));
+            users = users.with("ann", password("another"));
 
             assertThat(send(ann, "ann", "secret").errorCode()).isEqualTo(Errors.SASL_AUTHENTICATION_FAILED.code());
         }

@@ -30,6 +30,7 @@ import io.millrace.security.access.ResourcePattern;
 import io.millrace.security.access.TokenScope;
 import io.millrace.security.delegation.ApiToken;
 import io.millrace.security.delegation.DelegationToken;
+import io.millrace.security.login.OldPassword;
 import io.millrace.security.login.RevokedSessions;
 import io.millrace.security.login.ScramCredential;
 import io.millrace.security.login.ScramMechanism;
@@ -84,6 +85,11 @@ class MetadataChangeCoverageTest {
             new MetadataChange.UserChanged(
                     "ann",
                     List.of(ScramCredential.of(ScramMechanism.SHA_256, Secret.of("password"), new byte[16], 4_096))),
+            new MetadataChange.OldPasswordKept(
+                    "ann",
+                    new OldPassword(
+                            List.of(ScramCredential.of(ScramMechanism.SHA_256, Secret.of("old"), new byte[16], 4_096)),
+                            1_000)),
             new MetadataChange.SessionsRevoked(new RevokedSessions(Map.of("owner", 1L))),
             new MetadataChange.AclsChanged(
                     PATTERN, List.of(new AclEntry(PATTERN, "User:ann", "*", Operation.READ, true))),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.millrace.common.Secret;
+import io.millrace.testkit.ManualClock;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,12 +28,12 @@ class DecoyCredentialsTest {
     }
 
     private static UserDirectory directory(Users users) {
-        return new ListenerUserDirectory(() -> users, Map.of());
+        return new ListenerUserDirectory(() -> users, Map.of(), new ManualClock(0));
     }
 
     private static ScramCredential shown(Users users, String name, ScramMechanism mechanism) {
-        return directory(users)
-                .credential(name, mechanism)
+        return directory(users).credentials(name, mechanism).stream()
+                .findFirst()
                 .orElseGet(() -> directory(users).decoyCredential(name, mechanism));
     }
 
@@ -139,9 +140,8 @@ class DecoyCredentialsTest {
         Users users = with(Users.NONE.withSecret("s"), "ann", bytes(16), 4_096, ScramMechanism.SHA_256);
 
         assertThat(directory(users).decoyCredential("nobody").mechanism()).isEqualTo(ScramMechanism.SHA_256);
-        assertThat(new PasswordCheck(directory(users), new io.millrace.testkit.ManualClock(0))
-                        .verify("nobody", Secret.of("x")))
-                .isFalse();
+        assertThat(new PasswordCheck(directory(users), new ManualClock(0)).verify("nobody", Secret.of("x")))
+                .isEmpty();
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.millrace.testkit.ManualClock;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import javax.security.auth.callback.Callback;
 import javax.security.auth.callback.CallbackHandler;
 import javax.security.auth.callback.NameCallback;
@@ -31,7 +32,7 @@ class LoginExchangeTest {
     private Users users = Users.NONE.withSecret("shared");
 
     private UserDirectory directory() {
-        return new ListenerUserDirectory(() -> users, Map.of("config", Secret.of("in config")));
+        return new ListenerUserDirectory(() -> users, Map.of("config", Secret.of("in config")), clock);
     }
 
     private void know(String user, ScramMechanism mechanism, int rounds) {
@@ -117,8 +118,11 @@ class LoginExchangeTest {
         know(NAME, ScramMechanism.SHA_256, 4_096);
         PasswordCheck check = new PasswordCheck(directory(), clock);
 
-        assertThat(plain(check, NAME, PASSWORD)).isEqualTo(new LoginStep.Success(NAME, ""));
-        assertThat(plain(check, "config", Secret.of("in config"))).isEqualTo(new LoginStep.Success("config", ""));
+        assertThat(plain(check, NAME, PASSWORD))
+                .isEqualTo(new LoginStep.Success(
+                        new VerifiedPassword(NAME, users.of(NAME).get(0)), ""));
+        assertThat(plain(check, "config", Secret.of("in config")))
+                .isEqualTo(new LoginStep.Success("config", Set.of(), ""));
         assertThat(plain(check, "config", PASSWORD)).isInstanceOf(LoginStep.Failure.class);
         assertThat(plain(check, NAME, Secret.of("wrong"))).isInstanceOf(LoginStep.Failure.class);
         assertThat(plain(check, "nobody", PASSWORD)).isInstanceOf(LoginStep.Failure.class);
@@ -135,10 +139,10 @@ class LoginExchangeTest {
         know("ann", ScramMechanism.SHA_256, 4_096);
         know("bob", ScramMechanism.SHA_256, 4_096);
         PasswordCheck check = new PasswordCheck(directory(), clock);
-        assertThat(check.verify("ann", PASSWORD)).isTrue();
+        assertThat(check.verify("ann", PASSWORD)).isPresent();
         clock.advanceMs(300_000);
 
-        assertThat(check.verify("bob", PASSWORD)).isTrue();
+        assertThat(check.verify("bob", PASSWORD)).isPresent();
 
         assertThat(check.cachedCount()).isOne();
     }
@@ -147,14 +151,14 @@ class LoginExchangeTest {
     void aPasswordIsRememberedUntilItChanges() {
         know("ann", ScramMechanism.SHA_512, 4_096);
         PasswordCheck check = new PasswordCheck(directory(), clock);
-        assertThat(check.canVerifyFast("ann", PASSWORD)).isFalse();
+        assertThat(check.verifyFromCache("ann", PASSWORD)).isEmpty();
 
-        assertThat(check.verify("ann", PASSWORD)).isTrue();
+        assertThat(check.verify("ann", PASSWORD)).isPresent();
 
-        assertThat(check.canVerifyFast("ann", PASSWORD)).isTrue();
-        assertThat(check.canVerifyFast("ann", Secret.of("other"))).isFalse();
+        assertThat(check.verifyFromCache("ann", PASSWORD)).isPresent();
+        assertThat(check.verifyFromCache("ann", Secret.of("other"))).isEmpty();
         know("ann", ScramMechanism.SHA_512, 4_097);
-        assertThat(check.canVerifyFast("ann", PASSWORD)).isFalse();
+        assertThat(check.verifyFromCache("ann", PASSWORD)).isEmpty();
     }
 
     @Test
@@ -198,7 +202,7 @@ class LoginExchangeTest {
         know("ann", ScramMechanism.SHA_256, 4_096);
 
         assertThat(users + " " + users.credentials() + new LoginStep.Challenge("marked")
-                        + new LoginStep.Success("ann", "marked"))
+                        + new LoginStep.Success("ann", Set.of(), "marked"))
                 .doesNotContain("marked", "shared");
     }
 }

@@ -42,7 +42,8 @@ class OidcSessionsTest {
                 .isEmpty();
         assertThat(sessions.sessionUser(Secret.of("~YW5u.5000." + "0".repeat(64))))
                 .isEmpty();
-        assertThat(new SessionTokens(new ListenerUserDirectory(() -> users, Map.of()), clock).session(Secret.of(token)))
+        assertThat(new SessionTokens(new ListenerUserDirectory(() -> users, Map.of(), clock), clock)
+                        .session(Secret.of(token)))
                 .isEmpty();
         users = Users.NONE;
         assertThat(sessions.sessionUser(Secret.of(token)))

@@ -21,6 +21,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -41,9 +42,11 @@ class ShownSecretsTest {
                 .with("ssl.keystore.key", identity.keyPem())
                 .with("ssl.keystore.certificate.chain", identity.certificatesPem());
         Listener listener = new Listener("SSL", "127.0.0.1", 0);
-        ListenerUserDirectory directory = new ListenerUserDirectory(() -> users, Map.of("bob", Secret.of(MARK)));
+        ListenerUserDirectory directory =
+                new ListenerUserDirectory(() -> users, Map.of("bob", Secret.of(MARK)), new ManualClock(0));
         SessionTokens sessions = new SessionTokens(directory, new ManualClock(0));
-        Optional<Secret> token = sessions.issue("ann");
+        Optional<Secret> token =
+                sessions.issue(new VerifiedPassword("ann", users.of("ann").get(0)));
 
         List<String> hidden = List.of(
                 MARK,
@@ -64,7 +67,7 @@ class ShownSecretsTest {
                         new PasswordCheck(directory, new ManualClock(0)),
                         sessions,
                         token,
-                        new LoginStep.Success("ann", MARK),
+                        new LoginStep.Success("ann", Set.of(), MARK),
                         new LoginStep.Challenge(MARK),
                         new UserChange("ann", ScramMechanism.SHA_512, Optional.of(credential)),
                         new MetadataChange.SharedSecretSet(Secret.of(MARK)))

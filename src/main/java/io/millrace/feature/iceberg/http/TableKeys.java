@@ -25,6 +25,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Issues and verifies access keys for table files. A key belongs to one user and is valid only while that user may read
@@ -84,7 +86,7 @@ public final class TableKeys {
 
     private Caller withTags(Caller holder, TableHead head, String shared) {
         Set<String> groups = new HashSet<>(holder.groups());
-        passwordTag(holder, shared).ifPresent(groups::add);
+        passwordTags(holder, shared).findFirst().ifPresent(groups::add);
         groups.removeIf(group -> group.startsWith(TOPIC_TAG));
         if (!head.name().equals(head.firstName())) {
             groups.add(TOPIC_TAG + head.name());
@@ -92,19 +94,21 @@ public final class TableKeys {
         return new Caller(holder.principal(), holder.host(), groups);
     }
 
-    private Optional<String> passwordTag(Caller holder, String shared) {
+    /** Returns the tag of each valid password, the current one first. */
+    private Stream<String> passwordTags(Caller holder, String shared) {
         String user = holder.principal().substring(holder.principal().indexOf(':') + 1);
-        return users.get().of(user).stream()
-                .map(credential -> HexFormat.of().formatHex(credential.storedKey()))
-                .reduce(String::concat)
+        return users.get().validPasswords(user, clock.nowMs()).stream()
+                .map(credentials -> credentials.stream()
+                        .map(credential -> HexFormat.of().formatHex(credential.storedKey()))
+                        .collect(Collectors.joining()))
                 .map(stored -> PASSWORD_TAG
                         + HexFormat.of().formatHex(FileKeys.hmac(shared.getBytes(UTF_8), stored), 0, Long.BYTES));
     }
 
-    /** Returns the holder without the tags. Fails if the password tag is not that of the current password. */
+    /** Returns the holder without the tags. Fails if the password tag is not that of a valid password. */
     private Caller checkPasswordTag(Caller holder, String shared) {
         Set<String> groups = new HashSet<>(holder.groups());
-        passwordTag(holder, shared).ifPresent(groups::remove);
+        passwordTags(holder, shared).forEach(groups::remove);
         groups.removeIf(group -> group.startsWith(TOPIC_TAG));
         if (groups.stream().anyMatch(group -> group.startsWith(PASSWORD_TAG))) {
             throw accessDenied(

@@ -7,6 +7,7 @@ import io.millrace.security.access.Access;
 import io.millrace.security.access.AclAuthorizer;
 import io.millrace.security.access.Caller;
 import io.millrace.security.audit.AuditedCaller;
+import io.millrace.security.login.PasswordLogin;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.Future;
 import java.util.Optional;
@@ -76,6 +77,15 @@ public class ConnectionAuthenticator {
     /** Sets the observer that is notified of authentication attempts. */
     public final void setObserver(RequestObserver observer) {
         this.observer = observer;
+    }
+
+    /** Returns the stored password with which the client has authenticated, if any. Safe on any thread. */
+    Optional<PasswordLogin> passwordLogin() {
+        return Optional.empty();
+    }
+
+    final String clientId() {
+        return clientId;
     }
 
     /** Records the client ID. */

@@ -4,6 +4,8 @@ import io.millrace.kafka.api.RequestContext;
 import io.millrace.kafka.api.SaslExchange;
 import io.millrace.security.login.LoginExchange;
 import io.millrace.security.login.LoginStep;
+import io.millrace.security.login.PasswordLogin;
+import io.millrace.security.login.ScramCredential;
 import io.millrace.security.login.Users;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.Context;
@@ -51,14 +53,14 @@ final class SaslAuthenticator extends ConnectionAuthenticator implements SaslExc
     private LoginStep.@Nullable ErrorChallenge pendingError;
     /** The users at the time when {@link #exchange} began. */
     private Users usersAtExchangeStart = Users.NONE;
-    /** The users at the time when the session was last checked. */
-    private Users usersAtLastCheck = Users.NONE;
+    /** The users at the last check, if that found the session to be valid for as long as they do not change. */
+    private @Nullable Users usersAtLastCheck;
     /** The current session; null until the first successful authentication. */
-    private @Nullable Session session;
+    private volatile @Nullable Session session;
 
-    /** Identifies the client across connections, from its handshake on. */
-    private ReconnectingProducers.Client client = new ReconnectingProducers.Client("", 0, "");
-    /** Present if the exchange verifies a revoked password. */
+    /** Identifies the client across connections, if a revoked password may be verified for it. */
+    private Optional<ReconnectingProducers.Client> client = Optional.empty();
+    /** Present if the exchange accepts a revoked password, and after it only if the client has used that. */
     private Optional<ReconnectingProducers.Producer> revoked = Optional.empty();
     /** Whether a failed exchange ends without an error, so that the client tries again. */
     private boolean retryExpected;
@@ -73,7 +75,7 @@ final class SaslAuthenticator extends ConnectionAuthenticator implements SaslExc
     /**
      * An authenticated session.
      *
-     * @param credential the credential on which the session is based; see {@link SaslPolicy#credential}
+     * @param login the stored password on which the session is based
      * @param token the ID of the delegation token used instead of a password
      * @param lifetimeMs 0 for no limit
      */
@@ -81,7 +83,7 @@ final class SaslAuthenticator extends ConnectionAuthenticator implements SaslExc
             String user,
             String mechanism,
             Optional<String> token,
-            Object credential,
+            Optional<PasswordLogin> login,
             long startNanos,
             long lifetimeMs) {
         boolean isExpired(long nowNanos) {
@@ -144,32 +146,44 @@ final class SaslAuthenticator extends ConnectionAuthenticator implements SaslExc
     @Override
     public Optional<String> invalidationReason() {
         Session now = session;
-        Users current = policy.users();
+        if (now == null) {
+            return Optional.empty();
+        }
         if (isRevokedProducer()) {
             return Optional.of("the client authenticated with a password that has been changed");
         }
-        if (now != null
-                && (now.token().isPresent() || !current.equals(usersAtLastCheck))
-                && !now.credential().equals(policy.credential(now.user(), now.mechanism(), now.token()))) {
-            return Optional.of(
-                    now.token().isPresent()
-                            ? "the delegation token used for authentication is no longer valid"
-                            : "the user was deleted or the password was changed after authentication");
+        if (now.token().isPresent() && !policy.isTokenValid(now.token().get())) {
+            return Optional.of("the delegation token used for authentication is no longer valid");
         }
-        usersAtLastCheck = current;
+        Users current = policy.users();
+        if (now.login().isEmpty() || Objects.equals(current, usersAtLastCheck)) {
+            return Optional.empty();
+        }
+        ScramCredential used = now.login().get().credential();
+        if (!policy.credentials(now.user(), now.mechanism()).contains(used)) {
+            return Optional.of("the user was deleted, or the password was changed or has expired");
+        }
+        usersAtLastCheck = current.of(now.user()).contains(used) ? current : null; // An old password can expire.
         return Optional.empty();
     }
 
     @Override
+    Optional<PasswordLogin> passwordLogin() {
+        return Optional.ofNullable(session).flatMap(Session::login);
+    }
+
+    @Override
     public boolean expectReconnect() {
-        Session now = session;
-        if (now == null
-                || now.token().isPresent()
-                || policy.users().of(now.user()).isEmpty()) {
-            return false;
-        }
-        policy.reconnecting().add(client, now.user(), usersAtLastCheck);
-        return true;
+        Optional<PasswordLogin> login = passwordLogin().filter(this::mayStillBeRight);
+        login.ifPresent(
+                used -> client.ifPresent(known -> policy.reconnecting().add(known, used.user(), used.credential())));
+        return login.isPresent();
+    }
+
+    /** A replaced credential can be for the same password only if the salt has changed. */
+    private boolean mayStillBeRight(PasswordLogin login) {
+        List<ScramCredential> current = policy.users().of(login.user());
+        return !current.isEmpty() && current.stream().noneMatch(login.credential()::hasSaltOf);
     }
 
     @Override
@@ -207,10 +221,10 @@ final class SaslAuthenticator extends ConnectionAuthenticator implements SaslExc
         mechanism = wanted.mechanism();
         setClientId(request.clientId());
         usersAtExchangeStart = policy.users();
-        client = new ReconnectingProducers.Client(
-                peer().clientHost(), request.clientId().hashCode(), mechanism);
-        revoked = before == null ? policy.reconnecting().findRevoked(client, usersAtExchangeStart) : Optional.empty();
-        exchange = revoked.map(producer -> policy.beginRevoked(mechanism, producer.formerUsers()))
+        client = ReconnectingProducers.Client.of(peer().clientHost(), request, mechanism);
+        revoked = client.filter(known -> before == null)
+                .flatMap(known -> policy.reconnecting().findRevoked(known, usersAtExchangeStart));
+        exchange = revoked.map(producer -> policy.beginRevoked(mechanism, producer))
                 .orElseGet(() -> policy.begin(mechanism));
         pendingError = null;
         expectsMessage = true;
@@ -311,66 +325,67 @@ final class SaslAuthenticator extends ConnectionAuthenticator implements SaslExc
 
     /** Records the outcome if this step ends the exchange. */
     private LoginStep recordOutcome(LoginStep step) {
-        Session before = session;
-        if (revoked.isPresent()) {
-            return recordRevokedOutcome(step, revoked.get().user());
-        }
         if (step instanceof LoginStep.Success done) {
-            if (before != null && !before.user().equals(done.user())) {
-                return onRejected(new LoginStep.Failure(
-                        done.user(), "re-authentication cannot change the user from " + Printable.of(before.user())));
-            }
-            if (done.token().isEmpty()
-                    && !policy.users().of(done.user()).equals(usersAtExchangeStart.of(done.user()))) {
-                retryExpected = policy.reconnecting().contains(client, done.user());
-                return onRejected(
-                        new LoginStep.Failure(done.user(), "the user's credentials changed during authentication"));
-            }
-            session = new Session(
-                    done.user(),
-                    mechanism,
-                    done.token(),
-                    policy.credential(done.user(), mechanism, done.token()),
-                    policy.nowNanos(),
-                    policy.lifetimeMs(mechanism, done.lifetimeMs()));
-            state = State.IN;
-            exchange = null;
-            usersAtLastCheck = usersAtExchangeStart;
-            setAuthenticated(done.user(), done.groups());
-            reportAuthentication(done.user(), done.groups(), mechanism, "");
-            policy.failures().recordSuccess(peer().clientHost());
-            log.debug("{}: authenticated as {} with {}", peer().clientAddress(), Printable.of(done.user()), mechanism);
-        } else if (step instanceof LoginStep.Failure refused) {
-            retryExpected = policy.reconnecting().contains(client, refused.user());
-            if (retryExpected) {
-                policy.reconnecting().markRevoked(client, usersAtExchangeStart);
-            }
-            return onRejected(refused);
-        } else if (step instanceof LoginStep.ErrorChallenge now) {
+            revoked = revoked.filter(producer -> done.credential().equals(Optional.of(producer.revoked())));
+            return revoked.isPresent() ? admitRevoked(done) : admit(done);
+        }
+        if (step instanceof LoginStep.Failure failure) {
+            client.filter(known -> policy.reconnecting().contains(known, failure.user()))
+                    .ifPresent(this::expectRetry);
+            return onRejected(failure);
+        }
+        if (step instanceof LoginStep.ErrorChallenge now) {
             pendingError = now;
             onRejected(now.failure());
         }
         return step;
     }
 
-    /** Any other client that shares the producer's address and client ID retries against the current credentials. */
-    private LoginStep recordRevokedOutcome(LoginStep step, String user) {
-        if (step instanceof LoginStep.Success done
-                && done.user().equals(user)
-                && done.token().isEmpty()) {
-            reportAuthentication(user, Set.of(), mechanism, "the password has been changed");
-            session = new Session(user, mechanism, Optional.empty(), "", policy.nowNanos(), 0);
-            state = State.IN;
-            exchange = null;
-            setAuthenticated(user, Set.of());
-            return step;
+    private LoginStep admit(LoginStep.Success done) {
+        Session before = session;
+        if (before != null && !before.user().equals(done.user())) {
+            return onRejected(new LoginStep.Failure(
+                    done.user(), "re-authentication cannot change the user from " + Printable.of(before.user())));
         }
-        if (step instanceof LoginStep.Challenge) {
-            return step;
+        if (done.credential()
+                .filter(used -> !policy.credentials(done.user(), mechanism).contains(used))
+                .isPresent()) {
+            retryExpected = client.filter(known -> policy.reconnecting().contains(known, done.user()))
+                    .isPresent();
+            return onRejected(
+                    new LoginStep.Failure(done.user(), "the user's credentials changed during authentication"));
         }
+        Optional<PasswordLogin> login = done.credential()
+                .map(used -> new PasswordLogin(done.user(), used, clientId(), peer().clientHost(), mechanism));
+        begin(done, login, policy.lifetimeMs(mechanism, done.lifetimeMs()));
+        reportAuthentication(done.user(), done.groups(), mechanism, "");
+        policy.failures().recordSuccess(peer().clientHost());
+        log.debug("{}: authenticated as {} with {}", peer().clientAddress(), Printable.of(done.user()), mechanism);
+        return done;
+    }
+
+    private LoginStep admitRevoked(LoginStep.Success done) {
+        reportAuthentication(done.user(), Set.of(), mechanism, "the password has been changed");
+        begin(done, Optional.empty(), 0);
+        return done;
+    }
+
+    private void begin(LoginStep.Success done, Optional<PasswordLogin> login, long lifetimeMs) {
+        session = new Session(done.user(), mechanism, done.token(), login, policy.nowNanos(), lifetimeMs);
+        state = State.IN;
+        exchange = null;
+        usersAtLastCheck = null;
+        setAuthenticated(done.user(), done.groups());
+    }
+
+    /** The next attempt is verified against the revoked credential, or, if that has failed too, as any other. */
+    private void expectRetry(ReconnectingProducers.Client producer) {
         retryExpected = true;
-        policy.reconnecting().remove(client);
-        return onRejected(new LoginStep.Failure(user, "the client is not the producer whose password was changed"));
+        if (revoked.isPresent()) {
+            policy.reconnecting().remove(producer);
+        } else {
+            policy.reconnecting().markRevoked(producer, usersAtExchangeStart);
+        }
     }
 
     private LoginStep onRejected(LoginStep.Failure onRejected) {

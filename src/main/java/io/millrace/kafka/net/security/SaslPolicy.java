@@ -13,8 +13,11 @@ import io.millrace.security.login.JaasFile;
 import io.millrace.security.login.JaasUsers;
 import io.millrace.security.login.ListenerUserDirectory;
 import io.millrace.security.login.LoginExchange;
+import io.millrace.security.login.OldPassword;
 import io.millrace.security.login.PasswordCheck;
+import io.millrace.security.login.PasswordLogin;
 import io.millrace.security.login.PlainExchange;
+import io.millrace.security.login.ScramCredential;
 import io.millrace.security.login.ScramExchange;
 import io.millrace.security.login.ScramMechanism;
 import io.millrace.security.login.TokenDirectory;
@@ -28,7 +31,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -65,7 +67,7 @@ public final class SaslPolicy {
     private final Clock clock;
     private final SecureRandom random = new SecureRandom();
     /** One callback per connection, which checks whether its authentication is still valid. */
-    private final Set<Runnable> sessionChecks = ConcurrentHashMap.newKeySet();
+    private final Map<ConnectionAuthenticator, Runnable> sessionChecks = new ConcurrentHashMap<>();
 
     /**
      * Reads the config of a listener, and its keytab if it has one.
@@ -122,7 +124,7 @@ public final class SaslPolicy {
             Map<String, Secret> defined =
                     mechanism.equals(PLAIN) && hasFileUsers ? fileUsers : jaasUsers(port, mechanism);
             jaasUsers.put(mechanism, defined);
-            users.put(mechanism, new ListenerUserDirectory(clusterUsers, defined));
+            users.put(mechanism, new ListenerUserDirectory(clusterUsers, defined, clock));
         }
         this.passwords = new PasswordCheck(directory(PLAIN), clock);
         this.reconnecting = new ReconnectingProducers(clock);
@@ -239,9 +241,17 @@ public final class SaslPolicy {
         return passwordExchange(mechanism, directory(mechanism), passwords);
     }
 
-    /** Starts an exchange of a password mechanism that verifies the client against earlier credentials. */
-    LoginExchange beginRevoked(String mechanism, Users former) {
-        UserDirectory directory = new ListenerUserDirectory(() -> former, Map.of());
+    /**
+     * Starts an exchange that accepts a producer's revoked credential. PLAIN accepts the current one too, but SCRAM can
+     * send only one salt.
+     */
+    LoginExchange beginRevoked(String mechanism, ReconnectingProducers.Producer producer) {
+        List<ScramCredential> revoked = List.of(producer.revoked());
+        Users accepted = mechanism.equals(PLAIN)
+                ? users().withOldPassword(producer.user(), new OldPassword(revoked, Long.MAX_VALUE))
+                : users().with(producer.user(), revoked);
+        UserDirectory directory =
+                new ListenerUserDirectory(() -> accepted, jaasUsers.getOrDefault(mechanism, Map.of()), clock);
         return passwordExchange(mechanism, directory, new PasswordCheck(directory, clock));
     }
 
@@ -251,38 +261,32 @@ public final class SaslPolicy {
                 .orElseGet(() -> new PlainExchange(check));
     }
 
-    /**
-     * Returns the credential on which a user's authentication is based. If it changes, the authentication is no longer
-     * valid.
-     *
-     * @param token the ID of the delegation token used instead of a password
-     */
-    Object credential(String user, String mechanism, Optional<String> token) {
-        if (token.isPresent()) {
-            return tokens.isValid(token.get());
-        }
-        if (!PASSWORD_MECHANISMS.contains(mechanism)) {
-            return mechanism; // Only the identity provider or the KDC authenticates this user.
-        }
+    /** Returns the credentials with which a user can now authenticate with a password mechanism. */
+    List<ScramCredential> credentials(String user, String mechanism) {
         UserDirectory directory = directory(mechanism);
         return ScramMechanism.forName(mechanism)
-                .<Object>map(scram -> directory.credential(user, scram))
-                .orElseGet(() -> List.of(
-                        directory.password(user),
-                        directory.credential(user, ScramMechanism.SHA_512),
-                        directory.credential(user, ScramMechanism.SHA_256)));
+                .map(scram -> directory.credentials(user, scram))
+                .orElseGet(() -> directory.plainCredentials(user));
     }
 
-    /** Registers a check that runs on the connection's event loop whenever the users change. */
-    public void addSessionCheck(Channel channel, Runnable look) {
-        Runnable onEventLoop = () -> channel.eventLoop().execute(look);
-        sessionChecks.add(onEventLoop);
-        channel.closeFuture().addListener(closed -> sessionChecks.remove(onEventLoop));
+    boolean isTokenValid(String id) {
+        return tokens.isValid(id);
     }
 
-    /** Closes the connections of users who were deleted or whose password changed. */
+    /** Registers a connection, with a check that runs on its event loop whenever the valid credentials change. */
+    public void addSessionCheck(Channel channel, ConnectionAuthenticator authenticator, Runnable check) {
+        sessionChecks.put(authenticator, () -> channel.eventLoop().execute(check));
+        channel.closeFuture().addListener(closed -> sessionChecks.remove(authenticator));
+    }
+
+    /** Closes the connections of users who were deleted or whose password changed or expired. */
     public void usersChanged() {
-        sessionChecks.forEach(Runnable::run);
+        sessionChecks.values().forEach(Runnable::run);
+    }
+
+    /** Returns one login for each open connection that has authenticated with a stored password. */
+    public Stream<PasswordLogin> logins() {
+        return sessionChecks.keySet().stream().flatMap(authenticator -> authenticator.passwordLogin().stream());
     }
 
     /** Completes when a deferred exchange of this mechanism can be retried, or when no update will come. */

@@ -1,12 +1,18 @@
 package io.millrace.metadata.controller.security;
 
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
 import io.millrace.common.Secret;
+import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
+import io.millrace.metadata.MetadataChange.OldPasswordKept;
 import io.millrace.metadata.MetadataChange.SessionsRevoked;
 import io.millrace.metadata.MetadataChange.SharedSecretSet;
 import io.millrace.metadata.MetadataChange.UserChanged;
 import io.millrace.metadata.controller.Decision;
+import io.millrace.metadata.controller.FeatureLevelDecisions;
+import io.millrace.security.login.PasswordChange;
 import io.millrace.security.login.RevokedSessions;
 import io.millrace.security.login.ScramCredential;
 import io.millrace.security.login.Users;
@@ -55,6 +61,29 @@ public final class UserDecisions {
             changes.addAll(0, secret(users, random));
         }
         return new Decision<>(changes, made);
+    }
+
+    /** Changes a password, unless the user's credentials are no longer those that the change was derived from. */
+    public static Decision<Outcome<Boolean>> changePassword(
+            ClusterState state, PasswordChange change, RandomGenerator random) {
+        if (change.old().isPresent() && !state.isSupported(ChangeKind.OLD_PASSWORD)) {
+            return new Decision<>(
+                    List.of(), new Outcome.Refused<>(FeatureLevelDecisions.notFinalizedError(ChangeKind.OLD_PASSWORD)));
+        }
+        Users users = state.image().security().users();
+        List<ScramCredential> current = users.of(change.user());
+        if (current.isEmpty() || !(current.equals(change.replaced()) || current.equals(change.credentials()))) {
+            return new Decision<>(
+                    List.of(),
+                    Outcome.refused(
+                            Reason.ILLEGAL_STATE,
+                            "Another client changed or deleted user " + change.user()
+                                    + " at the same time. Try again."));
+        }
+        List<MetadataChange> changes = new ArrayList<>(secret(users, random));
+        changes.add(new UserChanged(change.user(), change.credentials()));
+        change.old().ifPresent(old -> changes.add(new OldPasswordKept(change.user(), old)));
+        return new Decision<>(changes, Outcome.done(true));
     }
 
     /**
