@@ -14,7 +14,8 @@ import io.millrace.coordinator.transaction.service.TransactionService;
 import io.millrace.http.cluster.RoutedAppends;
 import io.millrace.kafka.api.data.DataApis;
 import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.ScheduleTopics;
+import io.millrace.metadata.DlqSources;
+import io.millrace.metadata.ImageTopicLinks;
 import io.millrace.metadata.controller.Controller;
 import io.millrace.metadata.runtime.MetadataCommands;
 import io.millrace.metadata.service.ConfigService;
@@ -81,9 +82,7 @@ public record BrokerServices(
                 ? Optional.of(new AccessPolicy(Set.copyOf(config.superUsers()), config.allowEveryoneIfNoAcl()))
                 : Optional.empty();
         return new AclAuthorizer(
-                policy,
-                () -> cluster.image().security().acls(),
-                topic -> ScheduleTopics.targetOf(cluster.image(), topic));
+                policy, () -> cluster.image().security().acls(), new ImageTopicLinks(cluster, new DlqSources(config)));
     }
 
     /** Returns a view of these services that rejects all mutations. */

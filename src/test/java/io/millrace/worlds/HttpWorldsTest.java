@@ -13,7 +13,6 @@ import java.net.URLEncoder;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -96,7 +95,7 @@ class HttpWorldsTest {
             String looked = "/admin/groups/my-positions/lag-history";
             Await.until(
                     "lag is known",
-                    () -> send(world, World.CALLER, "GET", looked, "").status() == 200);
+                    () -> world.send(World.CALLER, "GET", looked, "").status() == 200);
         }
     }
 
@@ -123,22 +122,15 @@ class HttpWorldsTest {
                         "{\"type\":\"record\",\"name\":\"R\",\"fields\":[{\"name\":\"" + subject.replace('-', '_')
                                 + "\",\"type\":\"string\"}]}");
         HttpProbe.Answer answer =
-                send(world, World.OPERATOR, "POST", "/subjects/" + subject + "/versions", schema.encode());
+                world.send(World.OPERATOR, "POST", "/subjects/" + subject + "/versions", schema.encode());
         assertThat(answer.status()).as(answer.body()).isEqualTo(200);
-    }
-
-    private static HttpProbe.Answer send(World world, String user, String method, String path, String body) {
-        String login = Base64.getEncoder().encodeToString((user + ":" + World.PASSWORD).getBytes(UTF_8));
-        return world.node()
-                .http()
-                .send(method, path, body.isEmpty() ? "" : "application/json", body, "Authorization", "Basic " + login);
     }
 
     @Test
     void answersDoNotTellWhatIsHidden() throws Exception {
         Random random = Seeds.random("HttpWorldsTest", 0);
         JsonObject paths =
-                send(full, World.CALLER, "GET", "/openapi.json", "").json().getJsonObject("paths");
+                full.send(World.CALLER, "GET", "/openapi.json", "").json().getJsonObject("paths");
         Map<String, String> before = Untouched.in(full);
         List<String> schemas = hiddenSchemas();
         List<String> findings = new ArrayList<>();
@@ -148,8 +140,8 @@ class HttpWorldsTest {
             for (String method : new TreeSet<>(methods.fieldNames())) {
                 for (int i = 0; i <= SPITEFUL && !LIVE.contains(path); i++) {
                     Request request = request(method, path, methods.getJsonObject(method), i == 0 ? null : random);
-                    HttpProbe.Answer one = send(full, World.CALLER, request.method, request.path, request.body);
-                    HttpProbe.Answer other = send(bare, World.CALLER, request.method, request.path, request.body);
+                    HttpProbe.Answer one = full.send(World.CALLER, request.method, request.path, request.body);
+                    HttpProbe.Answer other = bare.send(World.CALLER, request.method, request.path, request.body);
                     if (one.status() < 300) {
                         done.add(method + " " + path);
                     }
@@ -185,10 +177,10 @@ class HttpWorldsTest {
             String shared = "/consumers/my-" + type + "-shared/instances/one";
             for (World world : List.of(full, bare)) {
                 String made = "{\"name\":\"one\",\"format\":\"text\",\"type\":\"" + type + "\"}";
-                send(world, World.CALLER, "POST", "/consumers/my-" + type + "-own", made);
-                send(world, World.OPERATOR, "POST", "/consumers/my-" + type + "-shared", made);
+                world.send(World.CALLER, "POST", "/consumers/my-" + type + "-own", made);
+                world.send(World.OPERATOR, "POST", "/consumers/my-" + type + "-shared", made);
                 String topics = world == full ? "[\"mine\",\"secret\"]" : "[\"mine\"]";
-                assertThat(send(world, World.OPERATOR, "POST", shared + "/subscription", "{\"topics\":" + topics + "}")
+                assertThat(world.send(World.OPERATOR, "POST", shared + "/subscription", "{\"topics\":" + topics + "}")
                                 .status())
                         .isEqualTo(204);
             }
@@ -201,15 +193,15 @@ class HttpWorldsTest {
             assertSame("POST", own + "/offsets", "{\"offsets\":[{" + place + "}]}");
             assertSame("GET", shared + "/subscription", "");
             assertSame("GET", shared + "/assignments", "");
-            assertThat(send(full, World.CALLER, "GET", shared + "/records?timeout=100", "")
+            assertThat(full.send(World.CALLER, "GET", shared + "/records?timeout=100", "")
                             .body())
                     .doesNotContain("secret");
         }
     }
 
     private void assertSame(String method, String path, String body) {
-        HttpProbe.Answer one = send(full, World.CALLER, method, path, body);
-        HttpProbe.Answer other = send(bare, World.CALLER, method, path, body);
+        HttpProbe.Answer one = full.send(World.CALLER, method, path, body);
+        HttpProbe.Answer other = bare.send(World.CALLER, method, path, body);
         assertThat(isSame(one, other) || (method.equals("GET") && becomesSame(new Request(method, path, body))))
                 .as("%s %s: %s and %s", method, path, one.body(), other.body())
                 .isTrue();
@@ -219,9 +211,9 @@ class HttpWorldsTest {
     void pathsOfTheMachineAreForWhoMaySeeTheCluster() {
         String replicas = "/admin/topics/mine/replicas";
 
-        assertThat(send(full, World.OPERATOR, "GET", replicas, "").body())
+        assertThat(full.send(World.OPERATOR, "GET", replicas, "").body())
                 .contains(full.home().toString());
-        assertThat(send(full, World.CALLER, "GET", replicas, "").body())
+        assertThat(full.send(World.CALLER, "GET", replicas, "").body())
                 .contains("log_end_offset")
                 .doesNotContain(full.home().toString());
     }
@@ -237,8 +229,8 @@ class HttpWorldsTest {
         while (!same && System.nanoTime() < endNanos) {
             Await.passing(Duration.ofMillis(200));
             same = isSame(
-                    send(full, World.CALLER, request.method, request.path, request.body),
-                    send(bare, World.CALLER, request.method, request.path, request.body));
+                    full.send(World.CALLER, request.method, request.path, request.body),
+                    bare.send(World.CALLER, request.method, request.path, request.body));
         }
         return same;
     }
@@ -249,7 +241,7 @@ class HttpWorldsTest {
                         "/subjects/mine-secret-value/versions/1",
                         "/config",
                         "/mode")
-                .map(path -> send(full, World.OPERATOR, "GET", path, "").body())
+                .map(path -> full.send(World.OPERATOR, "GET", path, "").body())
                 .toList();
     }
 

@@ -5,9 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.millrace.testkit.Clients;
 import io.millrace.testkit.FreePorts;
 import io.millrace.testkit.HttpNode;
+import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.WireClient;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
@@ -78,6 +80,36 @@ public final class World implements AutoCloseable {
     /** What there is, for those who may see all of it. */
     public Admin operator() {
         return operator;
+    }
+
+    /** Returns the configs with which a Kafka client logs in as the caller. */
+    public Map<String, Object> callerConfigs() {
+        return new HashMap<>(Map.of(
+                "bootstrap.servers",
+                "127.0.0.1:" + callerPort,
+                "security.protocol",
+                "SASL_PLAINTEXT",
+                "sasl.mechanism",
+                "PLAIN",
+                "sasl.jaas.config",
+                "org.apache.kafka.common.security.plain.PlainLoginModule required username=\"" + CALLER
+                        + "\" password=\"" + PASSWORD + "\";"));
+    }
+
+    /** Sends an HTTP request as a user. */
+    public HttpProbe.Answer send(String user, String method, String path, String body) {
+        return node.http()
+                .send(
+                        method,
+                        path,
+                        body.isEmpty() ? "" : "application/json",
+                        body,
+                        "Authorization",
+                        authorization(user));
+    }
+
+    static String authorization(String user) {
+        return "Basic " + Base64.getEncoder().encodeToString((user + ":" + PASSWORD).getBytes(UTF_8));
     }
 
     public String operatorBootstrap() {

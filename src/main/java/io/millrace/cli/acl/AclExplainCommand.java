@@ -6,6 +6,7 @@ import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.JsonOption;
 import io.millrace.common.config.topic.ScheduleSettings;
+import io.millrace.metadata.DlqSources;
 import io.millrace.security.access.AccessPolicy;
 import io.millrace.security.access.AclAccess;
 import io.millrace.security.access.AclEntry;
@@ -16,7 +17,7 @@ import io.millrace.security.access.Operation;
 import io.millrace.security.access.PrincipalParser;
 import io.millrace.security.access.ResourceKind;
 import io.millrace.security.access.Roles;
-import io.millrace.security.access.ScheduleTargets;
+import io.millrace.security.access.TopicLinks;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -27,7 +28,6 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.acl.AclBindingFilter;
-import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
@@ -103,7 +103,7 @@ final class AclExplainCommand implements Callable<Integer> {
             AclSet index = AclSet.NONE.with(rules).with(Roles.of(rules));
             Caller caller = new Caller(subject.principal(), host, groups);
             AuthorizationDecision authorizationDecision = new AclAccess(
-                            policy(admin), index, caller, targets(admin, asked))
+                            policy(admin), index, caller, links(admin, asked))
                     .explain(
                             Operation.of(subject.operation().code()).orElseThrow(),
                             ResourceKind.of(asked.resourceType().code()).orElseThrow(),
@@ -138,15 +138,17 @@ final class AclExplainCommand implements Callable<Integer> {
                 "The resource has no ACLs, so allow.everyone.if.no.acl.found=" + authorizationDecision.allowed()
                         + " applies.";
             case NO_MATCH -> "None of the ACLs on the resource allows this operation:";
+            case DLQ_SOURCE ->
+                "This is an automatic DLQ, and the principal may not describe or read all topics in its "
+                        + DlqSources.KEY + ".";
             case SCHEDULE_TARGET -> "This is a schedule topic, and the principal may not write to its schedule.target.";
         };
     }
 
-    /** Looks up the target of the topic in question, if a decision can depend on it. */
-    private ScheduleTargets targets(Admin admin, ResourcePattern asked)
-            throws InterruptedException, ExecutionException {
-        if (asked.resourceType() != ResourceType.TOPIC || subject.operation() != AclOperation.WRITE) {
-            return ScheduleTargets.NONE;
+    /** Looks up the target and the sources of the topic in question. */
+    private TopicLinks links(Admin admin, ResourcePattern asked) throws InterruptedException, ExecutionException {
+        if (asked.resourceType() != ResourceType.TOPIC) {
+            return TopicLinks.NONE;
         }
         ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, asked.name());
         try {
@@ -156,18 +158,33 @@ final class AclExplainCommand implements Callable<Integer> {
                     .iterator()
                     .next()
                     .get();
-            ConfigEntry target = config.get(ScheduleSettings.TARGET_KEY);
-            return name ->
-                    target != null && name.equals(asked.name()) ? target.value().trim() : "";
+            return new DescribedLinks(asked.name(), config);
         } catch (ExecutionException failure) {
             if (failure.getCause() instanceof TopicAuthorizationException) {
                 console.printErr("You may not describe the configs of " + asked.name()
-                        + ", so it is assumed not to be a schedule topic.");
+                        + ", so it is assumed not to be a schedule topic or an automatic DLQ.");
             } else if (!(failure.getCause() instanceof UnknownTopicOrPartitionException
                     || failure.getCause() instanceof InvalidTopicException)) {
                 throw failure;
             }
-            return ScheduleTargets.NONE;
+            return TopicLinks.NONE;
+        }
+    }
+
+    private record DescribedLinks(String name, Config config) implements TopicLinks {
+        @Override
+        public String targetOf(String topic) {
+            return value(topic, ScheduleSettings.TARGET_KEY);
+        }
+
+        @Override
+        public List<String> sourcesOf(String topic) {
+            return DlqSources.namesIn(value(topic, DlqSources.KEY));
+        }
+
+        private String value(String topic, String key) {
+            ConfigEntry entry = config.get(key);
+            return entry != null && topic.equals(name) ? entry.value().trim() : "";
         }
     }
 

@@ -74,7 +74,7 @@ final class QueuesWiring implements BrokerFeature {
 
     @Override
     public void start(BrokerServices services) {
-        DeadLetterServices deadLetters = DeadLetterServices.open(services, broker.clock());
+        DeadLetterServices deadLetters = DeadLetterServices.open(services, broker.vertx(), broker.clock());
         broker.vertx()
                 .setPeriodic(ALERT_CHECK_MS, due -> deadLetters.deliveryLimits().clearOld());
         ShareService shares = coordination.serve(services, context.partitions(), deadLetters);

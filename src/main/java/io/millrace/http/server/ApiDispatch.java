@@ -304,8 +304,22 @@ final class ApiDispatch {
                 Future.succeededFuture(read).compose(request -> {
                     IgnoredInput.check(route, request);
                     return new RequestScope(RequestScope.NO_TIMEOUT, context.response()::closed)
-                            .call(() -> route.handler().handle(request));
+                            .call(() -> route.handler().handle(request))
+                            .map(reply -> unlessRevoked(context, route, request, reply));
                 }));
+    }
+
+    /** A read can wait long enough for a permission to end, also because a DLQ gains a source. */
+    private ApiReply unlessRevoked(RoutingContext context, Route route, ApiRequest request, ApiReply reply) {
+        if (route.polls() || !route.isMutating() || route.readOnly()) {
+            admission
+                    .aclRejection(context, route)
+                    .or(request.permissions()::revocationError)
+                    .ifPresent(problem -> {
+                        throw new RequestRejectedException(problem);
+                    });
+        }
+        return reply;
     }
 
     private void auditRejection(RoutingContext context, Endpoint endpoint, Problem problem) {

@@ -13,6 +13,7 @@ import io.millrace.common.config.key.ConfigTable;
 import io.millrace.common.config.key.ConfigType;
 import io.millrace.common.text.WireStrings;
 import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.DlqSources;
 import io.millrace.metadata.EffectiveConfigs;
 import io.millrace.metadata.InternalTopicDefinition;
 import io.millrace.metadata.MetadataChange;
@@ -116,6 +117,7 @@ final class ConfigDecisions {
                     .or(() -> TopicConfig.validationError(broker, done.value()))
                     .or(() -> InternalTopicDefinition.tableError(name, before, done.value()))
                     .or(() -> ScheduleTopics.alterationError(found.get(), done.value()))
+                    .or(() -> DlqSources.alterationError(found.get(), done.value()))
                     .or(() -> ViewDecisions.viewConfigError(name, done.value()))
                     .or(() -> TopicConfig.of(broker, done.value())
                             .tier()

@@ -25,7 +25,7 @@ public interface Access {
         return (authorizedOperations(kind, name) & operation.bit()) != 0;
     }
 
-    /** Returns the resource that a denied caller lacks the permission on: the named one, or a schedule topic's target. */
+    /** Returns the resource that a denied caller lacks the permission on: the named one, or one of its {@link TopicLinks}. */
     default String deniedResource(Operation operation, ResourceKind kind, String name) {
         return name;
     }

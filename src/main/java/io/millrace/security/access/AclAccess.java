@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.ToIntFunction;
 
 /**
  * The permissions that the ACLs grant to one caller. Decisions are cached, because requests keep naming the same few
@@ -21,18 +22,19 @@ public final class AclAccess implements Access {
     private final AccessPolicy policy;
     private final AclSet acls;
     private final Caller caller;
-    private final ScheduleTargets targets;
+    private final TopicLinks links;
     private final CallerPrincipals callerPrincipals;
     private final boolean isSuperUser;
+    private final ToIntFunction<String> grantedOnTopic = this::grantedByAcls;
     private final Map<ResourceKind, Map<String, Integer>> decisionCache = new EnumMap<>(ResourceKind.class);
 
     public AclAccess(AccessPolicy policy, AclSet acls, Caller caller) {
-        this(policy, acls, caller, ScheduleTargets.NONE);
+        this(policy, acls, caller, TopicLinks.NONE);
     }
 
-    /** Creates permissions in which WRITE on a schedule topic also requires WRITE on its target. */
-    public AclAccess(AccessPolicy policy, AclSet acls, Caller caller, ScheduleTargets targets) {
-        this.targets = targets;
+    /** Creates permissions in which WRITE on a schedule topic requires WRITE on its target, and {@link SourceLimit} applies. */
+    public AclAccess(AccessPolicy policy, AclSet acls, Caller caller, TopicLinks links) {
+        this.links = links;
         this.policy = policy;
         this.acls = acls;
         this.caller = caller;
@@ -57,7 +59,7 @@ public final class AclAccess implements Access {
         if (isSuperUser) {
             return Operation.ALL_MASK;
         }
-        int granted = grantedByAcls(kind, name);
+        int granted = grantedByAcls(kind, name) & SourceLimit.of(links, kind, name, grantedOnTopic);
         return isTargetDenied(kind, name, granted) ? granted & ~Operation.WRITE.bit() : granted;
     }
 
@@ -66,15 +68,22 @@ public final class AclAccess implements Access {
         if (kind != ResourceKind.TOPIC || (granted & Operation.WRITE.bit()) == 0) {
             return false;
         }
-        String target = targets.targetOf(name);
+        String target = links.targetOf(name);
         return !target.isEmpty() && (grantedByAcls(kind, target) & Operation.WRITE.bit()) == 0;
     }
 
     @Override
     public String deniedResource(Operation operation, ResourceKind kind, String name) {
+        if (operation == Operation.READ && !isSuperUser && (grantedByAcls(kind, name) & operation.bit()) != 0) {
+            return SourceLimit.unreadableSource(links, kind, name, grantedOnTopic);
+        }
         return operation == Operation.WRITE && !isSuperUser && isTargetDenied(kind, name, grantedByAcls(kind, name))
-                ? targets.targetOf(name)
+                ? links.targetOf(name)
                 : name;
+    }
+
+    private int grantedByAcls(String topic) {
+        return grantedByAcls(ResourceKind.TOPIC, topic);
     }
 
     private int grantedByAcls(ResourceKind kind, String name) {
@@ -96,7 +105,7 @@ public final class AclAccess implements Access {
         Optional<String> whole = ResourcePattern.maskedTopic(kind, name);
         if (whole.isPresent()) {
             matchingAcls(kind, name).forEach(tally::count);
-            return ((tally.allowed & ~tally.denied) | authorizedOperations(kind, whole.get())) & Operation.READ.bit();
+            return ((tally.allowed & ~tally.denied) | grantedByAcls(kind, whole.get())) & Operation.READ.bit();
         }
         acls.forEachMatching(kind, name, tally::count);
         return tally.hasAcl || !policy.allowIfNoAclFound() ? tally.allowed & ~tally.denied : Operation.ALL_MASK;
@@ -139,6 +148,9 @@ public final class AclAccess implements Access {
     public AuthorizationDecision explain(Operation operation, ResourceKind kind, String name) {
         if (isSuperUser) {
             return new AuthorizationDecision(true, AuthorizationDecision.Reason.SUPER_USER, List.of());
+        }
+        if ((grantedByAcls(kind, name) & ~SourceLimit.of(links, kind, name, grantedOnTopic) & operation.bit()) != 0) {
+            return new AuthorizationDecision(false, AuthorizationDecision.Reason.DLQ_SOURCE, List.of());
         }
         if (!deniedResource(operation, kind, name).equals(name)) {
             return new AuthorizationDecision(false, AuthorizationDecision.Reason.SCHEDULE_TARGET, List.of());

@@ -20,7 +20,7 @@ public final class AclAuthorizer {
 
     private final Optional<AccessPolicy> policy;
     private final Supplier<AclSet> acls;
-    private final ScheduleTargets targets;
+    private final TopicLinks links;
     private final Map<Caller, AclAccess> accessCache = new ConcurrentHashMap<>();
     private volatile AclSet cachedAcls = AclSet.NONE;
 
@@ -31,19 +31,19 @@ public final class AclAuthorizer {
      * @param acls supplies the current ACLs; called on every use
      */
     public AclAuthorizer(Optional<AccessPolicy> policy, Supplier<AclSet> acls) {
-        this(policy, acls, ScheduleTargets.NONE);
+        this(policy, acls, TopicLinks.NONE);
     }
 
-    /** Creates an authorizer for which WRITE on a schedule topic also requires WRITE on its target. */
-    public AclAuthorizer(Optional<AccessPolicy> policy, Supplier<AclSet> acls, ScheduleTargets targets) {
-        this.targets = targets;
+    /** Creates an authorizer for which the permissions on schedule topics and automatic DLQs depend on other topics. */
+    public AclAuthorizer(Optional<AccessPolicy> policy, Supplier<AclSet> acls, TopicLinks links) {
+        this.links = links;
         this.policy = policy;
         this.acls = acls;
     }
 
     /** Returns an authorizer with the same policy and different ACLs, to preview their effect. */
     public AclAuthorizer withAcls(AclSet others) {
-        return new AclAuthorizer(policy, () -> others, targets);
+        return new AclAuthorizer(policy, () -> others, links);
     }
 
     public boolean isEnabled() {
@@ -62,7 +62,7 @@ public final class AclAuthorizer {
     /** The scope of an API token applies even to super users, and while authorization is disabled. */
     private Access withinScope(Caller caller, Access access) {
         return caller.scope().isPresent()
-                ? new ScopedAccess(access, caller.scope().get(), targets)
+                ? new ScopedAccess(access, caller.scope().get(), links)
                 : access;
     }
 
@@ -120,7 +120,7 @@ public final class AclAuthorizer {
                 cachedAcls = now;
                 accessCache.clear();
             }
-            access = new AclAccess(policy, now, caller, targets);
+            access = new AclAccess(policy, now, caller, links);
             accessCache.put(caller, access);
         }
         return access;

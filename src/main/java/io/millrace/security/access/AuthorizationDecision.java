@@ -21,6 +21,8 @@ public record AuthorizationDecision(boolean allowed, Reason reason, List<AclEntr
         /** The resource has ACLs, but none matches this caller and operation. */
         NO_MATCH,
         /** The caller may write to a schedule topic, but not to its target. */
-        SCHEDULE_TARGET
+        SCHEDULE_TARGET,
+        /** The ACLs allow the operation on an automatic DLQ, but the caller may not describe or read one of its sources. */
+        DLQ_SOURCE
     }
 }

@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** What the consumers of all types share: their identity, their caller's authorization, and the order of their polls. Owned by the hub's context. */
 public abstract class HostedConsumer {
@@ -153,10 +154,18 @@ public abstract class HostedConsumer {
         if (topics.stream().noneMatch(reader::mayRead)) {
             requireAll(reader, topics);
         }
+        List<String> readable = Stream.concat(topics.stream(), topics().stream())
+                .filter(reader::mayRead)
+                .toList();
         return polls.poll(
                 requestId,
                 deadline,
                 () -> read.get().map(found -> {
+                    // While a poll waits, a permission can end, also because a DLQ gains a source.
+                    if (!readable.stream().allMatch(reader::mayRead)) {
+                        undo.apply(found).run();
+                        requireAll(reader, readable);
+                    }
                     if (found.count() == 0) {
                         requireAll(reader, topics);
                     }

@@ -179,7 +179,7 @@ class HttpDeadLettersTest {
     }
 
     @Test
-    void redrivesACopyIfTheSourceTopicWasRecreated() throws Exception {
+    void copiesIntoARecreatedTopicOnlyOnRequest() throws Exception {
         reject("recreated", 1);
         try (Admin admin = Clients.admin(node.bootstrap());
                 KafkaProducer<String, String> producer = Clients.producer(node.bootstrap(), Map.of())) {
@@ -190,7 +190,10 @@ class HttpDeadLettersTest {
             producer.send(new ProducerRecord<>("recreated", "unrelated")).get();
         }
 
-        post("/admin/dead-letters/dlq.recreated/redrive", "{\"records\":[{\"partition\":0,\"offset\":0}]}");
+        String redrive = "/admin/dead-letters/dlq.recreated/redrive";
+        String records = "{\"records\":[{\"partition\":0,\"offset\":0}]";
+        assertThat(node.http().post(redrive, records + "}").body()).contains("from a deleted topic");
+        post(redrive, records + ",\"to\":\"source\"}");
 
         assertThat(read("recreated", 0, 2)).extracting(ConsumerRecord::value).containsExactly("unrelated", "v0");
     }

@@ -9,6 +9,12 @@ package io.millrace.common.config.group;
  * @param createsTopics {@code errors.deadletterqueue.auto.create.topics.enable}
  */
 public record DeadLetterConfig(String topic, boolean copiesRecords, String namePrefix, boolean createsTopics) {
+    /** What follows the prefix in the name of a group's automatic DLQ. */
+    public static final String AUTOMATIC_INFIX = "queue.";
+
+    /** The topic config in which brokers list the sources of an automatic DLQ. */
+    public static final String SOURCES_KEY = "errors.deadletterqueue.sources";
+
     /** Whether the group has a DLQ. */
     public boolean isEnabled() {
         return !topic.isEmpty();

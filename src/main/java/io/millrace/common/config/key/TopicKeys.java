@@ -16,6 +16,7 @@ import static io.millrace.common.config.key.ValueRule.oneOf;
 import static io.millrace.common.config.key.ValueRule.replicas;
 import static io.millrace.common.config.key.ValueRule.someOf;
 
+import io.millrace.common.config.group.DeadLetterConfig;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -336,6 +337,13 @@ final class TopicKeys {
                         BOOLEAN,
                         "false",
                         any(),
-                        "Whether groups can use this topic as a DLQ."));
+                        "Whether groups can use this topic as a DLQ."),
+                topic(
+                                DeadLetterConfig.SOURCES_KEY,
+                                STRING,
+                                "",
+                                any(),
+                                "The topics whose failed records an automatic DLQ may contain. Access to the DLQ requires access to all of them. Brokers maintain this config.")
+                        .asHidden());
     }
 }

@@ -6,6 +6,7 @@ import io.millrace.common.config.TopicConfig;
 import io.millrace.common.config.topic.HoldSettings;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.DlqSources;
 import io.millrace.metadata.EffectiveConfigs;
 import io.millrace.metadata.InternalTopicDefinition;
 import io.millrace.metadata.MetadataChange;
@@ -144,6 +145,7 @@ public final class MirrorConfigSync {
         TopicConfig topic = TopicConfig.of(broker, overrides);
         topic.describe().forEach(config -> values.put(config.key().name(), config.value()));
         HOLD_KEYS.forEach(name -> values.putIfAbsent(name, Optional.of(topic.text(name))));
+        values.putIfAbsent(DlqSources.KEY, Optional.of(""));
         return values;
     }
 

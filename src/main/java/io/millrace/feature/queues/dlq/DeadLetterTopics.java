@@ -6,6 +6,7 @@ import io.millrace.common.Outcome;
 import io.millrace.common.config.GroupOverrides;
 import io.millrace.common.config.group.DeadLetterConfig;
 import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.DlqSources;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.ConfigOperation;
 import io.millrace.metadata.controller.CreateTopic;
@@ -15,6 +16,7 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Resolves and validates the DLQ topics of groups. Thread-safe because it has no state of its own. */
 public final class DeadLetterTopics {
@@ -23,15 +25,32 @@ public final class DeadLetterTopics {
     private final ClusterView cluster;
     private final TopicService topics;
     private final ConfigService configs;
+    private final SourceRecorder sources;
 
-    public DeadLetterTopics(ClusterView cluster, TopicService topics, ConfigService configs) {
+    public DeadLetterTopics(ClusterView cluster, TopicService topics, ConfigService configs, SourceRecorder sources) {
+        this.sources = sources;
         this.cluster = cluster;
         this.topics = topics;
         this.configs = configs;
     }
 
-    /** Returns the group's DLQ topic, creating it if that is allowed. An error message says what to change. */
-    public Future<Outcome<TopicRegistration>> find(String groupId, DeadLetterConfig config) {
+    /**
+     * Returns the DLQ topic for failed records, creating it if that is allowed. An automatic DLQ lists their source by then, so
+     * they are never readable without permission on it. An error message says what to change.
+     */
+    Future<Outcome<TopicRegistration>> prepare(DeadLetterMetadata failure, DeadLetterConfig config) {
+        String source = DlqSources.entry(failure.source().topic(), Optional.of(failure.sourceId()));
+        return find(failure.groupId(), source, config)
+                .compose(found -> found instanceof Outcome.Done<TopicRegistration> dlq
+                        ? sources.admit(dlq.value(), source)
+                        : Future.succeededFuture(found));
+    }
+
+    public SourceRecorder sources() {
+        return sources;
+    }
+
+    private Future<Outcome<TopicRegistration>> find(String groupId, String source, DeadLetterConfig config) {
         String name = config.topic();
         if (!config.isEnabled()) {
             return refused("Group " + groupId + " has no DLQ topic. Set errors.deadletterqueue.topic.name.");
@@ -50,7 +69,15 @@ public final class DeadLetterTopics {
                     + " does not exist. Create it with: millrace topic create " + name + " -c " + ENABLE + "=true");
         }
         CreateTopic creation = automatic
-                ? new CreateTopic(name, 1, CreateTopic.DEFAULT, Map.of(), AutomaticDlq.TOPIC_CONFIGS)
+                ? new CreateTopic(
+                        name,
+                        1,
+                        CreateTopic.DEFAULT,
+                        Map.of(),
+                        Stream.concat(
+                                        AutomaticDlq.TOPIC_CONFIGS.stream(),
+                                        Stream.of(ConfigOperation.set(DlqSources.KEY, source)))
+                                .toList())
                 : new CreateTopic(
                         name,
                         CreateTopic.DEFAULT,

@@ -96,7 +96,7 @@ public final class DeadLetterWriter {
 
     private Future<Outcome<Integer>> write(
             DeadLetterMetadata deadLetterMetadata, DeadLetterConfig config, Content content) {
-        return topics.find(deadLetterMetadata.groupId(), config)
+        return topics.prepare(deadLetterMetadata, config)
                 .compose(found -> found instanceof Outcome.Done<TopicRegistration> topic
                         ? write(deadLetterMetadata, config, topic.value(), content)
                         : Future.succeededFuture(found.map(topic -> 0)));

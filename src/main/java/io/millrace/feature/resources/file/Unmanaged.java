@@ -1,5 +1,6 @@
 package io.millrace.feature.resources.file;
 
+import io.millrace.metadata.DlqSources;
 import io.millrace.metadata.InternalTopics;
 
 /** What the cluster manages itself, and is therefore neither exported nor pruned. Stateless. */
@@ -11,8 +12,8 @@ public final class Unmanaged {
         return InternalTopics.contains(topic) || topic.equals(InternalTopics.SCHEMAS);
     }
 
-    /** Returns whether a reassignment sets this config while it runs. */
-    public static boolean isThrottle(String key) {
-        return key.endsWith(".replication.throttled.replicas");
+    /** Returns whether brokers set this config: the throttle of a reassignment, or the sources of a DLQ. */
+    public static boolean isSetByBrokers(String key) {
+        return key.endsWith(".replication.throttled.replicas") || key.equals(DlqSources.KEY);
     }
 }

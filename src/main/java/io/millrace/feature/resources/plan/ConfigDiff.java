@@ -38,7 +38,7 @@ record ConfigDiff(Map<String, String> after, List<ConfigOperation> operations, S
             new TreeMap<>(current).forEach((key, before) -> {
                 if (!declared.containsKey(key)
                         && !scope.isSecret(key)
-                        && !Unmanaged.isThrottle(key)
+                        && !Unmanaged.isSetByBrokers(key)
                         && !key.equals(DeletionProtection.KEY)) {
                     after.remove(key);
                     operations.add(new ConfigOperation(ConfigOperation.Kind.DELETE, key, Optional.empty()));

@@ -144,7 +144,7 @@ public final class Exporter {
         shown.keySet().stream()
                 .filter(scope::isSecret)
                 .forEach(name -> omissions.add("The config " + name + " is omitted, because it may be a secret."));
-        shown.keySet().removeIf(name -> scope.isSecret(name) || Unmanaged.isThrottle(name));
+        shown.keySet().removeIf(name -> scope.isSecret(name) || Unmanaged.isSetByBrokers(name));
         line(indent, key + (shown.isEmpty() ? ": {}" : ":"));
         shown.forEach((name, value) ->
                 line(indent + 2, name + ": " + (UNQUOTED_VALUE.matcher(value).matches() ? value : quote(value))));

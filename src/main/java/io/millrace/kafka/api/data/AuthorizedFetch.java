@@ -50,19 +50,35 @@ record AuthorizedFetch(FetchService service, ClusterView cluster) {
                 rest.add(target.read());
             }
         }
-        if (rest.size() == reads.size()) {
-            return service.fetch(command);
-        }
-        Future<List<Outcome<FetchedPartition>>> fetched = rest.isEmpty()
-                ? Future.succeededFuture(List.of())
-                : service.fetch(command.withReads(rest).withoutWait());
+        Future<List<Outcome<FetchedPartition>>> fetched = rest.size() == reads.size()
+                ? service.fetch(command)
+                : rest.isEmpty()
+                        ? Future.succeededFuture(List.of())
+                        : service.fetch(command.withReads(rest).withoutWait());
         return fetched.map(outcomes -> {
             Iterator<Outcome<FetchedPartition>> next = outcomes.iterator();
             List<Outcome<FetchedPartition>> all = new ArrayList<>(refusals.size());
-            refusals.forEach(
-                    refusal -> all.add(refusal.isEmpty() ? next.next() : new Outcome.Refused<>(refusal.get())));
+            for (int index = 0; index < refusals.size(); index++) {
+                Optional<OperationError> refusal = refusals.get(index);
+                all.add(
+                        refusal.isEmpty()
+                                ? unlessRevoked(access, byId, targets.get(index), next.next())
+                                : new Outcome.Refused<>(refusal.get()));
+            }
             return all;
         });
+    }
+
+    /** While a fetch waits, a DLQ can gain a source that the client may not read. */
+    private Outcome<FetchedPartition> unlessRevoked(
+            Access access, boolean byId, FetchTarget target, Outcome<FetchedPartition> outcome) {
+        if (outcome instanceof Outcome.Done<FetchedPartition> done
+                && done.value().records().sizeBytes() > 0
+                && authorizationError(access, byId, target).isPresent()) {
+            done.value().records().close();
+            return new Outcome.Refused<>(UNAUTHORIZED);
+        }
+        return outcome;
     }
 
     /**

@@ -4,6 +4,7 @@ import io.millrace.feature.queues.dlq.DeadLetterHeaders;
 import io.millrace.filter.CandidateRecord;
 import io.millrace.http.records.OutgoingRecord;
 import io.millrace.log.record.RecordHeader;
+import io.millrace.metadata.TopicRegistration;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +53,14 @@ record DeadLetterRecord(OutgoingRecord record, DeadLetterHeaders.Parsed parsedHe
                 key(),
                 value(),
                 parsedHeaders.originalHeaders());
+    }
+
+    /** Returns whether the record failed in this topic, and not in an earlier one of the same name. */
+    boolean isFrom(TopicRegistration topic) {
+        return parsedHeaders
+                .sourceId()
+                .map(topic.id()::equals)
+                .orElseGet(() -> parsedHeaders.source().topic().equals(topic.name()));
     }
 
     /** Returns whether this holds only the location of the original record. */

@@ -252,6 +252,9 @@ final class DeadLetterResource {
         long[] count = {0};
         return newScan.run(found -> {
                     for (DeadLetterRecord deadLetterRecord : found.deadLetters()) {
+                        if (!to.requestsCopies() && Redrive.isSourceRecreated(deadLetterRecord, topics.image())) {
+                            continue;
+                        }
                         count[0]++;
                         if (Redrive.isInPlace(deadLetterRecord, to)) {
                             groups.merge(deadLetterRecord.parsedHeaders().groupId(), 1L, Long::sum);

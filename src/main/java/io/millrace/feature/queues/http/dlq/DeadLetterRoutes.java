@@ -81,6 +81,13 @@ public final class DeadLetterRoutes {
                 ledger,
                 new Redrive(ports.cluster(), ports.shares(), ports.producer(), reads));
         tasks.start();
+        new SourceDiscovery(
+                        ports.vertx(),
+                        ports.forwarded().nodeId(),
+                        ports.cluster(),
+                        ports.topics().sources(),
+                        reads)
+                .start();
         this.views = new DeadLetterViews(ports.vertx(), topics, reads, ledger, deadLetterScanRequests);
         this.ofGroups = new GroupDeadLetterResource(
                 topics,

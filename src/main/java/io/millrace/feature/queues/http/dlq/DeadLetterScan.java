@@ -1,6 +1,5 @@
 package io.millrace.feature.queues.http.dlq;
 
-import io.millrace.feature.queues.dlq.DeadLetterHeaders;
 import io.millrace.feature.queues.http.dlq.DeadLetterScanRequests.ScanCaller;
 import io.millrace.filter.RecordFilter;
 import io.millrace.http.AsyncLoop;
@@ -28,7 +27,7 @@ final class DeadLetterScan {
     private final RecordFilter filter;
     private final ScanCaller caller;
     private final PayloadDecoder payloads;
-    private Predicate<DeadLetterHeaders.Parsed> origin = headers -> true;
+    private Predicate<DeadLetterRecord> origin = record -> true;
     private boolean includeResolved;
     private long left;
     private int partition;
@@ -72,9 +71,9 @@ final class DeadLetterScan {
         return this;
     }
 
-    /** Leaves out the records whose headers do not match. */
-    DeadLetterScan only(Predicate<DeadLetterHeaders.Parsed> headers) {
-        origin = headers;
+    /** Leaves out the records that do not match. */
+    DeadLetterScan only(Predicate<DeadLetterRecord> wanted) {
+        origin = wanted;
         return this;
     }
 
@@ -188,7 +187,7 @@ final class DeadLetterScan {
                 return new Matches(letters, chunk.gaps(), deadLetterRecord.offset());
             }
             if (deadLetterRecord.timestampMs() <= untilMs
-                    && origin.test(deadLetterRecord.parsedHeaders())
+                    && origin.test(deadLetterRecord)
                     && (includeResolved || settled.isOpen(deadLetterRecord.offset()))
                     && selection.matches(deadLetterRecord, new DecodedRecord(deadLetterRecord, payloads), filter)) {
                 letters.add(deadLetterRecord);

@@ -23,6 +23,7 @@ import io.millrace.http.decoding.DecodedRecord;
 import io.millrace.http.decoding.PayloadDecoder;
 import io.millrace.http.spec.Param;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.security.access.ResourceKind;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -77,7 +78,7 @@ final class DeadLetterViews {
                         "/admin/dead-letters",
                         onCluster(DESCRIBE),
                         "Lists DLQ topics with their number of unresolved records")
-                .handle(DlqTopicList.class, request -> list());
+                .handle(DlqTopicList.class, request -> list(request.permissions()));
         routes.get(
                         "/admin/dead-letters/{topic}",
                         onTopic(READ),
@@ -103,15 +104,16 @@ final class DeadLetterViews {
                                 .map(page -> new DlqRecordPage.Legacy(page.topic(), page.records(), page.next())));
     }
 
-    private Future<DlqTopicList> list() {
+    private Future<DlqTopicList> list(CallerPermissions caller) {
         Sequence reading = new Sequence();
         return Future.join(topics.all().stream()
-                        .map(topic -> summary(topic, reading))
+                        .filter(topic -> caller.canSeeTopic(topic.name()))
+                        .map(topic -> summary(topic, caller, reading))
                         .toList())
                 .map(done -> new DlqTopicList(done.list()));
     }
 
-    private Future<DlqTopic> summary(TopicRegistration topic, Sequence reading) {
+    private Future<DlqTopic> summary(TopicRegistration topic, CallerPermissions caller, Sequence reading) {
         List<Future<Long>> open = IntStream.range(0, topic.partitions().size())
                 .mapToObj(partition -> Future.all(reads.span(topic, partition), ledger.load(topic, partition))
                         .compose(found -> openCount(topic, partition, found.resultAt(0), found.resultAt(1), reading)))
@@ -120,7 +122,9 @@ final class DeadLetterViews {
                 .transform(done -> Future.succeededFuture(new DlqTopic(
                         topic.name(),
                         topic.partitions().size(),
-                        topics.writers(topic.name()),
+                        topics.writers(topic.name()).stream()
+                                .filter(group -> caller.canSee(ResourceKind.GROUP, group))
+                                .toList(),
                         done.succeeded()
                                 ? open.stream().mapToLong(Future::result).sum()
                                 : null)));
@@ -165,7 +169,7 @@ final class DeadLetterViews {
         long[] oldestMs = {Long.MAX_VALUE};
         int[] counted = {0};
         DeadLetterSelection all = new DeadLetterSelection(Map.of(), "", true, MAX_COUNTED);
-        return summary(topic, new Sequence())
+        return summary(topic, request.permissions(), new Sequence())
                 .compose(summary -> new DeadLetterScan(
                                 reads, ledger, topic, all, RecordFilter.allOf(List.of()), Long.MAX_VALUE, caller)
                         .run(found -> {

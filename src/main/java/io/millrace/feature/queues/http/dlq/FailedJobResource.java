@@ -254,10 +254,9 @@ final class FailedJobResource {
     private DeadLetterScan scan(
             ApiRequest request, TopicRegistration dlq, DeadLetterSelection selection, ScanCaller caller) {
         String groupId = request.pathParameter("group");
-        String topic = request.pathParameter("topic");
+        TopicRegistration topic = topicOf(request);
         return new DeadLetterScan(reads, ledger, dlq, selection, selection.compiled(), Long.MAX_VALUE, caller)
-                .only(headers -> headers.groupId().equals(groupId)
-                        && headers.source().topic().equals(topic));
+                .only(job -> job.parsedHeaders().groupId().equals(groupId) && job.isFrom(topic));
     }
 
     private static DlqOffset parse(String id, ProblemCode code) {

@@ -8,6 +8,7 @@ import io.millrace.feature.queues.routing.RoutedShares;
 import io.millrace.http.records.IncomingRecord;
 import io.millrace.http.records.RecordProducer;
 import io.millrace.http.records.RecordProducer.RecordLocation;
+import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
@@ -58,7 +59,12 @@ final class Redrive {
         List<DeadLetterRecord> copied = new ArrayList<>();
         Map<Batch, List<DeadLetterRecord>> inPlace = new LinkedHashMap<>();
         for (DeadLetterRecord deadLetterRecord : letters) {
-            if (isInPlace(deadLetterRecord, to) && !isSourceRecreated(deadLetterRecord)) {
+            if (!to.requestsCopies() && isSourceRecreated(deadLetterRecord, cluster.image())) {
+                failures.add("The DLQ record at " + deadLetterRecord.partition() + ":" + deadLetterRecord.offset()
+                        + " is from a deleted topic that was also named "
+                        + deadLetterRecord.parsedHeaders().source().topic()
+                        + ". Discard it, restore that topic, or copy it into the new one with \"to\":\"source\".");
+            } else if (isInPlace(deadLetterRecord, to)) {
                 var says = deadLetterRecord.parsedHeaders();
                 inPlace.computeIfAbsent(
                                 new Batch(says.groupId(), says.source(), says.redrives()), b -> new ArrayList<>())
@@ -74,14 +80,12 @@ final class Redrive {
                 .map(done -> new Result(redriven, failures));
     }
 
-    /** A later topic of the same name has an unrelated record at the original offset. */
-    private boolean isSourceRecreated(DeadLetterRecord deadLetterRecord) {
+    /** A later topic of the same name has other records, and may have other readers. */
+    static boolean isSourceRecreated(DeadLetterRecord deadLetterRecord, ClusterImage image) {
         var headers = deadLetterRecord.parsedHeaders();
-        return headers.sourceId().isPresent()
-                && cluster.image()
-                        .topic(headers.source().topic())
-                        .filter(topic -> !topic.id().equals(headers.sourceId().get()))
-                        .isPresent();
+        return image.topic(headers.source().topic())
+                .filter(topic -> !deadLetterRecord.isFrom(topic))
+                .isPresent();
     }
 
     /** A record that retention has deleted is restored from its DLQ copy. */

@@ -30,6 +30,11 @@ record RedriveDestination(Kind kind, String topic) {
         }
     }
 
+    /** Returns whether the request names the topic that gets the records. */
+    boolean requestsCopies() {
+        return kind == Kind.SOURCE || kind == Kind.TOPIC;
+    }
+
     static RedriveDestination of(@Nullable String kindName, @Nullable String topicName) {
         String to = Objects.requireNonNullElse(kindName, "auto");
         String topic = Objects.requireNonNullElse(topicName, "");
