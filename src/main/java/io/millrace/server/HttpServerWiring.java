@@ -163,7 +163,8 @@ final class HttpServerWiring {
                         resources.vertx(), services.cluster(), security::logins, users.logins(), clock),
                 health,
                 serverState::isOpen);
-        HttpAccess access = new HttpAccess(services.access(), http.metricsOpen() ? Set.of("/metrics") : Set.of());
+        HttpAccess access = new HttpAccess(
+                services.access(), http.metricsOpen() ? Set.of("/metrics") : Set.of(), services.cluster()::image);
         serverState.enableApiTokens(tokens);
         serverState.enableClientTracking(clients);
         serverState.enableQuotas(services.quotas());

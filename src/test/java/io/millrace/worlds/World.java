@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
@@ -37,43 +38,45 @@ public final class World implements AutoCloseable {
 
     private WireClient caller;
 
-    public World(Path home) throws IOException {
+    /** @param settings further broker configs, as alternating keys and values */
+    public World(Path home, String... settings) throws IOException {
         this.home = home;
-        node = HttpNode.start(
-                home,
-                "listeners",
-                "PLAINTEXT://127.0.0.1:" + operatorPort + ",SASL_PLAINTEXT://127.0.0.1:" + callerPort,
-                "http.login",
-                "true",
-                "authorizer.class.name",
-                "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
-                "super.users",
-                "User:ANONYMOUS;User:" + OPERATOR,
-                "group.initial.rebalance.delay.ms",
-                "0",
-                "group.streams.initial.rebalance.delay.ms",
-                "0",
-                "group.streams.rejoin.delay.ms", // Otherwise a response depends on when the last member joined.
-                "0",
-                // Whoever falls silent stays: one world may take longer than the other.
-                "group.share.max.session.timeout.ms",
-                "3600000",
-                "group.share.session.timeout.ms",
-                "3600000",
-                "group.share.max.record.lock.duration.ms",
-                "3600000",
-                "group.share.record.lock.duration.ms",
-                "3600000",
-                "group.consumer.max.session.timeout.ms",
-                "3600000",
-                "group.consumer.session.timeout.ms",
-                "3600000",
-                "group.streams.max.session.timeout.ms",
-                "3600000",
-                "group.streams.session.timeout.ms",
-                "3600000",
-                "delegation.token.secret.key",
-                "a secret of both worlds");
+        String[] own = {
+            "listeners",
+            "PLAINTEXT://127.0.0.1:" + operatorPort + ",SASL_PLAINTEXT://127.0.0.1:" + callerPort,
+            "http.login",
+            "true",
+            "authorizer.class.name",
+            "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+            "super.users",
+            "User:ANONYMOUS;User:" + OPERATOR,
+            "group.initial.rebalance.delay.ms",
+            "0",
+            "group.streams.initial.rebalance.delay.ms",
+            "0",
+            "group.streams.rejoin.delay.ms", // Otherwise a response depends on when the last member joined.
+            "0",
+            // Whoever falls silent stays: one world may take longer than the other.
+            "group.share.max.session.timeout.ms",
+            "3600000",
+            "group.share.session.timeout.ms",
+            "3600000",
+            "group.share.max.record.lock.duration.ms",
+            "3600000",
+            "group.share.record.lock.duration.ms",
+            "3600000",
+            "group.consumer.max.session.timeout.ms",
+            "3600000",
+            "group.consumer.session.timeout.ms",
+            "3600000",
+            "group.streams.max.session.timeout.ms",
+            "3600000",
+            "group.streams.session.timeout.ms",
+            "3600000",
+            "delegation.token.secret.key",
+            "a secret of both worlds"
+        };
+        node = HttpNode.start(home, Stream.of(own, settings).flatMap(Stream::of).toArray(String[]::new));
         operator = Clients.admin(node.bootstrap());
     }
 

@@ -305,7 +305,8 @@ final class ApiDispatch {
                     IgnoredInput.check(route, request);
                     return new RequestScope(RequestScope.NO_TIMEOUT, context.response()::closed)
                             .call(() -> route.handler().handle(request))
-                            .map(reply -> unlessRevoked(context, route, request, reply));
+                            .map(reply -> unlessRevoked(context, route, request, reply))
+                            .compose(reply -> access.withoutHiddenNames(vertx, route, request, reply));
                 }));
     }
 

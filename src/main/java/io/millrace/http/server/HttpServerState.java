@@ -22,7 +22,9 @@ import java.util.function.Supplier;
  * requests can report what it is waiting for. Thread-safe because its state is one immutable value in a volatile field.
  */
 public final class HttpServerState {
-    private static final HttpAccess ALLOW_ALL = new HttpAccess(AclAuthorizer.DISABLED, Set.of());
+    private static final HttpAccess ALLOW_ALL = new HttpAccess(AclAuthorizer.DISABLED, Set.of(), () -> {
+        throw new IllegalStateException("The metadata is not needed without ACLs.");
+    });
 
     private final HttpLatencies latencies = new HttpLatencies();
 

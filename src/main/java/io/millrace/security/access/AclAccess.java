@@ -50,6 +50,10 @@ public final class AclAccess implements Access {
         return acls;
     }
 
+    public boolean isSuperUser() {
+        return isSuperUser;
+    }
+
     public Caller caller() {
         return caller;
     }

@@ -1,0 +1,139 @@
+package io.millrace.http.access;
+
+import io.millrace.common.config.topic.HoldSettings;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.SoftDeletedTopic;
+import io.millrace.security.access.Access;
+import io.millrace.security.access.Operation;
+import io.millrace.security.access.ResourceKind;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Removes from a report what concerns the topics and groups that its reader may not describe. An entry of a list, or a metric
+ * series, is left out if it is about one. A message that names one is withheld as a whole, because it also has offsets and clients.
+ * Confined to one request.
+ */
+final class HiddenNames {
+    static final String WITHHELD = "The details name a topic or group that you may not describe.";
+
+    /** The JSON fields and metric labels that say what an entry is about. */
+    private static final Map<String, ResourceKind> SUBJECTS = Map.of(
+            "topic", ResourceKind.TOPIC,
+            "table", ResourceKind.TOPIC,
+            "view", ResourceKind.TOPIC,
+            "group", ResourceKind.GROUP,
+            "group_id", ResourceKind.GROUP,
+            "consumergroup", ResourceKind.GROUP);
+
+    /** The HTTP workers of a topic are one member of their group, whose ID ends with the topic's name. */
+    private static final String QUEUE_MEMBER = "http-queue:";
+
+    private static final Pattern WORD = Pattern.compile("[A-Za-z0-9._-]+");
+    private static final Pattern PARTITION = Pattern.compile("-\\d+(\\..*)?$");
+    private static final Pattern LABEL = Pattern.compile("[{,](\\w+)=\"((?:[^\"\\\\]++|\\\\.)*+)\"");
+    private static final Pattern ESCAPE = Pattern.compile("\\\\(.)");
+
+    private final ClusterImage image;
+    private final Access access;
+    private final Set<String> deletedTopics;
+    private final Set<String> hiddenHolders;
+
+    HiddenNames(ClusterImage image, Access access) {
+        this.image = image;
+        this.access = access;
+        this.deletedTopics = image.deletions().restorable().values().stream()
+                .map(SoftDeletedTopic::topic)
+                .map(topic -> topic.name())
+                .collect(Collectors.toSet());
+        // Any text can be a group ID, so messages are searched only for those that alerts about retention holds name.
+        this.hiddenHolders = image.topicsByName().values().stream()
+                .filter(topic -> topic.overrides().containsKey(HoldSettings.GROUPS_KEY))
+                .flatMap(topic -> Arrays.stream(topic.overrides()
+                        .getOrDefault(HoldSettings.GROUPS_KEY, "")
+                        .split(",", -1)))
+                .map(String::strip)
+                .filter(group -> isHidden(ResourceKind.GROUP, group))
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns a copy of a JSON value without what is hidden. */
+    @Nullable
+    Object fromJson(@Nullable Object value) {
+        if (value instanceof JsonObject object) {
+            JsonObject copy = new JsonObject();
+            object.forEach(field -> copy.put(field.getKey(), fromJson(field.getValue())));
+            return copy;
+        }
+        if (value instanceof JsonArray array) {
+            JsonArray copy = new JsonArray();
+            array.stream().filter(entry -> !isAboutHidden(entry)).forEach(entry -> copy.add(fromJson(entry)));
+            return copy;
+        }
+        if (value instanceof String id && id.startsWith(QUEUE_MEMBER) && namesHidden(id)) {
+            return QUEUE_MEMBER + "***";
+        }
+        return value instanceof String text && text.contains(" ") && namesHidden(text) ? WITHHELD : value;
+    }
+
+    private boolean isAboutHidden(@Nullable Object entry) {
+        return entry instanceof JsonObject object
+                && SUBJECTS.keySet().stream()
+                        .anyMatch(
+                                field -> object.getValue(field) instanceof String name && isHiddenSubject(field, name));
+    }
+
+    /** Returns metrics in Prometheus's text format without the hidden series. */
+    String fromMetrics(String metrics) {
+        return metrics.lines()
+                .filter(line -> line.startsWith("#")
+                        || LABEL.matcher(line)
+                                .results()
+                                .noneMatch(label -> isHiddenSubject(label.group(1), unescape(label.group(2)))))
+                .collect(Collectors.joining("\n", "", "\n"));
+    }
+
+    private static String unescape(String label) {
+        return ESCAPE.matcher(label).replaceAll(escape -> escape.group(1).equals("n") ? "\n" : "$1");
+    }
+
+    private boolean isHiddenSubject(String field, String name) {
+        ResourceKind kind = SUBJECTS.get(field);
+        return kind != null && isHidden(kind, name);
+    }
+
+    /** An empty name stands for all others. */
+    private boolean isHidden(ResourceKind kind, String name) {
+        return !name.isEmpty() && !access.allows(Operation.DESCRIBE, kind, name);
+    }
+
+    private boolean namesHidden(String message) {
+        return hiddenHolders.stream().anyMatch(group -> namesGroup(message, group))
+                || WORD.matcher(message).results().map(MatchResult::group).anyMatch(this::isHiddenTopicOrPartition);
+    }
+
+    private static boolean namesGroup(String message, String group) {
+        return message.contains(group)
+                && Pattern.compile("(?<![\\w-])" + Pattern.quote(group) + "(?![\\w-])")
+                        .matcher(message)
+                        .find();
+    }
+
+    /** The word may end a sentence, or be the name of a partition's directory. */
+    private boolean isHiddenTopicOrPartition(String word) {
+        return isHiddenTopic(word)
+                || (word.endsWith(".") && isHiddenTopic(word.substring(0, word.length() - 1)))
+                || isHiddenTopic(PARTITION.matcher(word).replaceFirst(""));
+    }
+
+    private boolean isHiddenTopic(String name) {
+        return (image.topic(name).isPresent() || deletedTopics.contains(name)) && isHidden(ResourceKind.TOPIC, name);
+    }
+}

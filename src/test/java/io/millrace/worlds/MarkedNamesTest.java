@@ -1,0 +1,283 @@
+package io.millrace.worlds;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.millrace.testkit.Await;
+import io.millrace.testkit.Clients;
+import io.millrace.testkit.HttpProbe.Answer;
+import io.millrace.testkit.InstalledFeatures;
+import io.millrace.testkit.KnownRoutes;
+import io.vertx.core.json.JsonObject;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourceType;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Plants topics, groups and values with a mark, and searches every GET route and event stream for it. The caller may describe the
+ * cluster, and do anything with the topics and groups without the mark. A new route is covered through {@link KnownRoutes}.
+ */
+@Tag("slow")
+class MarkedNamesTest {
+    /** The ACLs deny the prefix {@code zq}, so that they do not contain the mark. */
+    private static final Pattern MARK = Pattern.compile(".{0,100}zqx.{0,60}");
+
+    private static final Pattern PARAMETER = Pattern.compile("\\{([a-z_]+)}");
+    private static final Map<String, List<String>> ARGUMENTS = Map.of(
+            "topic", List.of("mine", "dlq.queue.workers"),
+            "group", List.of("readers", "classic", "workers"),
+            "partition", List.of("0"),
+            "offset", List.of("0"),
+            "id", List.of("payments", "1"),
+            "subject", List.of("mine-value"),
+            "namespace", List.of("kafka"));
+
+    private final HttpClient client =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final List<Runnable> cleanups = new ArrayList<>();
+    private World world;
+
+    @Test
+    void noRouteNamesWhatTheCallerMayNotDescribe(@TempDir Path home) throws Exception {
+        world = new World(
+                home,
+                "group.alert.check.interval.ms",
+                "200",
+                "group.alert.ownerless.ms",
+                "1000",
+                "group.alert.stalled.ms",
+                "1000");
+        try {
+            grant();
+            plant();
+            Await.untilAsserted("the marked names are reported", () -> {
+                assertThat(read(World.OPERATOR, "/admin/alerts")).contains("zqx-group", "zqx-topic-0");
+                assertThat(read(World.OPERATOR, "/metrics")).contains("zqx-group", "zqx-topic");
+                assertThat(read(World.OPERATOR, "/admin/hot-partitions")).contains("zqx-topic");
+            });
+
+            Set<String> leaks = new TreeSet<>();
+            for (String path : paths()) {
+                MARK.matcher(read(World.CALLER, path))
+                        .results()
+                        .limit(3)
+                        .forEach(leak -> leaks.add(path + ": " + leak.group() + "\n"));
+            }
+
+            assertThat(leaks).isEmpty();
+            assertThat(read(World.CALLER, "/metrics")).contains("topic=\"mine\"", "consumergroup=\"readers\"");
+            assertThat(read(World.CALLER, "/admin/alerts")).contains("\"group\":\"readers\"");
+            assertThat(read(World.CALLER, "/topics/mine/stream?from=earliest")).contains("data:");
+        } finally {
+            cleanups.forEach(Runnable::run);
+            world.close();
+        }
+    }
+
+    private static List<String> paths() throws Exception {
+        return KnownRoutes.lines().stream()
+                .map(line -> line.split(" ", 3))
+                .filter(words -> words[1].equals("GET:"))
+                .flatMap(words -> withArguments(words[0]))
+                .toList();
+    }
+
+    private static Stream<String> withArguments(String path) {
+        Matcher parameter = PARAMETER.matcher(path);
+        return parameter.find()
+                ? ARGUMENTS.getOrDefault(parameter.group(1), List.of("1")).stream()
+                        .flatMap(argument -> withArguments(parameter.replaceFirst(argument)))
+                : Stream.of(path);
+    }
+
+    /** Returns a response, or an event stream up to its first event with data. A stream of records starts at the first one. */
+    private String read(String user, String path) throws Exception {
+        String target = path.endsWith("/stream") && path.contains("/topics/") ? path + "?from=earliest" : path;
+        HttpResponse<Stream<String>> response = client.send(
+                HttpRequest.newBuilder(URI.create(world.node().http().uri() + target))
+                        .header("Authorization", World.authorization(user))
+                        .build(),
+                HttpResponse.BodyHandlers.ofLines());
+        boolean[] hasEvent = {false};
+        try (Stream<String> lines = response.body()) {
+            StringBuilder text = new StringBuilder();
+            for (var next = lines.iterator(); !hasEvent[0] && next.hasNext(); ) {
+                String line = next.next();
+                hasEvent[0] = line.startsWith("data:");
+                text.append(line).append('\n');
+            }
+            return text.toString();
+        }
+    }
+
+    private void grant() throws Exception {
+        world.operator()
+                .alterUserScramCredentials(List.of(Furnishing.user(World.CALLER), Furnishing.user(World.OPERATOR)))
+                .all()
+                .get();
+        var acls = Stream.concat(
+                        Stream.of(ResourceType.TOPIC, ResourceType.GROUP, ResourceType.TRANSACTIONAL_ID)
+                                .flatMap(type -> Stream.of(
+                                        Furnishing.rule(
+                                                type,
+                                                "*",
+                                                PatternType.LITERAL,
+                                                AclOperation.ALL,
+                                                AclPermissionType.ALLOW),
+                                        Furnishing.rule(
+                                                type,
+                                                "zq",
+                                                PatternType.PREFIXED,
+                                                AclOperation.ALL,
+                                                AclPermissionType.DENY))),
+                        Stream.of(AclOperation.DESCRIBE, AclOperation.DESCRIBE_CONFIGS)
+                                .map(operation -> Furnishing.rule(
+                                        ResourceType.CLUSTER,
+                                        "kafka-cluster",
+                                        PatternType.LITERAL,
+                                        operation,
+                                        AclPermissionType.ALLOW)))
+                .collect(Collectors.toList());
+        world.operator().createAcls(acls).all().get();
+    }
+
+    private void plant() throws Exception {
+        create("mine", Map.of());
+        create("zqx-topic", Map.of("description", "zqx-description"));
+        create("zqx-deleted", Map.of());
+        KafkaProducer<String, String> producer = Clients.producer(
+                world.operatorBootstrap(), Map.of("transactional.id", "payments", "transaction.timeout.ms", 600_000));
+        cleanups.add(() -> producer.close(Duration.ZERO));
+        producer.initTransactions();
+        for (boolean commits : List.of(true, true, false)) {
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("mine", "key", "value")).get();
+            producer.send(new ProducerRecord<>("zqx-topic", "zqx-key", "zqx-value"))
+                    .get();
+            if (commits) {
+                producer.commitTransaction();
+            }
+        }
+        for (String group : List.of("readers", "zqx-group")) {
+            world.operator()
+                    .alterConsumerGroupOffsets(
+                            group,
+                            Map.of(
+                                    new TopicPartition("mine", 0), new OffsetAndMetadata(1),
+                                    new TopicPartition("zqx-topic", 0), new OffsetAndMetadata(0, "zqx-metadata")))
+                    .all()
+                    .get();
+        }
+        join("classic", "classic");
+        join("readers", "consumer");
+        operator("DELETE", "/admin/topics/zqx-deleted", "");
+        plantInFeatures();
+    }
+
+    /** The member changes its subscription, which the rebalance history records, and then stalls. */
+    private void join(String group, String protocol) {
+        KafkaConsumer<String, String> consumer = Clients.consumer(
+                world.operatorBootstrap(),
+                Map.of(
+                        "group.id",
+                        group,
+                        "group.protocol",
+                        protocol,
+                        "enable.auto.commit",
+                        false,
+                        "auto.offset.reset",
+                        "earliest"));
+        cleanups.add(consumer::close);
+        for (List<String> topics : List.of(List.of("mine"), List.of("mine", "zqx-topic"))) {
+            consumer.subscribe(topics);
+            Await.until("the partitions are assigned", () -> {
+                consumer.poll(Duration.ofMillis(100));
+                return consumer.assignment().size() == topics.size();
+            });
+        }
+    }
+
+    private void plantInFeatures() throws Exception {
+        if (InstalledFeatures.contains("queues")) {
+            reject("mine", "workers");
+            reject("zqx-topic", "workers");
+            reject("zqx-topic", "zqx-workers");
+        }
+        if (InstalledFeatures.contains("views")) {
+            operator(
+                    "POST",
+                    "/admin/topics",
+                    JsonObject.of("topic_name", "zqx-view", "configs", Map.of("view.of", "mine"))
+                            .encode());
+        }
+        if (InstalledFeatures.contains("schedules")) {
+            create("zqx-later", Map.of("schedule.target", "mine"));
+        }
+        if (InstalledFeatures.contains("holds")) {
+            create("zqx-held", Map.of("retention.hold.groups", "readers"));
+        }
+        if (InstalledFeatures.contains("schemas")) {
+            operator(
+                    "POST",
+                    "/subjects/zqx-topic-value/versions",
+                    JsonObject.of("schema", "{\"type\":\"enum\",\"name\":\"zqx\",\"symbols\":[\"A\"]}")
+                            .encode());
+        }
+    }
+
+    private void reject(String topic, String group) {
+        String queue = "/api/v1/topics/" + topic + "/queues/" + group;
+        JsonObject job = Await.until(
+                        "a job is delivered",
+                        Await.PATIENCE,
+                        () -> operator("POST", queue + "/receive", "{}").json().getJsonArray("records"),
+                        jobs -> !jobs.isEmpty())
+                .getJsonObject(0);
+        operator(
+                "POST",
+                queue + "/reject",
+                JsonObject.of("receipts", List.of(job.getString("receipt")), "reason", topic + "-error")
+                        .encode());
+        Await.until(
+                "the job has failed",
+                () -> operator("GET", queue + "/failed", "").body().contains("-error"));
+    }
+
+    private void create(String topic, Map<String, String> configs) throws Exception {
+        world.operator()
+                .createTopics(List.of(new NewTopic(topic, 1, (short) 1).configs(new HashMap<>(configs))))
+                .all()
+                .get();
+    }
+
+    private Answer operator(String method, String path, String body) {
+        Answer answer = world.send(World.OPERATOR, method, path, body);
+        assertThat(answer.status()).as(answer.body()).isLessThan(300);
+        return answer;
+    }
+}
