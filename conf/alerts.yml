@@ -146,6 +146,11 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: Records of a share group have reached share.delivery.count.limit. See /admin/alerts for the group and what became of them.
+      - alert: FailedJobsGrowing
+        expr: millrace_dlq_unresolved_records > (millrace_dlq_unresolved_records offset 1h or millrace_dlq_unresolved_records * 0)
+        labels: {severity: warning}
+        annotations:
+          summary: DLQ {{ $labels.topic }} has more unresolved records than an hour ago. Fix the cause, then redrive or discard them.
       - alert: PoisonMessage
         expr: sum(millrace_group_alerts{kind="poison"}) > 0
         labels: {severity: warning}

@@ -1,5 +1,5 @@
 // Dialogs that redrive and discard DLQ records. Each shows a plan first.
-import { useState } from '../vendor/preact-hooks.js';
+import { useRef, useState } from '../vendor/preact-hooks.js';
 import { html } from '../lib/html.js';
 import { path, post } from '../lib/api.js';
 import { plural } from '../lib/format.js';
@@ -40,18 +40,25 @@ function RedrivePlan({ plan }) {
 }
 
 /** Each request is limited to the records that the broker can process in a few seconds, so it is repeated until it is complete. */
-async function discard(topic, choice, dryRun) {
+async function discard(topic, choice, dryRun, max) {
   let discarded = 0;
   for (;;) {
-    const answer = await post(path`/admin/dead-letters/${topic}/discard`, choice, { dry_run: dryRun });
+    const answer = await post(path`/admin/dead-letters/${topic}/discard`, { ...choice, ...(max && { max: max - discarded }) }, { dry_run: dryRun });
     discarded += total(answer);
     if (dryRun || answer.complete) return { ...answer, discarded };
   }
 }
 
+/** It discards no more records than its plan has counted, although others may have failed since. */
 export function DiscardDialog({ topic, choice, onDone, onClose }) {
+  const planned = useRef(0);
+  const run = async (dryRun) => {
+    const result = await discard(topic, choice, dryRun, dryRun ? 0 : planned.current);
+    if (dryRun) planned.current = result.complete ? result.discarded : 0;
+    return result;
+  };
   return html`<${PlanDialog} title="Discard records in ${topic}" action="Discard" confirm=${topic} worth=${({ discarded }) => discarded > 0} onDone=${onDone} onClose=${onClose}
-    run=${(dryRun) => discard(topic, choice, dryRun)}
+    run=${run}
     done=${({ discarded }) => `${plural(discarded, 'record')} discarded.`}
     plan=${({ discarded, complete }) => html`<p><strong>${complete ? '' : 'More than '}${plural(discarded, 'record')}</strong> will be marked as resolved without being redriven. Discarded records remain readable until retention deletes them.</p>`} />`;
 }

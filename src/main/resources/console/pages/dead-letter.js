@@ -1,4 +1,4 @@
-import { useState } from '../vendor/preact-hooks.js';
+import { useEffect, useState } from '../vendor/preact-hooks.js';
 import { html } from '../lib/html.js';
 import { get, path, remove } from '../lib/api.js';
 import { useLoad } from '../lib/load.js';
@@ -21,10 +21,6 @@ const TONES = { open: 'warn', redriven: 'good', discarded: '', settled: '' };
 const lettersHref = (topic) => path`/console/dead-letters/${topic}`;
 const place = ({ partition, offset }) => `${partition}:${offset}`;
 
-/** The filter expression that matches the DLQ records with one failure reason. */
-const filterOf = ({ group, reason, error }) =>
-  [['__dlq.errors.group', group], ['dlq.reason', reason], ['dlq.error', error]].filter(([, text]) => text).map(([header, text]) => `headers[${JSON.stringify(header)}] == ${JSON.stringify(text)}`).join(' && ');
-
 /** One DLQ topic: the failure reasons, each record with its error, and the redrive and discard actions. */
 export default function DeadLetterPage({ params: { topic } }) {
   const [{ state = 'open', filter = '' }, setQuery] = useQuery();
@@ -36,6 +32,9 @@ export default function DeadLetterPage({ params: { topic } }) {
   const about = useLoad((signal) => get(path`/admin/dead-letters/${topic}`, {}, signal), [topic], { everyMs: 10_000 });
   const task = useLoad((signal) => get(path`/admin/dead-letters/${topic}/redrive`, {}, signal), [topic], { everyMs: 2_000 });
   const records = useLoad((signal) => pagesOf(topic, { state, filter }, pages, signal), [topic, state, filter, pages]);
+  const refresh = () => [about, records].forEach(({ reload }) => reload());
+  useEffect(() => { if (task.value?.began_ms) refresh(); }, [task.value?.began_ms, task.value?.state, task.value?.redriven]);
+  useEffect(() => { if (records.value) records.reload(); }, [about.value?.open]);
   if (!about.value) return html`<${Page}><${PageHead} title=${topic} />${about.error ? html`<${Failed} error=${about.error} retry=${about.reload} about=${{ list: 'topics', name: topic, href: lettersHref }} />` : html`<${Loading} what="Counting DLQ records" />`}<//>`;
   const { open, oldest_ms: oldest, reasons } = about.value;
   const choice = chosen.size ? { records: [...chosen.values()].map(({ partition, offset }) => ({ partition, offset })) } : filter ? { filter } : { all: true };
@@ -43,8 +42,11 @@ export default function DeadLetterPage({ params: { topic } }) {
   const none = open === 0 ? 'There are no unresolved records.' : '';
   const done = () => {
     setChosen(new Map());
-    [about, task, records].forEach(({ reload }) => reload());
+    task.reload();
+    refresh();
   };
+  const shown = new Set(records.value?.found.filter((letter) => letter.state === 'open').map(place));
+  const unseen = [...chosen.keys()].filter((id) => !shown.has(id)).length;
   const choose = (letter, yes) => {
     const next = new Map(chosen);
     if (yes) next.set(place(letter), letter);
@@ -54,21 +56,22 @@ export default function DeadLetterPage({ params: { topic } }) {
   return html`<${Page}>
     <${PageHead} title=${topic} about=${`${plural(open, 'unresolved record')}${oldest ? `, oldest written ${ago(oldest)}` : ''}`}>
       <${Link} class="button" href=${messagesHref(topic)}><${Icon} name="messages" />Messages<//>
-      <${ChangeButton} needs=${mayChange} class="danger" reason=${none} onClick=${() => setDialog('discard')}>Discard ${whose}<//>
-      <${ChangeButton} needs=${{ cluster: 'ALTER' }} class="primary" reason=${noChange || none} onClick=${() => setDialog('redrive')}>Redrive ${whose}<//>
+      <${ChangeButton} needs=${mayChange} class="danger" reason=${none} onClick=${() => setDialog({ kind: DiscardDialog, choice })}>Discard ${whose}<//>
+      <${ChangeButton} needs=${{ cluster: 'ALTER' }} class="primary" reason=${noChange || none} onClick=${() => setDialog({ kind: RedriveDialog, choice })}>Redrive ${whose}<//>
     <//>
     <${Problem} error=${about.error} />
-    <${Task} topic=${topic} task=${task.value} onChange=${done} />
+    <${Task} topic=${topic} task=${task.value} onChange=${task.reload} />
     ${reasons.length > 0 && html`<${Panel} title="Failure reasons"><${Table} bare label="Reasons" columns=${reasonColumns(filter, (next) => setQuery({ filter: next }))} rows=${reasons}
-      rowKey=${(reason) => filterOf(reason)} /><//>`}
+      rowKey=${(reason) => reason.filter} /><//>`}
     <div class="bar"><${Choice} label="Record state" options=${STATES} value=${state} onChange=${(next) => setQuery({ state: next === 'open' ? '' : next })} />
-      ${filter && html`<code class="cut">${filter}</code><button type="button" class="link" onClick=${() => setQuery({ filter: '' })}>Clear filter</button>`}</div>
+      ${filter && html`<code class="cut">${filter}</code><button type="button" class="link" onClick=${() => setQuery({ filter: '' })}>Clear filter</button>`}
+      ${chosen.size > 0 && html`<span role="status">${count(chosen.size)} selected${unseen > 0 && `, of which ${count(unseen)} not in this list`}</span>
+        <button type="button" class="link" onClick=${() => setChosen(new Map())}>Clear selection</button>`}</div>
     <${Loaded} from=${records} what="Loading DLQ records">${({ found, next }) => (found.length === 0
       ? html`<${Empty} icon="check" title="No DLQ records to show">${state === 'open' ? 'No unresolved records were found.' : 'No records were found in this DLQ.'}<//>`
       : html`<${Table} airy label="DLQ records" columns=${letterColumns(chosen, choose)} rows=${found} rowKey=${place} />
         ${next && html`<div class="bar"><button type="button" onClick=${() => setPages(pages + 1)}>Load more</button></div>`}`)}<//>
-    ${dialog === 'redrive' && html`<${RedriveDialog} topic=${topic} choice=${choice} onDone=${done} onClose=${() => setDialog(null)} />`}
-    ${dialog === 'discard' && html`<${DiscardDialog} topic=${topic} choice=${choice} onDone=${done} onClose=${() => setDialog(null)} />`}
+    ${dialog && html`<${dialog.kind} topic=${topic} choice=${dialog.choice} onDone=${done} onClose=${() => setDialog(null)} />`}
   <//>`;
 }
 
@@ -88,8 +91,8 @@ const reasonColumns = (filter, onFilter) => [
   { key: 'error', title: 'Consumer error', cell: ({ error }) => error || html`<span class="quiet">none</span>` },
   { key: 'group', title: 'Group', spare: true, width: '190px', cell: ({ group }) => groupLink(group) },
   { key: 'records', title: 'Records', number: true, width: '100px', cell: (reason) => count(reason.records) },
-  { key: 'show', title: 'Show', hidden: true, width: '80px', cell: (reason) => (filter === filterOf(reason)
-    ? html`<span class="quiet">shown</span>` : html`<button type="button" class="link" onClick=${() => onFilter(filterOf(reason))}>Show</button>`) },
+  { key: 'show', title: 'Show', hidden: true, width: '80px', cell: (reason) => (filter === reason.filter
+    ? html`<span class="quiet">shown</span>` : html`<button type="button" class="link" onClick=${() => onFilter(reason.filter)}>Show</button>`) },
 ];
 
 const letterColumns = (chosen, choose) => [

@@ -45,6 +45,7 @@ final class CodingRules {
             "feature.iceberg.runtime.TableUpdater",
             "feature.mirror.runtime.RecordVerifier",
             "feature.queues.dlq.DeadLetterWriter",
+            "feature.queues.http.dlq.DeadLetterMonitor",
             "feature.queues.http.queue.QueueCountsResource",
             "feature.queues.partition.JobDelays",
             "feature.queues.partition.SharePartitionLoader",

@@ -119,6 +119,9 @@ class HttpInOneProcessTest {
         http.createTopic("shown", 1);
         produce("shown", "one");
         consumeAsKafkaClient("shown");
+        http.post(
+                "/admin/topics",
+                "{\"topic_name\":\"dlq.shown\",\"configs\":{\"errors.deadletterqueue.group.enable\":\"true\"}}");
         Await.until("the group was looked at", () -> servedFigures().contains("kafka_consumergroup_lag"));
         for (String file : List.of("conf/alerts.yml", "conf/grafana/cluster.json", "conf/grafana/node.json")) {
             Matcher named = Pattern.compile("\\b(kafka|millrace|jvm|process|vertx)_[a-z_]+[a-z]")
@@ -126,6 +129,7 @@ class HttpInOneProcessTest {
             Set<String> names = named.results()
                     .map(MatchResult::group)
                     .filter(name -> InstalledFeatures.contains("tiering") || !name.startsWith("millrace_remote_"))
+                    .filter(name -> InstalledFeatures.contains("queues") || !name.startsWith("millrace_dlq_"))
                     .filter(name -> !name.startsWith("millrace_certificate_")) // Needs TLS: CertificateExpiryTest.
                     .collect(Collectors.toSet());
             assertThat(names).as(file).isNotEmpty();

@@ -16,6 +16,7 @@ import io.millrace.feature.FeatureContext;
 import io.millrace.feature.HttpContext;
 import io.millrace.feature.queues.coordinator.ShareEventCodec;
 import io.millrace.feature.queues.http.dlq.DeadLetterRoutes;
+import io.millrace.feature.queues.http.dlq.UnresolvedDeadLetters;
 import io.millrace.feature.queues.http.queue.QueueCountsResource;
 import io.millrace.feature.queues.http.queue.QueueResource;
 import io.millrace.feature.queues.http.share.ReadOnlyShareService;
@@ -32,6 +33,7 @@ import io.millrace.feature.queues.state.ShareOffsets;
 import io.millrace.feature.queues.state.ShareStateLifecycleHandler;
 import io.millrace.http.PollDeadline;
 import io.millrace.http.RouteTable;
+import io.millrace.http.alert.AlertSource;
 import io.millrace.http.consumers.HttpConsumerType;
 import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.kafka.api.ApiTable;
@@ -48,6 +50,7 @@ final class QueuesWiring implements BrokerFeature {
     private final FeatureContext context;
     private final BrokerContext broker;
     private final ShareCoordination coordination;
+    private final UnresolvedDeadLetters unresolved = new UnresolvedDeadLetters();
     private @Nullable Started started;
 
     private record Started(
@@ -108,7 +111,12 @@ final class QueuesWiring implements BrokerFeature {
     @Override
     public List<MetricsSource> metrics() {
         DeadLetterServices deadLetters = started().deadLetters();
-        return List.of(deadLetters.metrics(), deadLetters.deliveryLimits(), deadLetters.acknowledgements());
+        return List.of(deadLetters.metrics(), deadLetters.deliveryLimits(), deadLetters.acknowledgements(), unresolved);
+    }
+
+    @Override
+    public List<AlertSource> alerts() {
+        return List.of(unresolved);
     }
 
     @Override
@@ -149,25 +157,27 @@ final class QueuesWiring implements BrokerFeature {
                         http.readOnlyError(),
                         http.services().staleAclError())
                 .addTo(routes);
-        new DeadLetterRoutes(new DeadLetterRoutes.Dependencies(
-                        broker.vertx(),
-                        broker.clock(),
-                        http.scanWorkers(),
-                        http.memory(),
-                        cluster,
-                        started().deadLetters().topics(),
-                        started().deadLetters().writer(),
-                        http.mutatingServices().groups(),
-                        coordination.states(),
-                        http.services().coordinators(),
-                        http.reads(),
-                        http.offsets(),
-                        routed,
-                        leaders,
-                        codec,
-                        http.producer(),
-                        http.forwarded(),
-                        http.brokers()))
+        new DeadLetterRoutes(
+                        new DeadLetterRoutes.Dependencies(
+                                broker.vertx(),
+                                broker.clock(),
+                                http.scanWorkers(),
+                                http.memory(),
+                                cluster,
+                                started().deadLetters().topics(),
+                                started().deadLetters().writer(),
+                                http.mutatingServices().groups(),
+                                coordination.states(),
+                                http.services().coordinators(),
+                                http.reads(),
+                                http.offsets(),
+                                routed,
+                                leaders,
+                                codec,
+                                http.producer(),
+                                http.forwarded(),
+                                http.brokers()),
+                        unresolved)
                 .addTo(routes);
         TimedWait.await("the queue request handlers to start", routed.serve());
     }

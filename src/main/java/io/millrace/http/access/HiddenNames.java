@@ -1,6 +1,7 @@
 package io.millrace.http.access;
 
 import io.millrace.common.config.topic.HoldSettings;
+import io.millrace.coordinator.group.command.ShareGroupHeartbeat;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.SoftDeletedTopic;
 import io.millrace.security.access.Access;
@@ -34,7 +35,7 @@ final class HiddenNames {
             "consumergroup", ResourceKind.GROUP);
 
     /** The HTTP workers of a topic are one member of their group, whose ID ends with the topic's name. */
-    private static final String QUEUE_MEMBER = "http-queue:";
+    private static final String QUEUE_MEMBER = ShareGroupHeartbeat.SESSIONLESS_PREFIX;
 
     private static final Pattern WORD = Pattern.compile("[A-Za-z0-9._-]+");
     private static final Pattern PARTITION = Pattern.compile("-\\d+(\\..*)?$");

@@ -114,6 +114,25 @@ class FailedJobsTest {
     }
 
     @Test
+    void reportsUnresolvedJobsUntilTheyAreDiscarded() {
+        String queue = create("refused", "refusers", 200);
+        String gauge = "millrace_dlq_unresolved_records{topic=\"dlq.queue.refusers\"} ";
+
+        fail(queue, "reject", 200, new JsonObject());
+
+        Await.untilAsserted("the jobs are reported", () -> {
+            assertThat(http.get("/metrics").body()).contains(gauge + "200.0");
+            assertThat(http.get("/admin/alerts").body())
+                    .contains("failed_jobs", "dlq.queue.refusers has 200 unresolved records");
+        });
+        http.post("/admin/dead-letters/dlq.queue.refusers/discard", "{\"all\":true}");
+        Await.untilAsserted("the alert is resolved", () -> {
+            assertThat(http.get("/metrics").body()).contains(gauge + "0.0");
+            assertThat(http.get("/admin/alerts").body()).doesNotContain("dlq.queue.refusers");
+        });
+    }
+
+    @Test
     void showsAndRedrivesOnlyTheRecordsOfItsTopic() {
         String group = "a%20group:%C3%A4";
         String mine = create("mine", group, 1);

@@ -149,6 +149,52 @@ class QueuePagesIT {
         browser.await(".toast", "1 job redriven");
     }
 
+    private void fail(List<Integer> offsets, String error) {
+        Answer written = http.post(
+                "/admin/groups/scribes/dead-letters",
+                JsonObject.of("topic", "drafts", "partition", 0, "offsets", offsets, "error", error)
+                        .encode());
+        assertThat(written.status()).as(written.body()).isEqualTo(200);
+    }
+
+    @Test
+    void actsOnExactlyTheRecordsThatAreShownOrSelected() throws Exception {
+        String dlq = "dlq.queue.scribes";
+        http.createTopic("drafts", 1);
+        http.produceNumbers("drafts", 0, 14);
+        http.send(
+                "PATCH",
+                "/admin/groups/scribes/configs",
+                "application/json",
+                JsonObject.of("configs", Map.of("errors.deadletterqueue.topic.name", dlq))
+                        .encode());
+        fail(List.of(0, 1, 2), "");
+        fail(List.of(3, 4, 5, 6, 7, 8, 9, 10, 11), "a \"quoted\" \\ error\n\twith a trace");
+        browser.open("/console/dead-letters/" + dlq);
+        browser.click("input[aria-label='Select 0:5']");
+
+        browser.click(".panel tbody tr:has(td .quiet) button", "Show");
+        browser.await(".bar", "1 selected, of which 1 not in this list");
+        browser.press("Clear selection");
+        browser.press("Discard matching");
+        browser.await("dialog .plan", "3 records");
+        fail(List.of(12), "");
+        browser.type("dialog input", dlq);
+        browser.press("Discard");
+        browser.await(".toast", "3 records discarded");
+        browser.await(".page-head", "10 unresolved records");
+
+        browser.click(".panel button", "Show");
+        browser.await("td", "drafts-0, offset 11");
+        browser.press("Redrive matching");
+        browser.type("dialog input[name=rate]", "3");
+        browser.await("dialog .plan", "9 records will be redriven");
+        browser.press("Redrive");
+        browser.await(".ribbon", "Redrive complete");
+        browser.await(".state", "No unresolved records");
+        browser.await(".page-head", "1 unresolved record");
+    }
+
     @Test
     void lettersStandBesideTheirErrorsAndGoBackOrOut() throws Exception {
         giveUpThree();

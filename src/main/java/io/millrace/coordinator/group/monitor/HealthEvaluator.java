@@ -154,8 +154,8 @@ final class HealthEvaluator {
         for (PartitionLag partition : assigned) {
             long sinceCommitMs =
                     sinceCommitMsByTopic.getOrDefault(partition.partition().topic(), NEVER);
-            Health health =
-                    withoutProgress(group, partition, busy, sinceCommitMs).orElse(withProgress(partition, busy, trend));
+            Health health = withoutProgress(group, partition, busy, sinceCommitMs)
+                    .orElse(withProgress(group, partition, busy, trend));
             progress(partition).setHealth(withRetention(partition, health));
         }
     }
@@ -209,7 +209,7 @@ final class HealthEvaluator {
                 || (progress.isWaiting() && Math.min(progress.waitingMs(checkedMs), sinceCommitMs) >= limitMs);
     }
 
-    private Health withProgress(PartitionLag partition, boolean busy, Health trend) {
+    private Health withProgress(GroupView group, PartitionLag partition, boolean busy, Health trend) {
         PartitionProgress progress = progress(partition);
         if (!partition.isLagKnown()) {
             return Health.UNKNOWN;
@@ -226,7 +226,9 @@ final class HealthEvaluator {
         // Without a trend, only the age of the records can show that the consumer is close to the end.
         boolean recent = partition.lagMs().orElse(NEVER) < allowingForCommits(windowMs);
         boolean keptUp = progress.health().status() == HealthStatus.KEEPING_UP;
-        return (recent || (keptUp && !busy)) && !progress.isAssumed() && !isOverdue(progress)
+        // A consumer that assigns its own partitions shows itself only by its commits.
+        boolean attended = !group.members().isEmpty() || (group.isSelfAssigned() && (keptUp || progress.advance() > 0));
+        return attended && (recent || (keptUp && !busy)) && !progress.isAssumed() && !isOverdue(progress)
                 ? Health.KEEPING_UP
                 : Health.UNKNOWN;
     }

@@ -113,6 +113,16 @@ class HealthEvaluatorTest {
     }
 
     @RepeatedTest(SEEDS)
+    void emptyGroupWithLagIsUnknownAfterARestart() {
+        group.run(30);
+        group.running = false;
+        group.run(5);
+        group.restartBroker();
+
+        assertThat(group.run(15)).isEqualTo(HealthStatus.UNKNOWN);
+    }
+
+    @RepeatedTest(SEEDS)
     void groupIsStillStalledInAnUncommittedPartitionAfterARestart() {
         group.produceRate = second -> 0;
         group.produceFirst(0, 10);

@@ -7,6 +7,7 @@ import io.millrace.log.record.RecordHeader;
 import io.millrace.metadata.TopicRegistration;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,9 +39,16 @@ record DeadLetterRecord(OutgoingRecord record, DeadLetterHeaders.Parsed parsedHe
         return record.value();
     }
 
+    /** Leaves out the failure of an earlier DLQ that the original record came from, so that a filter sees the listed one. */
     @Override
     public List<RecordHeader> headers() {
-        return record.headers();
+        List<RecordHeader> all = record.headers();
+        int original = parsedHeaders.originalHeaders().size();
+        return IntStream.range(0, all.size())
+                .filter(index -> index >= original
+                        || !FailureFilter.HEADERS.contains(all.get(index).key()))
+                .mapToObj(all::get)
+                .toList();
     }
 
     /** Returns the record as it was in its source topic. */

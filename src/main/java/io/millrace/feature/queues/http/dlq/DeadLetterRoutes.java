@@ -54,7 +54,8 @@ public final class DeadLetterRoutes {
             ForwardedRequests forwarded,
             ScatterGather nodes) {}
 
-    public DeadLetterRoutes(Dependencies ports) {
+    /** @param unresolved receives the periodic counts */
+    public DeadLetterRoutes(Dependencies ports, UnresolvedDeadLetters unresolved) {
         DeadLetterTopicLookup topics = new DeadLetterTopicLookup(ports.cluster(), ports.topics(), ports.nodes());
         DeadLetterReader reads = new DeadLetterReader(
                 ports.cluster(),
@@ -89,6 +90,7 @@ public final class DeadLetterRoutes {
                         reads)
                 .start();
         this.views = new DeadLetterViews(ports.vertx(), topics, reads, ledger, deadLetterScanRequests);
+        new DeadLetterMonitor(ports, topics, views, reads, ledger).start(unresolved);
         this.ofGroups = new GroupDeadLetterResource(
                 topics,
                 ports.topics(),

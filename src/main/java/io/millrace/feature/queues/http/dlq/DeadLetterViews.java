@@ -114,20 +114,28 @@ final class DeadLetterViews {
     }
 
     private Future<DlqTopic> summary(TopicRegistration topic, CallerPermissions caller, Sequence reading) {
-        List<Future<Long>> open = IntStream.range(0, topic.partitions().size())
-                .mapToObj(partition -> Future.all(reads.span(topic, partition), ledger.load(topic, partition))
-                        .compose(found -> openCount(topic, partition, found.resultAt(0), found.resultAt(1), reading)))
-                .toList();
-        return Future.join(open)
-                .transform(done -> Future.succeededFuture(new DlqTopic(
+        return openCount(topic, reading)
+                .transform(open -> Future.succeededFuture(new DlqTopic(
                         topic.name(),
                         topic.partitions().size(),
                         topics.writers(topic.name()).stream()
                                 .filter(group -> caller.canSee(ResourceKind.GROUP, group))
                                 .toList(),
-                        done.succeeded()
-                                ? open.stream().mapToLong(Future::result).sum()
-                                : null)));
+                        open.result())));
+    }
+
+    /** Returns the number of unresolved records. */
+    Future<Long> openCount(TopicRegistration topic) {
+        return openCount(topic, new Sequence());
+    }
+
+    private Future<Long> openCount(TopicRegistration topic, Sequence reading) {
+        List<Future<Long>> open = IntStream.range(0, topic.partitions().size())
+                .mapToObj(partition -> Future.all(reads.span(topic, partition), ledger.load(topic, partition))
+                        .compose(found -> openCount(topic, partition, found.resultAt(0), found.resultAt(1), reading)))
+                .toList();
+        return Future.join(open)
+                .map(done -> open.stream().mapToLong(Future::result).sum());
     }
 
     /** Leaves out the transaction markers of a schedule topic's DLQ, as far as one read reaches. */
@@ -196,8 +204,8 @@ final class DeadLetterViews {
 
     private static List<DlqDescription.Failure> failures(Map<List<String>, Integer> counts) {
         List<DlqDescription.Failure> failures = new ArrayList<>();
-        counts.forEach(
-                (key, count) -> failures.add(new DlqDescription.Failure(key.get(0), key.get(1), key.get(2), count)));
+        counts.forEach((key, count) -> failures.add(new DlqDescription.Failure(
+                key.get(0), key.get(1), key.get(2), count, FailureFilter.of(key.get(0), key.get(1), key.get(2)))));
         return failures;
     }
 

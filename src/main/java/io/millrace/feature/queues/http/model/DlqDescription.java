@@ -1,6 +1,7 @@
 package io.millrace.feature.queues.http.model;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.millrace.http.json.Doc;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -12,5 +13,12 @@ public record DlqDescription(
         int counted,
         boolean countedAll) {
     /** The number of records that failed in the same way. */
-    public record Failure(String group, String reason, String error, long records) {}
+    public record Failure(
+            String group,
+            String reason,
+            String error,
+            long records,
+
+            @Doc("Expression that selects exactly these records")
+            String filter) {}
 }
