@@ -26,7 +26,7 @@ const columns = (open, noPasswords) => [
   { key: 'acls', title: 'ACLs', number: true, width: '78px', cell: ({ acls }) => count(acls) },
   { key: 'change', title: 'Actions', hidden: true, stays: true, width: '124px', cell: ({ name, is_caller: isCaller }) => html`<${Menu} label="Actions" aria-label="Actions for ${name}">${(close) => {
     const item = (what, label, reason = '') => html`<${ChangeButton} needs=${{ cluster: 'ALTER' }} class="item" reason=${reason} onClick=${() => { close(); open({ what, name, isCaller }); }}>${label}<//>`;
-    return html`<${Link} href=${accessHref('why', { who: `User:${name}` })}>Effective permissions<//><button type="button" class="item" onClick=${() => { close(); open({ what: 'clients', name }); }}>Clients</button>${item('rights', 'Grant permissions')}${item('password', 'Change password', noPasswords)}${item('delete', 'Delete')}`;
+    return html`<${Link} href=${accessHref('why', { who: `User:${name}` })}>Effective permissions<//><button type="button" class="item" onClick=${() => { close(); open({ what: 'clients', name }); }}>Show clients</button>${item('rights', 'Grant permissions')}${item('password', 'Change password', noPasswords)}${item('delete', 'Delete')}`;
   }}<//>` },
 ];
 

@@ -148,6 +148,18 @@ class AccessPageIT {
 
         browser.open("/console/access");
         browser.press("Actions for ann");
+        browser.press("Change password");
+        browser.type("dialog [name=new-password]", "another");
+        browser.type("dialog [name=keep-old]", "1h");
+        browser.await("dialog .plan", "The old password stays valid until");
+        browser.press("Change password");
+        browser.await("tr", "old password");
+        browser.press("Actions for ann");
+        browser.press("Show clients");
+        browser.await("dialog", "The old password stays valid until");
+
+        browser.open("/console/access");
+        browser.press("Actions for ann");
         browser.press("Delete");
         browser.await("dialog .plan", "2 ACLs will be deleted");
         browser.press("Delete user");
