@@ -2,6 +2,7 @@ package io.millrace.feature.mirror;
 
 import io.millrace.common.metrics.MetricsSource;
 import io.millrace.coordinator.group.service.ShareStartOffsets;
+import io.millrace.coordinator.group.service.ShareStateCopy;
 import io.millrace.feature.BrokerContext;
 import io.millrace.feature.BrokerFeature;
 import io.millrace.feature.BrokerServices;
@@ -77,6 +78,7 @@ final class MirrorWiring implements BrokerFeature {
                         context.partitions(),
                         services.groups(),
                         context.extensions().find(ShareStartOffsets.class).orElse(ShareStartOffsets.UNSUPPORTED),
+                        context.extensions().find(ShareStateCopy.Factory.class),
                         services.logViews(),
                         services.data().markers(),
                         () -> services.internalTopics().ensure(InternalTopics.CONSUMER_OFFSETS),

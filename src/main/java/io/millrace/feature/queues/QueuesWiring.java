@@ -6,6 +6,7 @@ import io.millrace.coordinator.InternalTopicCodec;
 import io.millrace.coordinator.group.common.ShareTimings;
 import io.millrace.coordinator.group.service.ShareProgress;
 import io.millrace.coordinator.group.service.ShareStartOffsets;
+import io.millrace.coordinator.group.service.ShareStateCopy;
 import io.millrace.coordinator.group.service.ShareStateLifecycle;
 import io.millrace.feature.AcquisitionLocks;
 import io.millrace.feature.BrokerContext;
@@ -29,6 +30,7 @@ import io.millrace.feature.queues.routing.RoutedShares;
 import io.millrace.feature.queues.service.GroupCreation;
 import io.millrace.feature.queues.service.GroupDefaults;
 import io.millrace.feature.queues.service.ShareConsumer;
+import io.millrace.feature.queues.state.MirroredShareGroup;
 import io.millrace.feature.queues.state.ShareOffsets;
 import io.millrace.feature.queues.state.ShareStateLifecycleHandler;
 import io.millrace.http.PollDeadline;
@@ -92,6 +94,11 @@ final class QueuesWiring implements BrokerFeature {
                                 services.cluster(),
                                 coordination.states(),
                                 services.logViews()));
+        context.extensions()
+                .provide(
+                        ShareStateCopy.Factory.class,
+                        group -> new MirroredShareGroup(
+                                group, services.groups().internal(), services.cluster(), coordination.states()));
         context.extensions().provide(AcquisitionLocks.class, shares::expireLocks);
         started = new Started(services, shares, offsets, deadLetters);
     }

@@ -10,6 +10,7 @@ import io.millrace.testkit.CommittedReader;
 import io.millrace.testkit.FreePorts;
 import io.millrace.testkit.HttpNode;
 import io.millrace.testkit.HttpProbe;
+import io.millrace.testkit.RequiresFeature;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayOutputStream;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -31,11 +33,14 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.jspecify.annotations.NullUnmarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -135,6 +140,52 @@ class MirrorIT {
                 producer,
                 IntStream.range(0, count)
                         .mapToObj(i -> new ProducerRecord<>(topic, i % PARTITIONS, "key " + i, value + i)));
+    }
+
+    /** Kafka provides only the start offset, so the verification warns about the records that are completed after it. */
+    @Test
+    @RequiresFeature("queues")
+    void continuesAShareGroupAtItsFirstUnfinishedRecord(ClientSession source) throws Exception {
+        String topic = source.topic(1, Map.of());
+        String group = "workers-" + UUID.randomUUID();
+        TopicPartition partition = new TopicPartition(topic, 0);
+        ClientSession.send(
+                source.producer(Map.of()),
+                IntStream.range(0, 6).mapToObj(i -> new ProducerRecord<String, String>(topic, "job")));
+        source.admin()
+                .alterShareGroupOffsets(group, Map.of(partition, 0L))
+                .all()
+                .get();
+        Map<String, Object> config = Map.of(
+                "bootstrap.servers", source.bootstrap(), "group.id", group, "share.acknowledgement.mode", "explicit");
+        try (var worker = new KafkaShareConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
+            worker.subscribe(List.of(topic));
+            Await.until("the jobs are received", () -> {
+                var jobs = worker.poll(Duration.ofMillis(200));
+                jobs.forEach(job ->
+                        worker.acknowledge(job, job.offset() == 2 ? AcknowledgeType.RELEASE : AcknowledgeType.ACCEPT));
+                worker.commitSync();
+                return jobs.records(partition).stream().anyMatch(job -> job.offset() == 5);
+            });
+        }
+
+        try (HttpNode mirror = HttpNode.start(dir)) {
+            link(mirror, source, topic);
+            Await.until("all is mirrored", () -> state(mirror, topic).getLong("end", -1L) == 6);
+            String verification = promote(mirror, topic).encode();
+
+            boolean isKafka = BrokerExtension.targetIsKafka();
+            assertThat(verification.contains("completed 3 records after its start offset 2"))
+                    .as(verification)
+                    .isEqualTo(isKafka);
+            Await.untilAsserted(
+                    "the unfinished jobs wait",
+                    () -> assertThat(mirror.http()
+                                    .get("/api/v1/topics/" + topic + "/queues/" + group)
+                                    .json()
+                                    .getInteger("waiting"))
+                            .isEqualTo(isKafka ? 4 : 1));
+        }
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.GroupOverrides;
 import io.millrace.common.config.TopicConfig;
 import io.millrace.common.config.topic.HoldSettings;
+import io.millrace.common.config.topic.ScheduleSettings;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.DlqSources;
@@ -84,7 +85,10 @@ public final class MirrorConfigSync {
     private Map<String, String> with(
             ClusterImage image, Map<String, String> before, SourceTopic topic, Set<String> names) {
         BrokerConfig broker = EffectiveConfigs.ofBroker(startup, image);
-        Map<String, Optional<String>> defaults = effective(broker, Map.of());
+        // A schedule topic has defaults of its own.
+        Map<String, Optional<String>> defaults =
+                effective(broker, Map.of(ScheduleSettings.TARGET_KEY, ScheduleSettings.targetOf(topic.configs())));
+        defaults.put(ScheduleSettings.TARGET_KEY, Optional.of(""));
         Map<String, String> after = new HashMap<>(before);
         Map<String, String> wanted = new TreeMap<>();
         for (String name : names) {

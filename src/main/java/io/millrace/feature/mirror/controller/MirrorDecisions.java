@@ -5,7 +5,6 @@ import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
 import io.millrace.common.config.BrokerConfig;
-import io.millrace.common.config.topic.ScheduleSettings;
 import io.millrace.common.memory.HeapAccount;
 import io.millrace.common.memory.HeapBudget;
 import io.millrace.common.memory.HeapUse;
@@ -246,14 +245,13 @@ public final class MirrorDecisions {
 
     private Outcome<List<MetadataChange>> mirror(ClusterState state, String link, SourceTopic topic, boolean existing) {
         ClusterImage image = state.image();
-        if (!image.mirrors().links().containsKey(link)) {
+        MirrorLink linked = image.mirrors().links().get(link);
+        if (linked == null) {
             return Outcome.refused(Reason.INVALID_REQUEST, "Link '" + link + "' no longer exists.");
         }
-        if (ScheduleSettings.isEnabled(topic.configs())) {
-            return Outcome.refused(
-                    Reason.POLICY_VIOLATION,
-                    topic.name() + " is a schedule topic and cannot be mirrored, because a failover could deliver its"
-                            + " records twice or not at all. Exclude it from the link, and mirror its target topic.");
+        Optional<String> scheduleError = MirroredSchedules.mirrorError(image, linked, topic);
+        if (scheduleError.isPresent()) {
+            return Outcome.refused(Reason.POLICY_VIOLATION, scheduleError.get());
         }
         if (!topic.configs().getOrDefault(ViewRegistration.OF, "").isBlank()) {
             return Outcome.refused(

@@ -84,13 +84,21 @@ final class Promotion {
                 .map(LinkVerification::of);
     }
 
+    private VerifyScope promotionScope(MirrorLink link, PromotedTopics.Request body) {
+        VerifyScope scope = scope(body, true);
+        mirrors.promotionError(link.name(), scope.topics()::matches).ifPresent(error -> {
+            throw new RequestRejectedException(ProblemCode.UNPROCESSABLE, error);
+        });
+        return scope;
+    }
+
     Future<PromotionPlan> plan(MirrorLink link, PromotedTopics.Request body) {
-        return compare(link.name(), scope(body, true))
+        return compare(link.name(), promotionScope(link, body))
                 .map(found -> new PromotionPlan(byTopic(found.missing()), found.uncompared()));
     }
 
     Future<PromotedTopics> promote(MirrorLink link, ApiRequest request, PromotedTopics.Request body) {
-        VerifyScope scope = scope(body, true);
+        VerifyScope scope = promotionScope(link, body);
         if (body.now()) {
             return failover(
                     link.name(), new VerifyScope(scope.topics(), scope.skipped(), false, Optional.empty()), request);

@@ -92,7 +92,8 @@ final class LedPartitions {
                     partition.toString(),
                     read(hosted, range),
                     source,
-                    hosted.log().config().policyIncludesCompact());
+                    hosted.log().config().policyIncludesCompact()
+                            || hosted.log().config().schedule().enabled());
         } catch (IOException | CorruptRecordException unreadable) {
             return Optional.of(Difference.unknown(
                     Check.RECORDS,

@@ -1,5 +1,6 @@
 package io.millrace.feature.mirror.runtime;
 
+import io.millrace.common.InternalGroups;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicPartition;
@@ -9,6 +10,7 @@ import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.command.OffsetFetch;
 import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.coordinator.group.service.ShareStartOffsets;
+import io.millrace.coordinator.group.service.ShareStateCopy;
 import io.millrace.coordinator.runtime.ShardHash;
 import io.millrace.feature.mirror.runtime.MirrorSource.RemoteGroup;
 import io.millrace.feature.mirror.runtime.MirrorSource.RemoteOffset;
@@ -47,12 +49,26 @@ final class LocalGroups {
     private final ClusterView cluster;
     private final GroupService groups;
     private final ShareStartOffsets shares;
+    private final Optional<ShareStateCopy.Factory> shareStates;
 
-    LocalGroups(int nodeId, ClusterView cluster, GroupService groups, ShareStartOffsets shares) {
+    LocalGroups(
+            int nodeId,
+            ClusterView cluster,
+            GroupService groups,
+            ShareStartOffsets shares,
+            Optional<ShareStateCopy.Factory> shareStates) {
         this.nodeId = nodeId;
         this.cluster = cluster;
         this.groups = groups.internal();
         this.shares = shares;
+        this.shareStates = shareStates;
+    }
+
+    /** Empty unless it is a share group, and this build serves those. */
+    Optional<ShareStateSync> statesOf(RemoteGroup group) {
+        return shareStates
+                .filter(copies -> group.isShare())
+                .map(copies -> new ShareStateSync(group.id(), copies.of(group.id())));
     }
 
     private List<PartitionRegistration> offsetsPartitions() {
@@ -69,7 +85,11 @@ final class LocalGroups {
                 .count();
     }
 
+    /** A DLQ's resolved records belong to that topic, whatever the filter. A running redrive must not also run on the mirror. */
     static boolean isMirrored(MirrorLink link, RemoteGroup group) {
+        if (InternalGroups.contains(group.id())) {
+            return group.id().equals(InternalGroups.RESOLVED_DEAD_LETTERS);
+        }
         return TYPES.contains(group.kind()) && link.groups().matches(group.id());
     }
 

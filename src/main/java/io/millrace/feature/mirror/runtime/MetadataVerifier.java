@@ -12,6 +12,7 @@ import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.MirrorLink;
 import io.millrace.metadata.MirrorTopic;
+import io.millrace.metadata.NameFilter;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.AclSet;
@@ -23,10 +24,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Compares topics, partition counts, configs and ACLs with a source. Thread-safe because it has no state. */
 final class MetadataVerifier {
+    private static final String DLQ_TOPIC_KEY = "errors.deadletterqueue.topic.name";
+
     private final ClusterView cluster;
     private final MirrorConfigSync settings;
 
@@ -138,7 +142,7 @@ final class MetadataVerifier {
     }
 
     private Future<List<Difference>> groupConfigs(MirrorLink link, MirrorSource source) {
-        return source.groupConfigs(link.groups()::matches).map(configs -> {
+        return source.groupConfigs(link.groups()::matches).compose(configs -> {
             ClusterImage image = cluster.image();
             List<Difference> differences = new ArrayList<>();
             configs.failed()
@@ -149,8 +153,30 @@ final class MetadataVerifier {
                 differences.addAll(Comparisons.configs(
                         "Group " + group, here, there, there.keySet(), settings.unsupportedGroupConfigs(image, there)));
             });
-            return differences;
+            return unselectedDlqs(link, source, configs.found())
+                    .map(differences::addAll)
+                    .map(differences);
         });
+    }
+
+    /** Finds the DLQs that the link's patterns miss. One that it excludes is left behind on purpose. */
+    private static Future<List<Difference>> unselectedDlqs(
+            MirrorLink link, MirrorSource source, Map<String, Map<String, String>> configs) {
+        NameFilter notExcluded =
+                new NameFilter(NameFilter.ALL.includes(), link.topics().excludes());
+        Map<String, String> groupByDlq = new TreeMap<>();
+        configs.forEach((group, own) -> groupByDlq.put(own.getOrDefault(DLQ_TOPIC_KEY, ""), group));
+        groupByDlq.keySet().removeIf(dlq -> dlq.isEmpty() || link.topics().matches(dlq) || !notExcluded.matches(dlq));
+        if (groupByDlq.isEmpty()) {
+            return MirrorVerifier.none();
+        }
+        return source.topics(groupByDlq::containsKey)
+                .map(found -> found.stream()
+                        .map(dlq -> Difference.warning(
+                                Check.TOPICS,
+                                "%s has the failed records of group %s, and the link does not mirror it. Add it to --topics or --exclude-topics."
+                                        .formatted(dlq.name(), groupByDlq.get(dlq.name()))))
+                        .toList());
     }
 
     static String unreadable(String group, String error) {

@@ -5,7 +5,9 @@ import io.millrace.common.Outcome;
 import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.coordinator.group.service.LogViews;
 import io.millrace.coordinator.group.service.ShareStartOffsets;
+import io.millrace.coordinator.group.service.ShareStateCopy;
 import io.millrace.feature.mirror.controller.MirrorDecisions;
+import io.millrace.feature.mirror.controller.MirroredSchedules;
 import io.millrace.feature.mirror.runtime.OpenLinks.OpenLink;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
@@ -23,6 +25,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -70,6 +73,7 @@ public final class MirrorService {
             HostedPartitions directory,
             GroupService groups,
             ShareStartOffsets shares,
+            Optional<ShareStateCopy.Factory> shareStates,
             LogViews logs,
             TransactionMarkers markers,
             Supplier<Future<?>> offsetsTopic,
@@ -89,7 +93,7 @@ public final class MirrorService {
         this.comparisons = new SourceComparisons(vertx, open, cluster, ports.logs());
         this.topics = new MirrorTopicReconciler(metadata, decisions, Controller.MAX_PARTITIONS_PER_COMMAND);
         LedPartitions led = new LedPartitions(vertx, nodeId, ports.directory());
-        LocalGroups groups = new LocalGroups(nodeId, cluster, ports.groups(), ports.shares());
+        LocalGroups groups = new LocalGroups(nodeId, cluster, ports.groups(), ports.shares(), ports.shareStates());
         this.rounds = new LinkSyncTasks(ports, open, topics, led, groups);
         this.verifier = new MirrorVerifier(ports, open, rounds, led, groups);
         this.reversal = new ReversePreparation(ports, open, plans, led, groups);
@@ -207,6 +211,11 @@ public final class MirrorService {
         return (dryRun ? new DryRunMetadata(metadata) : metadata)
                 .submit(state -> decisions.unlink(state, name))
                 .map(Outcome::flatten);
+    }
+
+    /** Returns why these topics of a link cannot be promoted without others. */
+    public Optional<String> promotionError(String link, Predicate<String> names) {
+        return MirroredSchedules.promotionError(cluster.image(), link, names);
     }
 
     /** Promotes mirror topics in their current state, and returns the names of those that were mirrors. */

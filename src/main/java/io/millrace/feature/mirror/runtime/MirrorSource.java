@@ -7,6 +7,7 @@ import io.millrace.feature.mirror.compare.RecordChecksum;
 import io.millrace.security.access.AclEntry;
 import io.millrace.security.quota.QuotaChange;
 import io.vertx.core.Future;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +36,9 @@ public interface MirrorSource {
 
     /** Committed offsets by partition; for a share group, the first record that is not acknowledged. */
     Future<PerGroup<Map<TopicPartition, RemoteOffset>>> offsets(List<RemoteGroup> groups);
+
+    /** The pages of a share group's record states that begin at these offsets; none if the source has only start offsets. */
+    Future<Map<TopicPartition, ByteBuffer>> sharePages(String group, Map<TopicPartition, Long> fromOffsets);
 
     /** Whether each group has members. */
     Future<PerGroup<Boolean>> active(List<RemoteGroup> groups);
@@ -126,6 +130,14 @@ public interface MirrorSource {
      */
     record PerGroup<T>(Map<String, T> found, Map<String, String> failed) {}
 
-    /** A group's committed offset at the source. Immutable. */
-    record RemoteOffset(long offset, int leaderEpoch, String metadata) {}
+    /**
+     * A group's committed offset at the source. Immutable.
+     *
+     * @param lag the records that a share group has not completed; -1 if unknown
+     */
+    record RemoteOffset(long offset, int leaderEpoch, String metadata, long lag) {
+        public RemoteOffset(long offset, int leaderEpoch, String metadata) {
+            this(offset, leaderEpoch, metadata, -1);
+        }
+    }
 }

@@ -4,9 +4,11 @@ import io.millrace.common.Clock;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.group.command.OffsetFetch;
 import io.millrace.coordinator.group.service.LogViews;
+import io.millrace.coordinator.group.service.ShareStateCopy.Mode;
 import io.millrace.feature.mirror.runtime.MirrorSource.PerGroup;
 import io.millrace.feature.mirror.runtime.MirrorSource.RemoteGroup;
 import io.millrace.feature.mirror.runtime.MirrorSource.RemoteOffset;
+import io.millrace.http.AsyncLoop;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.MirrorLink;
@@ -34,6 +36,9 @@ final class OffsetSync {
     /** By link and group. */
     private final Map<String, Map<String, Synced>> synced = new HashMap<>();
 
+    /** By link and group. */
+    private final Map<String, Map<String, ShareStateSync>> shareStates = new HashMap<>();
+
     /**
      * The last sync of a group.
      *
@@ -52,6 +57,7 @@ final class OffsetSync {
 
     void retain(Set<String> links) {
         synced.keySet().retainAll(links);
+        shareStates.keySet().retainAll(links);
     }
 
     /** Makes the next sync check every group, including those whose offsets did not change at the source. */
@@ -66,7 +72,7 @@ final class OffsetSync {
                 .map(found -> groups.mirroredHere(link, found))
                 .compose(ours -> source.offsets(ours)
                         .compose(offsets ->
-                                mirroredEnds(link, offsets).compose(ends -> write(link, ours, offsets, ends))));
+                                mirroredEnds(link, offsets).compose(ends -> write(link, source, ours, offsets, ends))));
     }
 
     /** The local end offsets of the partitions that the link mirrors and that have a committed offset. */
@@ -89,35 +95,54 @@ final class OffsetSync {
 
     private Future<List<String>> write(
             MirrorLink link,
+            MirrorSource source,
             List<RemoteGroup> ours,
             PerGroup<Map<TopicPartition, RemoteOffset>> offsets,
             Map<TopicPartition, Long> ends) {
         Map<String, Synced> before = synced.computeIfAbsent(link.name(), first -> new HashMap<>());
-        before.keySet().retainAll(ours.stream().map(RemoteGroup::id).collect(Collectors.toSet()));
+        Set<String> ids = ours.stream().map(RemoteGroup::id).collect(Collectors.toSet());
+        before.keySet().retainAll(ids);
         List<String> errors = new ArrayList<>();
         offsets.failed().forEach((group, error) -> errors.add(notMirrored(group, error)));
+        Map<String, ShareStateSync> states = shareStates.computeIfAbsent(link.name(), first -> new HashMap<>());
+        states.keySet().retainAll(ids);
+        return AsyncLoop.forEach(ours, group -> {
+                    Map<TopicPartition, RemoteOffset> wanted =
+                            limited(offsets.found().getOrDefault(group.id(), Map.of()), ends);
+                    return groups.statesOf(group)
+                            .map(opened -> states.computeIfAbsent(group.id(), id -> opened))
+                            .map(share -> share.apply(source, endsOf(wanted.keySet(), ends), Mode.SYNC)
+                                    .map(copied -> wanted.keySet().removeAll(copied.keySet())))
+                            .orElseGet(() -> Future.succeededFuture(false))
+                            .compose(copied -> commit(link, group, wanted, before))
+                            .otherwise(failure ->
+                                    errors.add(notMirrored(group.id(), MirrorSourceException.messageOf(failure))));
+                })
+                .map(errors);
+    }
+
+    static Map<TopicPartition, Long> endsOf(Set<TopicPartition> partitions, Map<TopicPartition, Long> ends) {
+        return partitions.stream()
+                .filter(ends::containsKey)
+                .collect(Collectors.toMap(partition -> partition, partition -> ends.getOrDefault(partition, 0L)));
+    }
+
+    /** Writes offsets that have changed. For a share group, these are the start offsets of a source that has nothing more. */
+    private Future<Boolean> commit(
+            MirrorLink link, RemoteGroup group, Map<TopicPartition, RemoteOffset> wanted, Map<String, Synced> before) {
         long nowMs = clock.monotonicMs();
-        Future<Boolean> all = Future.succeededFuture(true);
-        for (RemoteGroup group : ours) {
-            Map<TopicPartition, RemoteOffset> wanted =
-                    limited(offsets.found().getOrDefault(group.id(), Map.of()), ends);
-            Synced last = before.getOrDefault(group.id(), new Synced(Map.of(), Map.of(), nowMs));
-            if (!wanted.isEmpty() && (!wanted.equals(last.wanted()) || nowMs - last.atMs() > REFRESH_MS)) {
-                all = all.compose(done -> groups.read(group))
-                        .compose(local -> {
-                            Map<TopicPartition, RemoteOffset> applicable = applicable(wanted, local, last.written());
-                            return groups.write(group, toWrite(link, group, applicable, local))
-                                    .onSuccess(stored -> {
-                                        if (stored) {
-                                            before.put(group.id(), new Synced(wanted, applicable, nowMs));
-                                        }
-                                    });
-                        })
-                        .otherwise(failure ->
-                                errors.add(notMirrored(group.id(), MirrorSourceException.messageOf(failure))));
-            }
+        Synced last = before.getOrDefault(group.id(), new Synced(Map.of(), Map.of(), nowMs));
+        if (wanted.isEmpty() || (wanted.equals(last.wanted()) && nowMs - last.atMs() <= REFRESH_MS)) {
+            return Future.succeededFuture(true);
         }
-        return all.map(errors);
+        return groups.read(group).compose(local -> {
+            Map<TopicPartition, RemoteOffset> applicable = applicable(wanted, local, last.written());
+            return groups.write(group, toWrite(link, group, applicable, local)).onSuccess(stored -> {
+                if (stored) {
+                    before.put(group.id(), new Synced(wanted, applicable, nowMs));
+                }
+            });
+        });
     }
 
     private static String notMirrored(String group, String error) {

@@ -10,6 +10,7 @@ import io.millrace.feature.mirror.compare.OffsetRange;
 import io.millrace.feature.mirror.runtime.MirrorSource.PerGroup;
 import io.millrace.feature.mirror.runtime.MirrorSource.RemoteGroup;
 import io.millrace.feature.mirror.runtime.MirrorSource.RemoteOffset;
+import io.millrace.http.AsyncLoop;
 import io.millrace.metadata.MirrorLink;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -51,10 +52,29 @@ final class OffsetVerifier {
     Future<List<Difference>> verify(
             MirrorLink link, MirrorSource source, VerifyScope scope, Supplier<Future<Void>> syncNow) {
         return snapshot(link, source)
-                .compose(before -> syncNow.get()
-                        .compose(synced -> snapshot(link, source))
-                        .compose(after ->
-                                groups.list().compose(local -> compare(link, source, scope, before, after, local))));
+                .compose(before -> shareVerifiers(source, before)
+                        .compose(shares -> syncNow.get()
+                                .compose(synced -> snapshot(link, source))
+                                .compose(after -> groups.list()
+                                        .compose(
+                                                local -> compare(link, source, scope, before, after, local, shares)))));
+    }
+
+    /** Returns a verifier for each share group. */
+    private Future<Map<String, ShareStateVerifier>> shareVerifiers(MirrorSource source, Snapshot before) {
+        Map<String, ShareStateVerifier> verifiers = new HashMap<>();
+        List<ShareStateSync> shares = before.groups().stream()
+                .flatMap(group -> groups.statesOf(group).stream())
+                .toList();
+        return AsyncLoop.forEach(shares, share -> {
+                    Set<TopicPartition> partitions = before.offsets()
+                            .found()
+                            .getOrDefault(share.groupId(), Map.of())
+                            .keySet();
+                    return ShareStateVerifier.beforeSync(share, source, OffsetSync.endsOf(partitions, before.ends()))
+                            .onSuccess(verifier -> verifiers.put(share.groupId(), verifier));
+                })
+                .map(verifiers);
     }
 
     private Future<Snapshot> snapshot(MirrorLink link, MirrorSource source) {
@@ -71,7 +91,8 @@ final class OffsetVerifier {
             VerifyScope scope,
             Snapshot before,
             Snapshot after,
-            List<RemoteGroup> local) {
+            List<RemoteGroup> local,
+            Map<String, ShareStateVerifier> shares) {
         List<Difference> differences = new ArrayList<>();
         before.offsets()
                 .failed()
@@ -109,6 +130,18 @@ final class OffsetVerifier {
                                         activeHere.contains(group.id()))
                                 .ifPresent(differences::add)))
                         .mapEmpty();
+                ShareStateVerifier share = shares.get(group.id());
+                if (share != null) {
+                    Map<TopicPartition, RemoteOffset> started = new HashMap<>(later);
+                    started.keySet().retainAll(expected.keySet());
+                    all = all.compose(done -> share.afterSync(
+                                    source,
+                                    started,
+                                    OffsetSync.endsOf(started.keySet(), after.ends()),
+                                    activeHere.contains(group.id())))
+                            .onSuccess(differences::addAll)
+                            .mapEmpty();
+                }
             }
         }
         return all.compose(done -> scope.includes(Check.GROUPS)

@@ -3,6 +3,8 @@ package io.millrace.feature.mirror.runtime;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.group.command.OffsetFetch;
 import io.millrace.coordinator.group.service.LogViews;
+import io.millrace.coordinator.group.service.ShareStateCopy.Mode;
+import io.millrace.coordinator.group.service.ShareStateCopy.Result;
 import io.millrace.feature.mirror.compare.Difference;
 import io.millrace.feature.mirror.compare.Difference.Check;
 import io.millrace.feature.mirror.compare.OffsetRange;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -114,8 +117,13 @@ public final class ReversePreparation {
                                     for (RemoteGroup group : local) {
                                         Map<TopicPartition, RemoteOffset> there =
                                                 offsets.found().getOrDefault(group.id(), Map.of());
-                                        all = all.compose(done -> groups.read(group))
-                                                .compose(here -> groups.write(group, rewound(here, there, diverging)))
+                                        all = all.compose(
+                                                        done -> rewindStates(group, source, there.keySet(), diverging))
+                                                .compose(isEmpty -> isEmpty
+                                                        ? groups.read(group)
+                                                                .compose(here -> groups.write(
+                                                                        group, rewound(here, there, diverging)))
+                                                        : Future.succeededFuture(false))
                                                 .onSuccess(stored -> {
                                                     if (!stored) {
                                                         differences.add(
@@ -128,6 +136,25 @@ public final class ReversePreparation {
                                     }
                                     return all.map(differences);
                                 })));
+    }
+
+    /** Gives a share group the source's record states, and none for the truncated records. Returns false if it has members. */
+    private Future<Boolean> rewindStates(
+            RemoteGroup group,
+            MirrorSource source,
+            Set<TopicPartition> atSource,
+            Map<TopicPartition, OffsetRange> diverging) {
+        ShareStateSync states = groups.statesOf(group).orElse(null);
+        if (states == null) {
+            return Future.succeededFuture(true);
+        }
+        Map<TopicPartition, Long> ends = new HashMap<>();
+        diverging.forEach((partition, truncated) -> ends.put(partition, truncated.start()));
+        return states.apply(source, OffsetSync.endsOf(atSource, ends), Mode.REPLACE)
+                .compose(copied -> copied.values().stream()
+                                .anyMatch(applied -> applied.result() == Result.CONSUMED_HERE)
+                        ? Future.succeededFuture(false)
+                        : groups.read(group).compose(here -> states.truncate(OffsetSync.endsOf(here.keySet(), ends))));
     }
 
     private static Map<TopicPartition, RemoteOffset> rewound(

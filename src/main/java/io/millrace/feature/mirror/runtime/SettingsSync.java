@@ -12,8 +12,10 @@ import java.util.Set;
 
 /** Mirrors ACLs and group configs. Runs on the controller. Confined to one context. */
 final class SettingsSync {
-    /** Group configs rarely change, and reading them costs the source a response entry for each key of each group. */
-    private static final long GROUP_CONFIGS_INTERVAL_MS = 60_000;
+    /** Reading group configs costs the source a response entry for each key of each group, so many groups are read less often. */
+    private static final long INTERVAL_PER_GROUP_MS = 20;
+
+    private static final long MAX_INTERVAL_MS = 60_000;
 
     private final MetadataCommands metadata;
     private final MirrorConfigSync settings;
@@ -64,7 +66,15 @@ final class SettingsSync {
                                         .getOrDefault(group, Map.of())
                                         .containsKey(key)))
                         .compose(LocalGroups::require)
-                        .onSuccess(changed ->
-                                seen.put(link.name(), new Seen(configs.found(), nowMs + GROUP_CONFIGS_INTERVAL_MS))));
+                        .onSuccess(changed -> seen.put(
+                                link.name(),
+                                new Seen(
+                                        configs.found(),
+                                        nowMs
+                                                + Math.min(
+                                                        MAX_INTERVAL_MS,
+                                                        INTERVAL_PER_GROUP_MS
+                                                                * configs.found()
+                                                                        .size())))));
     }
 }

@@ -14,6 +14,7 @@ import io.millrace.security.access.AclEntry;
 import io.millrace.security.quota.QuotaChange;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,6 +32,7 @@ import org.apache.kafka.common.errors.SecurityDisabledException;
 final class KafkaSource implements MirrorSource {
     private final SourceAdmin admin;
     private final SourceGroups groups;
+    private final SourceShareStates shares;
     private final SourceStream stream;
     private final String name;
     private final AtomicBoolean started = new AtomicBoolean();
@@ -39,6 +41,7 @@ final class KafkaSource implements MirrorSource {
         SourceLogin login = new SourceLogin(vertx, settings);
         this.admin = new SourceAdmin(vertx, settings, login);
         this.groups = new SourceGroups(admin, settings.link().address());
+        this.shares = new SourceShareStates(vertx, settings, admin);
         this.stream = new SourceStream(settings, login, terms);
         this.name = settings.link().name();
     }
@@ -66,6 +69,11 @@ final class KafkaSource implements MirrorSource {
     @Override
     public Future<PerGroup<Map<TopicPartition, RemoteOffset>>> offsets(List<RemoteGroup> wanted) {
         return groups.offsets(wanted);
+    }
+
+    @Override
+    public Future<Map<TopicPartition, ByteBuffer>> sharePages(String group, Map<TopicPartition, Long> fromOffsets) {
+        return shares.pages(group, fromOffsets);
     }
 
     @Override
@@ -168,5 +176,6 @@ final class KafkaSource implements MirrorSource {
     public void close() {
         stream.close();
         admin.close();
+        shares.close();
     }
 }

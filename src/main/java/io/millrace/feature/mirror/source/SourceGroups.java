@@ -110,8 +110,13 @@ final class SourceGroups {
             return each(
                     groups,
                     group -> result.partitionsToOffsetInfo(group)
-                            .thenApply(offsets ->
-                                    toOffsets(offsets, offset -> new RemoteOffset(offset.startOffset(), -1, ""))));
+                            .thenApply(offsets -> toOffsets(
+                                    offsets,
+                                    offset -> new RemoteOffset(
+                                            offset.startOffset(),
+                                            -1,
+                                            "",
+                                            offset.lag().orElse(-1L)))));
         });
     }
 

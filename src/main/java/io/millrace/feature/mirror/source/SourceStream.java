@@ -168,8 +168,13 @@ final class SourceStream implements Runnable {
     }
 
     private NetworkClient open(Map<String, Object> properties, Metrics metrics) {
+        return newClient(
+                link, properties, leaders.bootstrapNodes(new AdminClientConfig(properties)), versions, metrics);
+    }
+
+    static NetworkClient newClient(
+            MirrorLink link, Map<String, Object> properties, List<Node> nodes, ApiVersions versions, Metrics metrics) {
         AdminClientConfig config = new AdminClientConfig(properties);
-        ManualMetadataUpdater nodes = new ManualMetadataUpdater(leaders.bootstrapNodes(config));
         return ClientUtils.createNetworkClient(
                 config,
                 config.getList(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG),
@@ -178,11 +183,11 @@ final class SourceStream implements Runnable {
                 "mirror",
                 new LogContext("[mirror " + link.name() + "] "),
                 versions,
-                time,
+                Time.SYSTEM,
                 1,
                 SourceFetchSender.TIMEOUT_MS,
                 null,
-                nodes,
+                new ManualMetadataUpdater(nodes),
                 new DefaultHostResolver(),
                 null,
                 null);

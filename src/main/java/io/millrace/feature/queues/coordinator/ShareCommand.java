@@ -29,6 +29,9 @@ public sealed interface ShareCommand extends Command<ShareState> {
     /** Reads the next delayed runs, from the {@linkplain ShareState#unlistedOffset offset} that the previous read returned. */
     record ReadDelays(ShareKey key, long fromOffset) implements ShareCommand {}
 
+    /** Reads all runs, delayed or not, from an offset up to the unlisted offset of the response. */
+    record ReadPage(ShareKey key, long fromOffset) implements ShareCommand {}
+
     /**
      * Persists state changes, in the order in which they happened.
      *

@@ -74,6 +74,9 @@ public final class ShareCoordinator implements Coordinator<ShareEvent> {
         } else if (command instanceof ShareCommand.ReadDelays read) {
             admit(read.key(), ShareCommand.ANY_EPOCH, ShareCommand.ANY_EPOCH, to, decisionBuilder)
                     .ifPresent(share -> decisionBuilder.respond(to, share.delaysFrom(read.fromOffset())));
+        } else if (command instanceof ShareCommand.ReadPage read) {
+            admit(read.key(), ShareCommand.ANY_EPOCH, ShareCommand.ANY_EPOCH, to, decisionBuilder)
+                    .ifPresent(share -> decisionBuilder.respond(to, share.pageFrom(read.fromOffset())));
         } else if (command instanceof ShareCommand.Write write) {
             write(write, to, decisionBuilder);
         } else if (command instanceof ShareCommand.Delete delete) {

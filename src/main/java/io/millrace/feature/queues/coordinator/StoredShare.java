@@ -189,6 +189,15 @@ final class StoredShare {
                 0);
     }
 
+    /** Returns the state with the next runs from an offset on. About half of them can be delayed ones. */
+    ShareState pageFrom(long offset) {
+        if (delays == null) {
+            return state(stored(runs.within(offset, Long.MAX_VALUE)), ShareState.ALL_LISTED, 0);
+        }
+        long unlisted = offsetAfter(delays, delays.within(offset, Long.MAX_VALUE, DELAYS_PER_PAGE / 2));
+        return state(stored(delays.overlay(runs, offset, unlisted - 1, PersistedState::of)), unlisted, 0);
+    }
+
     private static long offsetAfter(DelayedRuns delays, List<Run<Delivery>> page) {
         return page.isEmpty()
                 ? ShareState.ALL_LISTED

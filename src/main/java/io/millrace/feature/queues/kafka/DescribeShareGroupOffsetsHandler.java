@@ -41,13 +41,15 @@ final class DescribeShareGroupOffsetsHandler
     @Override
     public Future<DescribeShareGroupOffsetsResponseData> handle(
             RequestContext context, DescribeShareGroupOffsetsRequestData request) {
-        List<Future<DescribeShareGroupOffsetsResponseGroup>> groups =
-                request.groups().stream().map(group -> describe(context, group)).toList();
+        List<Future<DescribeShareGroupOffsetsResponseGroup>> groups = request.groups().stream()
+                .map(group -> describe(context, group, request.groups().size() == 1))
+                .toList();
         return Future.all(groups).map(all -> new DescribeShareGroupOffsetsResponseData().setGroups(all.list()));
     }
 
+    /** @param withPages only a request for one group gets pages, which bounds the response */
     private Future<DescribeShareGroupOffsetsResponseGroup> describe(
-            RequestContext context, DescribeShareGroupOffsetsRequestGroup group) {
+            RequestContext context, DescribeShareGroupOffsetsRequestGroup group, boolean withPages) {
         if (!context.isAuthorized(DESCRIBE, GROUP, group.groupId())) {
             return Future.succeededFuture(new DescribeShareGroupOffsetsResponseGroup()
                     .setGroupId(group.groupId())
@@ -60,15 +62,20 @@ final class DescribeShareGroupOffsetsHandler
                             error -> errorResponse(group.groupId(), error)));
         }
         List<TopicPartition> wanted = new ArrayList<>();
+        RequestedPages pages = new RequestedPages();
         List<DescribeShareGroupOffsetsResponseTopic> hidden = new ArrayList<>();
         for (DescribeShareGroupOffsetsRequestTopic topic : group.topics()) {
             if (context.isAuthorized(DESCRIBE, TOPIC, topic.topicName())) {
                 topic.partitions().forEach(partition -> wanted.add(new TopicPartition(topic.topicName(), partition)));
+                pages.add(topic);
             } else {
                 hidden.add(hidden(topic));
             }
         }
-        return offsets.of(group.groupId(), wanted).map(positions -> toResponse(group.groupId(), positions, hidden));
+        return offsets.of(group.groupId(), wanted)
+                .map(positions -> toResponse(group.groupId(), positions, hidden))
+                .compose(response ->
+                        withPages ? pages.addTo(response, offsets, cluster.image()) : Future.succeededFuture(response));
     }
 
     private static List<PartitionOffset> visible(RequestContext context, List<PartitionOffset> positions) {

@@ -17,6 +17,7 @@ import io.millrace.feature.queues.coordinator.ShareState;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -107,6 +108,12 @@ public final class ShareOffsets implements ShareStartOffsets {
                                 Math.max(0, done.value().leaderEpoch()),
                                 done.value().settledCount())
                         : new PartitionOffset(partition, topicId, ShareState.UNSET, 0, -1));
+    }
+
+    /** Returns a page of the group's record states, for a mirror. */
+    public Future<Outcome<ByteBuffer>> page(String groupId, TopicId topicId, int partition, long fromOffset) {
+        ShareKey key = new ShareKey(groupId, topicId, partition);
+        return SharePage.read(states, key, fromOffset).map(read -> read.map(page -> page.encode(key)));
     }
 
     @Override

@@ -23,7 +23,8 @@ final class ShareStateMessages {
                             ShareCommand.Read.class,
                             ShareCommand.Write.class,
                             ShareCommand.Delete.class,
-                            ShareCommand.ReadDelays.class)
+                            ShareCommand.ReadDelays.class,
+                            ShareCommand.ReadPage.class)
                     .convert(ShareCommand.Write.class, Write.class, Write::of, Write::restore)
                     .convert(ShareState.class, State.class, State::of, State::restore)) {};
 

@@ -92,6 +92,12 @@ public final class Dispatcher {
         return health.postponement();
     }
 
+    /** Returns whether a record has been due for longer than this. */
+    public boolean isOverdueBy(long delayMs) {
+        Optional<DueRecord> first = partition.index().pending().first();
+        return first.isPresent() && first.get().dueMs() < clock.nowMs() - delayMs;
+    }
+
     /** Cancels records between two rounds, and returns them. */
     public Future<Outcome<List<DueRecord>>> cancel(Instruction.Cancel request) {
         if (cancels.size() >= MAX_WAITING_CANCELS) {

@@ -1,5 +1,6 @@
 package io.millrace.feature.schedules.runtime;
 
+import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.text.EmbeddedMessage;
@@ -10,6 +11,7 @@ import io.millrace.feature.schedules.index.ScheduleIndex;
 import io.millrace.feature.schedules.index.ScheduleLog;
 import io.millrace.feature.schedules.timing.Instruction;
 import io.millrace.log.record.CorruptRecordException;
+import io.millrace.metadata.ClusterImage;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.waiting.FetchWaiter;
 import io.millrace.partition.waiting.PartitionSnapshot;
@@ -40,6 +42,7 @@ final class ScheduledPartition implements FetchWaiter {
     private static final long MAX_TIMER_MS = 60_000;
 
     private static final long RELOAD_BACKOFF_MS = 10_000;
+    private static final long PROMOTION_CHECK_MS = 1_000;
 
     private final ScheduleContext shared;
     private final HostedPartition hosted;
@@ -90,7 +93,7 @@ final class ScheduledPartition implements FetchWaiter {
 
     /** Returns the pending records, unless this broker cannot answer for them. */
     Outcome<PendingRecords> pending() {
-        return leaderDispatcher().map(leading -> index.pending());
+        return loadedDispatcher().map(leading -> index.pending());
     }
 
     Outcome<List<DueRecord>> canceledBy(Instruction.Cancel request) {
@@ -101,7 +104,12 @@ final class ScheduledPartition implements FetchWaiter {
         return replica;
     }
 
+    /** Returns the dispatcher, if it can cancel records. */
     Outcome<Dispatcher> leaderDispatcher() {
+        return readOnlyError().<Outcome<Dispatcher>>map(Outcome.Refused::new).orElseGet(this::loadedDispatcher);
+    }
+
+    private Outcome<Dispatcher> loadedDispatcher() {
         if (dispatcher == null) {
             return Outcome.refused(
                     Reason.NOT_LEADER, "The leader of " + hosted.topicPartition() + " has changed. Retry the request.");
@@ -183,12 +191,25 @@ final class ScheduledPartition implements FetchWaiter {
         } else {
             indexError = Optional.empty();
         }
-        long waitMs = dispatcher == null ? Dispatcher.NO_TIMER : dispatcher.poll();
+        long waitMs = poll();
         if (waitMs == 0) {
             wake();
         } else if (waitMs != Dispatcher.NO_TIMER || status.postponement().isPresent()) {
             timerId = vertx().setTimer(Math.min(waitMs, MAX_TIMER_MS), ignored -> wake());
         }
+    }
+
+    /** On a mirror topic, the source delivers the records. */
+    private long poll() {
+        if (dispatcher == null) {
+            return Dispatcher.NO_TIMER;
+        }
+        return readOnlyError().isPresent() ? PROMOTION_CHECK_MS : dispatcher.poll();
+    }
+
+    private Optional<OperationError> readOnlyError() {
+        ClusterImage image = shared.services().cluster().image();
+        return image.topic(hosted.topicId()).flatMap(image.mirrors()::readOnlyError);
     }
 
     private void followLeadership() {
@@ -256,8 +277,16 @@ final class ScheduledPartition implements FetchWaiter {
                         : index.pending().first().stream()
                                 .mapToLong(DueRecord::dueMs)
                                 .findFirst(),
-                indexError.or(() -> leading.flatMap(Dispatcher::error)),
+                indexError.or(() -> leading.flatMap(Dispatcher::error)).or(this::mirrorDelay),
                 leading.flatMap(Dispatcher::postponement));
+    }
+
+    /** Records are due on a mirror topic while its source is down, or the link lags. */
+    private Optional<String> mirrorDelay() {
+        return Optional.ofNullable(dispatcher)
+                .filter(leading -> leading.isOverdueBy(PROMOTION_CHECK_MS))
+                .flatMap(overdue -> readOnlyError())
+                .map(error -> EmbeddedMessage.asSentence(error.message()));
     }
 
     private Vertx vertx() {

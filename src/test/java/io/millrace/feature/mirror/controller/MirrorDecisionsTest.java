@@ -89,9 +89,15 @@ class MirrorDecisionsTest {
     }
 
     @Test
-    void rejectsAScheduleTopic() {
-        assertThat(refusal(linked, orders(ID, 1, Map.of("schedule.target", "other"))))
-                .contains("schedule topic", "mirror its target");
+    void mirrorsAScheduleTopicOnlyTogetherWithItsTarget() {
+        SourceTopic schedule = orders(ID, 1, Map.of("schedule.target", "other"));
+        MirrorLink narrow = new MirrorLink(
+                "west", link().source(), new NameFilter(List.of("orders"), List.of()), NameFilter.ALL, 0);
+
+        assertThat(topic(mirror(linked, schedule)).overrides()).isEqualTo(schedule.configs());
+        assertThat(refusal(oneNode.apply(decisions.link(oneNode, narrow, random).changes()), schedule))
+                .contains("schedule topic", "its target other");
+        assertThat(refusal(mirror(linked, orders(ID, 1, Map.of())), schedule)).contains("ordinary topic");
     }
 
     /** The broker has heap for 60 replicas and not for 120. */
