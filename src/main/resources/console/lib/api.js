@@ -35,8 +35,8 @@ export async function fetchFromBroker(target, options) {
 /** `/path?a=1` with the parameters that have a value. */
 export function url(path, query = {}) {
   const parameters = new URLSearchParams();
-  for (const [name, value] of Object.entries(query)) {
-    if (value !== undefined && value !== null && value !== '' && value !== false) parameters.set(name, value);
+  for (const [name, values] of Object.entries(query)) {
+    for (const value of [values].flat()) if (value !== undefined && value !== null && value !== '' && value !== false) parameters.append(name, value);
   }
   const text = parameters.toString();
   return text ? `${path}?${text}` : path;

@@ -19,13 +19,6 @@ export function literal(raw) {
   return BigInt.asIntN(64, BigInt(raw)) === BigInt(raw) ? raw : `${raw}.0`;
 }
 
-/** Adds a condition to a filter. */
-export function also(filter, condition) {
-  if (!filter.trim()) return condition;
-  if (filter.split(/\s*&&\s*/).includes(condition)) return filter;
-  return `${/\|\||\?/.test(filter) ? `(${filter})` : filter} && ${condition}`;
-}
-
 /** Calls `take(path, raw)` for each scalar value in document order, until the text ends, even if it is truncated. */
 export function eachValue(text, take) {
   const open = []; // Objects as {name}, arrays as {index}.

@@ -33,7 +33,10 @@ export function useQuery() {
 export function setQuery(changes, { replace = true } = {}) {
   const parameters = new URLSearchParams(location.search);
   for (const [name, value] of Object.entries(changes)) {
-    if (value === '' || value === null || value === undefined || value === false) parameters.delete(name);
+    if (Array.isArray(value)) {
+      parameters.delete(name);
+      value.forEach((each) => parameters.append(name, each));
+    } else if (value === '' || value === null || value === undefined || value === false) parameters.delete(name);
     else parameters.set(name, value);
   }
   const text = parameters.toString();

@@ -3,7 +3,6 @@ import { html } from '../lib/html.js';
 import { get, path } from '../lib/api.js';
 import { inWords } from '../lib/amounts.js';
 import { KINDS, by, eventOf } from '../lib/audit.js';
-import { allOf } from '../lib/conditions.js';
 import { exactTime, plural, shortTime, time } from '../lib/format.js';
 import { layOut } from '../lib/json-text.js';
 import { useLoad } from '../lib/load.js';
@@ -36,7 +35,7 @@ export default function AuditPage() {
   const run = useMemo(() => new MessageSearch(), []);
   const state = useStore(run.state);
   useEffect(() => {
-    const filter = allOf([(KINDS.find(([name]) => name === kind) ?? KINDS[0])[2], who && by(who)]);
+    const filter = [(KINDS.find(([name]) => name === kind) ?? KINDS[0])[2], who && by(who)];
     run.start(TOPIC, { order: 'newest', text: search, filter, from: hours ? `timestamp:${Date.now() - hours * HOUR_MS}` : '', limit: FIRST, max_bytes: WHOLE });
     return () => run.stop();
   }, [kind, who, search, hours]);

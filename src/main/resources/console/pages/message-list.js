@@ -17,9 +17,9 @@ const CUT = '…';
 const LONGEST_LITERAL = 200;
 
 /** The search results. More are requested when the last rows become visible. */
-export function MessageList({ topic, state: { matches, status, progress, places }, at, fields, chosen, onChosen, onOpen, onStep, onFilter, onProduce, onMore }) {
+export function MessageList({ topic, ranged, state: { matches, status, progress, places }, at, fields, chosen, onChosen, onOpen, onStep, onFilter, onProduce, onMore }) {
   const phone = usePhone();
-  if (!matches.length) return html`<${Nothing} topic=${topic} status=${status} progress=${progress} places=${places} onProduce=${onProduce} />`;
+  if (!matches.length) return html`<${Nothing} topic=${topic} ranged=${ranged} status=${status} progress=${progress} places=${places} onProduce=${onProduce} />`;
   const choose = (row, yes) => {
     const next = new Map(chosen);
     if (yes) next.set(placeOf(row), row);
@@ -101,11 +101,13 @@ function Marks({ message }) {
   </span>`;
 }
 
-function Nothing({ topic, status, progress, places, onProduce }) {
+function Nothing({ topic, ranged, status, progress, places, onProduce }) {
   // The start offsets of a live tail are fixed only once the broker has sent its first progress event.
   if (status === 'following' && progress) return html`<${Empty} title="Waiting for messages" icon="messages">New messages appear here as they are produced.<//>`;
   if (status !== 'end') return status === 'failed' ? null : html`<div class="table-box" />`;
   const offline = progress?.offline_partitions.length > 0;
+  if (progress?.open_transaction_partitions?.length) return html`<${Empty} title="No matching committed messages" icon="search">The records after an open transaction were not scanned.<//>`;
+  if (!offline && ranged) return html`<${Empty} title="No matching messages in this range" icon="search">Change or remove the range to search the rest of the topic.<//>`;
   if (!offline && [...places.values()].every(({ begin, end }) => begin === end)) {
     return html`<${Empty} title="No messages" icon="messages">Produce a message, or select Live to see new messages as they arrive.
       <br /><br /><${ChangeButton} needs=${{ topic: 'WRITE', of: topic }} onClick=${onProduce}><${Icon} name="plus" />Produce a message<//><//>`;

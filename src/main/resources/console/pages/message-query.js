@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from '../vendor/preact-hooks.js';
 import { html } from '../lib/html.js';
 import { currentPath } from '../lib/prefix.js';
-import { allOf, conditions, isExpression } from '../lib/conditions.js';
+import { isExpression } from '../lib/conditions.js';
 import { time } from '../lib/format.js';
 import { useKey } from '../lib/keys.js';
 import { navigate } from '../lib/router.js';
@@ -18,7 +18,11 @@ const FROM = [['', 'Earliest'], ['offset', 'Offset'], ['timestamp', 'Timestamp']
 const FROM_LIVE = [['', 'Latest'], ['earliest', 'Earliest'], ['offset', 'Offset'], ['timestamp', 'Timestamp']];
 const TO = [['', 'Latest'], ['offset', 'Offset'], ['timestamp', 'Timestamp']];
 
-function split(place = '') {
+/** A bound in the URL can be anything. The broker reports an invalid one, and the form leaves it out. */
+export const isPlace = (place) => /^(earliest|latest|offset:\d+|timestamp:\d{1,15})$/.test(place);
+
+function split(place) {
+  if (!isPlace(place)) return { kind: '', number: '' };
   const [kind, number = ''] = place.split(':');
   return { kind, number: kind === 'timestamp' ? toField(Number(number)) : number };
 }
@@ -33,7 +37,7 @@ function join({ kind, number }) {
 const isMeant = ({ q = '', as }) => (as ? as === 'expression' : isExpression(q));
 
 /** The search input as request parameters: a full-text search, or an additional condition. */
-export const searched = ({ q = '', as, filter = '' }) => (q && isMeant({ q, as }) ? { text: '', filter: allOf([...conditions(filter), q]) } : { text: q, filter });
+export const searched = ({ q = '', as, filter = [] }) => (q && isMeant({ q, as }) ? { text: '', filter: [...filter, q] } : { text: q, filter });
 
 /** The search form: an input for text or an expression, and active filters as chips. No request is sent until it is submitted. */
 export function MessageQuery({ topic, query, partitions = 1, onSearch }) {
@@ -77,8 +81,8 @@ export function MessageQuery({ topic, query, partitions = 1, onSearch }) {
       <${Field} class="line" label="Key" value=${form.key} onInput=${set('key')} placeholder="contains" name="key" />
       <${Field} class="line" label="Value" value=${form.value} onInput=${set('value')} placeholder="contains" name="value" />
       <${Field} class="line" label="Header" value=${form.header} onInput=${set('header')} placeholder="text or name=text" name="header" />
-      <label class="check" title="Exclude records of open and aborted transactions (read_committed)"><input type="checkbox" name="committed" checked=${form.isolation === 'read_committed'}
-        onChange=${(event) => go({ isolation: event.currentTarget.checked ? 'read_committed' : '' })} />Committed only</label>
+      <label class="check" title="Also list the records of open and aborted transactions (read_uncommitted)"><input type="checkbox" name="uncommitted" checked=${form.isolation === 'read_uncommitted'}
+        onChange=${(event) => go({ isolation: event.currentTarget.checked ? 'read_uncommitted' : '' })} />Include uncommitted</label>
     </div>`}
     <div class="bar">
       <${Choice} label="Order" options=${MODES} value=${form.mode} onChange=${(next) => go({ mode: next, from: next === 'live' || form.from.kind !== 'earliest' ? form.from : { kind: '' } })} />
@@ -89,13 +93,13 @@ export function MessageQuery({ topic, query, partitions = 1, onSearch }) {
 }
 
 const placeWords = (place) => {
+  if (!isPlace(place)) return place;
   const [kind, number] = place.split(':');
-  return kind === 'timestamp' ? time(Number(number)) : kind === 'offset' ? `offset ${number}` : 'earliest';
+  return kind === 'timestamp' ? time(Number(number)) : kind === 'offset' ? `offset ${number}` : kind;
 };
 
 /** The active filters other than the search input: [name, label, the query change that removes it]. */
-function chosenFilters({ from = '', to = '', partitions = '', key = '', value = '', header = '', isolation = '', filter = '' }) {
-  const parts = conditions(filter);
+function chosenFilters({ from = '', to = '', partitions = '', key = '', value = '', header = '', isolation = '', filter: parts = [] }) {
   return [
     from && ['from', `From ${placeWords(from)}`, { from: '' }],
     to && ['to', `To ${placeWords(to)}`, { to: '' }],
@@ -103,8 +107,8 @@ function chosenFilters({ from = '', to = '', partitions = '', key = '', value = 
     key && ['key', `Key contains “${key}”`, { key: '' }],
     value && ['value', `Value contains “${value}”`, { value: '' }],
     header && ['header', `Header ${header.includes('=') ? header : `contains “${header}”`}`, { header: '' }],
-    isolation === 'read_committed' && ['isolation', 'Committed only', { isolation: '' }],
-    ...parts.map((part, index) => [part, part.replace(/^value\./, ''), { filter: allOf(parts.filter((each, at) => at !== index)) }]),
+    isolation === 'read_uncommitted' && ['isolation', 'Including uncommitted', { isolation: '' }],
+    ...parts.map((part, index) => [part, part.replace(/^value\./, ''), { filter: parts.filter((each, at) => at !== index) }]),
   ].filter(Boolean);
 }
 

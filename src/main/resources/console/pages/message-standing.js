@@ -13,20 +13,23 @@ const LOOKED_AT = 200;
 const WORDS = { idle: '', searching: 'Searching', following: 'Tailing', end: 'Search complete', limit: 'Scroll for more', stopped: 'Stopped', failed: 'Failed' };
 
 /** The progress and the controls of a search. Its height is constant. */
-export function Standing({ state, order, search, fields, onFields, chosen, onChosen }) {
+export function Standing({ onUncommitted, state, order, search, fields, onFields, chosen, onChosen }) {
   const { status, total, progress, places, error, matches } = state;
   const share = status === 'end' ? 1 : status === 'following' || !progress ? 0 : doneShare([...places.values()], order);
+  const open = progress?.open_transaction_partitions ?? [];
   const hidden = total - matches.length;
   // Matches can arrive before the next progress event.
   const records = Math.max(progress?.records ?? 0, total);
   return html`<div class="standing" role="status">
     <div class="bar">
-      <strong>${status === 'following' && !progress ? 'Connecting' : WORDS[status]}</strong>
+      <strong>${status === 'following' && !progress ? 'Connecting' : status === 'end' && open.length ? 'Search incomplete' : WORDS[status]}</strong>
       <span>${plural(total, 'match', 'matches')}</span>
       ${progress && html`<span class="quiet spare">${plural(records, 'record')} and ${bytes(progress.bytes)} scanned in ${duration(progress.elapsed_ms)}</span>`}
       ${hidden > 0 && html`<${Badge} tone="warn" title="The page lists at most ${count(KEPT)} matches. Narrow the search or export the results.">${count(hidden)} not listed<//>`}
       ${progress?.failed > 0 && html`<${Badge} tone="warn" title=${progress.first_failure}>filter failed on ${plural(progress.failed, 'record')}<//>`}
       ${progress?.offline_partitions.length > 0 && html`<${Link} class="badge bad" href="/console/partitions?state=leaderless" title="The results do not include these offline partitions: ${progress.offline_partitions.join(', ')}">${plural(progress.offline_partitions.length, 'partition')} offline<//>`}
+      ${open.length > 0 && html`<${Badge} tone="warn" title="Later records are not listed until the transaction ends. Partitions: ${open.join(', ')}">open transaction in ${plural(open.length, 'partition')}<//>
+        <button type="button" class="link" onClick=${onUncommitted}>Include uncommitted</button>`}
       ${progress?.unreadable_batches > 0 && html`<${Badge} tone="bad" title=${progress.notice}>${plural(progress.unreadable_batches, 'unreadable batch', 'unreadable batches')}<//>`}
       ${chosen.size > 0 && html`<span>${count(chosen.size)} selected</span><button type="button" class="link" onClick=${() => onChosen(new Map())}>Clear selection</button>`}
       <span class="push bar">

@@ -8,6 +8,7 @@ import { preview } from '../lib/payload.js';
 import { navigate } from '../lib/router.js';
 import { useStore } from '../lib/store.js';
 import { Warnings } from '../components/Consequences.js';
+import { Dialog } from '../components/Dialog.js';
 import { Field } from '../components/Field.js';
 import { PlanDialog } from '../components/PlanDialog.js';
 import { Table } from '../components/Table.js';
@@ -23,34 +24,15 @@ const COLUMNS = [
   { key: 'value', title: 'Value', cell: ({ value }) => html`<code>${preview(value)}</code>` },
 ];
 
-const escaped = (text) => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
-const matches = (variable, pattern) => `${variable}.matches(${JSON.stringify(`(?i)${pattern}`)})`;
-const contains = (variable, text) => matches(variable, escaped(text));
-const inHeaderValue = (text) => `headers[h] != null && ${contains('headers[h]', text)}`;
-const inAnyHeader = (text) => `headers.exists(h, ${contains('h', text)} || ${inHeaderValue(text)})`;
-
-/** A search for name=text looks only at the header with that name. */
-function inHeader(search) {
-  const at = search.indexOf('=');
-  return at < 1 ? inAnyHeader(search) : `headers.exists(h, ${matches('h', `^${escaped(search.slice(0, at))}$`)} && ${inHeaderValue(search.slice(at + 1))})`;
+/** Creates a view from the parameters of a search, which the broker turns into one expression. */
+export function SaveViewDialog({ topic, query: { filter, text, key, value, header, partitions }, onClose }) {
+  const found = useLoad((signal) => get(path`/topics/${topic}/search-filter`, { filter, text, key, value, header, partitions }, signal), [topic]);
+  if (found.error) return html`<${Dialog} title="Save search as view" onClose=${onClose}><${Problem} error=${found.error} /><//>`;
+  return found.value ? html`<${ViewForm} topic=${topic} filter=${found.value.filter} onClose=${onClose} />` : null;
 }
 
-/** The conditions of a search as one CEL expression. Substrings match in any case, as they do in a search. */
-function filterOf({ filter, text, key, value, header, partitions }) {
-  const conditions = [
-    partitions && `partition in [${partitions}]`,
-    key && contains('key_text', key),
-    value && contains('value_text', value),
-    header && inHeader(header),
-    text && `${contains('key_text', text)} || ${contains('value_text', text)} || ${inAnyHeader(text)}`,
-    filter,
-  ].filter(Boolean);
-  return conditions.length === 1 ? conditions[0] : conditions.map((condition) => `(${condition})`).join(' && ');
-}
-
-/** Creates a view from the parameters of a search. */
-export function SaveViewDialog({ topic, query, onClose }) {
-  const [form, setForm] = useState({ name: `${topic}-view`, filter: filterOf(query), mask: '', tombstones: '' });
+function ViewForm({ topic, filter, onClose }) {
+  const [form, setForm] = useState({ name: `${topic}-view`, filter, mask: '', tombstones: '' });
   const set = (field) => (value) => setForm((before) => ({ ...before, [field]: value }));
   const described = useLoad((signal) => get(path`/topics/${topic}`, {}, signal), [topic]);
   const compacted = described.value && (described.value.configs?.['cleanup.policy']?.includes('compact') ?? true);

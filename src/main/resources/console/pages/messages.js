@@ -2,7 +2,6 @@ import { useEffect, useMemo, useRef, useState } from '../vendor/preact-hooks.js'
 import { html } from '../lib/html.js';
 import { prefixed } from '../lib/prefix.js';
 import { get, path } from '../lib/api.js';
-import { also } from '../lib/json-fields.js';
 import { useKey } from '../lib/keys.js';
 import { useLoad } from '../lib/load.js';
 import { MessageSearch, searchUrl } from '../lib/message-search.js';
@@ -19,7 +18,7 @@ import { Failed, Incomplete } from '../components/states.js';
 import { messagesHref, topicTabHref } from './links.js';
 import { MessageDetail } from './message-detail.js';
 import { MessageList, placeOf } from './message-list.js';
-import { MessageQuery, searched } from './message-query.js';
+import { MessageQuery, isPlace, searched } from './message-query.js';
 import { ProduceDialog } from './message-produce.js';
 import { ProtobufDialog } from './message-schema.js';
 import { SendDialog } from './message-send.js';
@@ -35,14 +34,14 @@ const PLACE = /^\d+:\d+$/;
 
 /** The URL parameters as request parameters. The default order is newest first. */
 function request({ mode = 'newest', from = '', to = '', partitions, key, value, header, isolation, fields, ...line }) {
-  const wanted = { partitions, key, value, header, isolation, fields, ...searched(line), decode: true, transaction_state: !isolation && mode !== 'live' };
+  const wanted = { partitions, key, value, header, isolation, fields, ...searched(line), decode: true };
   if (mode === 'live') return { ...wanted, follow: true, from: from || 'latest' };
-  const filtered = FILTERS.some((name) => wanted[name]);
+  const filtered = FILTERS.some((name) => wanted[name]?.length);
   // Without a filter, every record matches, so results are paged. With a filter, the search finds all matches.
   return { ...wanted, order: mode, from: from || 'earliest', to, limit: filtered ? '' : FIRST };
 }
 
-const timeOf = (place = '') => (place.startsWith('timestamp:') ? Number(place.slice(10)) : null);
+const timeOf = (place = '') => (isPlace(place) && place.startsWith('timestamp:') ? Number(place.slice(10)) : null);
 
 /** The messages of a topic on a page of their own. */
 export default function MessagesPage({ params: { topic } }) {
@@ -64,7 +63,7 @@ export function Messages({ topic, described, head }) {
   const noCreation = useNoCreation();
   const [chosen, setChosen] = useState(new Map());
   const lack = useLack({ topic: 'READ', of: topic });
-  const { at: opened = '', ...rest } = query;
+  const { at: opened = '', ...rest } = { ...query, filter: new URLSearchParams(location.search).getAll('filter').filter(Boolean) };
   const at = PLACE.test(opened) ? opened : '';
   const wanted = request(rest);
   const asked = JSON.stringify([topic, wanted]);
@@ -80,7 +79,7 @@ export function Messages({ topic, described, head }) {
     setQuery(changes, { replace: false });
     if (location.search === before) begin(); // Otherwise the URL change starts the search.
   };
-  const filterBy = (condition) => ask({ filter: also(rest.filter ?? '', condition) });
+  const filterBy = (condition) => ask({ filter: [...new Set([...rest.filter, condition])] });
   const fields = splitFields(rest.fields);
   const setFields = (next) => setQuery({ fields: next.join(',') });
 
@@ -102,7 +101,7 @@ export function Messages({ topic, described, head }) {
   const masked = lack && state.status !== 'failed';
   const partitions = described.value?.partitions.length;
   const noView = described.value?.view_of ? `This is already a view. Save a search of ${described.value.view_of}.` : described.value?.internal ? 'An internal topic cannot have views.' : noCreation;
-  const whole = { ...wanted, follow: '', limit: '', transaction_state: '', from: wanted.follow ? 'earliest' : wanted.from, export: true };
+  const whole = { ...wanted, follow: '', limit: '', from: wanted.follow ? 'earliest' : wanted.from, export: true };
   const matches = chosen.size ? plural(chosen.size, 'selected message') : 'all matching messages';
   return html`
     ${head(masked && html`<${Badge} title="Masked fields are shown as ***. Viewing them requires READ on the topic.">Some fields are masked<//>`, html`
@@ -114,9 +113,9 @@ export function Messages({ topic, described, head }) {
       <${ChangeButton} needs=${{ topic: 'WRITE', of: topic }} class="primary" onClick=${() => setForm({})}><${Icon} name="plus" />Produce<//>`)}
     <${MessageQuery} topic=${topic} query=${rest} partitions=${partitions} onSearch=${ask} />
     <${Volume} topic=${topic} query=${rest} onChoose=${(from, to) => ask({ from: `timestamp:${from}`, to: rest.mode === 'live' ? '' : `timestamp:${to}`, mode: rest.mode === 'live' ? '' : rest.mode })} />
-    <${Standing} state=${state} order=${wanted.order} search=${search} fields=${fields} onFields=${setFields} chosen=${chosen} onChosen=${setChosen} />
+    <${Standing} onUncommitted=${() => ask({ isolation: 'read_uncommitted' })} state=${state} order=${wanted.order} search=${search} fields=${fields} onFields=${setFields} chosen=${chosen} onChosen=${setChosen} />
     <div class="split ${at && 'open'}">
-      <${MessageList} topic=${topic} state=${state} at=${at} fields=${fields} chosen=${chosen} onChosen=${setChosen} onOpen=${open} onStep=${step} onFilter=${filterBy}
+      <${MessageList} topic=${topic} ranged=${Boolean(rest.from || rest.to || rest.partitions)} state=${state} at=${at} fields=${fields} chosen=${chosen} onChosen=${setChosen} onOpen=${open} onStep=${step} onFilter=${filterBy}
         onProduce=${() => setForm({})} onMore=${() => state.status === 'limit' && search.more(FIRST)} />
       ${at && html`<${MessageDetail} key=${at} topic=${topic} at=${at} onClose=${() => open(null)} onStep=${step} onCopy=${setForm} onFilter=${filterBy}
         onSchema=${setSchema} onSend=${(message) => setSending({ records: [message] })} onField=${(field) => !fields.includes(field) && setFields([...fields, field])} />`}

@@ -134,7 +134,7 @@ function HottestKeys({ topic, partition }) {
 }
 
 function Keys({ topic, partition, found }) {
-  if (!found.keys.length) return html`<${Empty} title="No records with a key">Scanned ${plural(found.records, 'record')}.<//>`;
+  if (!found.keys.length) return html`<${Empty} title="No hot keys">No key stands out in the last ${plural(found.records, 'record')}.<//>`;
   const columns = [
     { key: 'key', title: 'Key', cell: (each) => keyLink(each, (search) => messagesHref(topic, { partitions: partition, ...search })) },
     { key: 'records', title: 'Records', number: true, width: '96px', cell: ({ records }) => count(records) },
@@ -142,6 +142,5 @@ function Keys({ topic, partition, found }) {
   ];
   return html`<${Table} bare label="Hot keys" columns=${columns} rows=${found.keys} rowKey=${({ key_base64: raw }) => raw} />
     <div class="inside quiet">Scanned ${plural(found.records, 'record')} from offset ${count(found.from_offset)}${
-      found.records_without_key > 0 && `, ${count(found.records_without_key)} without a key`}.
-      Counts are estimates and may be slightly too high.</div>`;
+      found.records_without_key > 0 && `, ${count(found.records_without_key)} without a key`}.</div>`;
 }

@@ -2,8 +2,10 @@ package io.millrace.feature;
 
 import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.http.HttpMemory;
+import io.millrace.http.app.BatchValidation;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.RoutedOffsets;
+import io.millrace.http.cluster.RoutedProducers;
 import io.millrace.http.cluster.RoutedReads;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.dependents.TopicDependents;
@@ -38,6 +40,8 @@ public record HttpContext(
         ConsumeService consume,
         CheckpointStore checkpoints,
         RecordProducer producer,
+        RoutedProducers producerStates,
+        BatchValidation validation,
         HttpMemory memory,
         WorkerExecutor scanWorkers) {
 

@@ -3,9 +3,13 @@ package io.millrace.http;
 import io.millrace.http.spec.Param;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A fully read HTTP request. Immutable.
@@ -65,6 +69,18 @@ public record ApiRequest(
 
     public Optional<String> queryParameter(String name) {
         return Optional.ofNullable(query.get(name));
+    }
+
+    /** Returns all values of a query parameter that can be repeated. */
+    public List<String> queryValues(String name) {
+        int start = target.indexOf('?');
+        return start < 0
+                ? List.of()
+                : Stream.of(target.substring(start + 1).split("&", -1))
+                        .filter(parameter -> parameter.startsWith(name + "="))
+                        .map(parameter ->
+                                URLDecoder.decode(parameter.substring(name.length() + 1), StandardCharsets.UTF_8))
+                        .toList();
     }
 
     /** Returns a numeric query parameter, or the default if it is missing. */

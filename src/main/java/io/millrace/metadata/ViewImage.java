@@ -4,9 +4,11 @@ import io.millrace.common.TopicId;
 import io.millrace.common.collection.PersistentMap;
 import io.millrace.security.access.Access;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +31,29 @@ public record ViewImage(
     /** Returns one of these views as clients see it. */
     public TopicRegistration asTopic(ViewRegistration view) {
         return view.over(topicOf(view));
+    }
+
+    /**
+     * Returns a topic or view as a caller may see it. The filter of a view with masks can quote a masked value, so it is shown
+     * only to those who may read the view's topic.
+     */
+    public TopicRegistration shownTo(TopicRegistration topic, Predicate<String> mayRead) {
+        ViewRegistration view = byId.get(topic.id());
+        if (view == null || view.filter().isEmpty()) {
+            return topic;
+        }
+        TopicRegistration source = topicOf(view);
+        boolean masks = !view.mask().isEmpty()
+                || (view.inheritsMask()
+                        && !source.overrides()
+                                .getOrDefault(ViewRegistration.TOPIC_MASK, "")
+                                .isBlank());
+        if (!masks || mayRead.test(source.name())) {
+            return topic;
+        }
+        Map<String, String> shown = new HashMap<>(topic.overrides());
+        shown.put(ViewRegistration.FILTER, "***");
+        return new TopicRegistration(topic.id(), topic.name(), shown, topic.partitions());
     }
 
     /** Returns the view with this ID, or with this name if the ID is {@link TopicId#ZERO}. Allocates nothing. */

@@ -18,9 +18,12 @@ import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 
 /**
  * Finds the most frequent keys among the latest records of a partition that this broker leads. The records are read on
@@ -84,6 +87,7 @@ public final class KeyRanking {
         private final int maxBytes;
         private final SpaceSaving<RecordKey> sketch = new SpaceSaving<>(SKETCH_KEYS);
         private final ByteBuffer chunk = ByteBuffer.allocate(CHUNK_BYTES);
+        private Consumer<RecordKey> counter = sketch::add;
         private long next;
         private long records;
         private long withoutKey;
@@ -97,7 +101,39 @@ public final class KeyRanking {
 
         private Outcome<Ranking> run(int limit) throws IOException, CorruptRecordException {
             long from = start();
+            Outcome<Long> scanned = scan(from);
+            return scanned instanceof Outcome.Done ? rank(from, limit) : scanned.propagate();
+        }
+
+        /** The sketch overestimates, so its keys are counted again. A key that occurs once is not hot. */
+        private Outcome<Ranking> rank(long from, int limit) throws IOException, CorruptRecordException {
+            Map<RecordKey, Long> counts = new HashMap<>();
+            List<Counted<RecordKey>> candidates = sketch.top(SKETCH_KEYS);
+            boolean exact = candidates.stream().allMatch(key -> key.error() == 0);
+            candidates.forEach(key -> counts.put(key.item(), exact ? key.count() : 0));
+            counter = key -> counts.computeIfPresent(key, (same, count) -> count + 1);
+            return (exact ? Outcome.done(next) : scan(from))
+                    .map(to -> new Ranking(
+                            from,
+                            to,
+                            records,
+                            withoutKey,
+                            bytes,
+                            counts.entrySet().stream()
+                                    .filter(key -> key.getValue() > 1)
+                                    .sorted(Map.Entry.<RecordKey, Long>comparingByValue()
+                                            .reversed())
+                                    .limit(limit)
+                                    .map(key -> new Counted<>(key.getKey(), key.getValue(), 0))
+                                    .toList()));
+        }
+
+        /** Returns the offset at which it has stopped. */
+        private Outcome<Long> scan(long from) throws IOException, CorruptRecordException {
             next = from;
+            records = 0;
+            withoutKey = 0;
+            bytes = 0;
             boolean more = true;
             // The start offset is an estimate: with uneven record sizes, the byte budget may run out before the end.
             while (more && next < end.offset() && bytes < 2L * maxBytes) {
@@ -107,7 +143,7 @@ public final class KeyRanking {
                 }
                 more = scanSlice(done.value());
             }
-            return Outcome.done(new Ranking(from, next, records, withoutKey, bytes, sketch.top(limit)));
+            return Outcome.done(next);
         }
 
         private long start() throws IOException {
@@ -164,7 +200,7 @@ public final class KeyRanking {
                     if (key == null) {
                         withoutKey++;
                     } else {
-                        sketch.add(RecordKey.of(key));
+                        counter.accept(RecordKey.of(key));
                     }
                 }
             }

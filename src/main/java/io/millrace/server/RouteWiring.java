@@ -141,8 +141,8 @@ final class RouteWiring {
                 nodeId);
         RoutedReads reads = new RoutedReads(services.data().fetch(), services.cluster(), peers, nodeId, clock);
         RoutedOffsets offsets = new RoutedOffsets(services.data().offsets(), services.cluster(), peers, nodeId);
-        RoutedProducers producerStates =
-                new RoutedProducers(services.data().producers(), services.cluster(), peers, vertx::timer);
+        RoutedProducers producerStates = new RoutedProducers(
+                services.data().producers(), services.data().offsets(), services.cluster(), peers, vertx::timer);
         ForwardedRequests forwarded = new ForwardedRequests(peers, nodeId, services.access());
         RouteTable.Builder routes = RouteTable.builder();
         RecordProducer producer = new RecordProducer(
@@ -157,6 +157,9 @@ final class RouteWiring {
                 (topic, partitions, query) ->
                         StreamOffsets.findEach(topic, partitions, partition -> offsets.find(partition, query)),
                 extensions.find(Resets.class).orElse(Resets.NONE));
+        TopicValidators validators = new TopicValidators(
+                extensions.find(ProduceValidator.class).orElse(ProduceValidator.UNAVAILABLE),
+                extensions.find(ScheduleValidator.class).orElse(ScheduleValidator.UNAVAILABLE));
         HttpContext http = new HttpContext(
                 services,
                 mutatingServices,
@@ -177,6 +180,8 @@ final class RouteWiring {
                         reads,
                         offsets),
                 producer,
+                producerStates,
+                new BatchValidation(services.configs(), validators, clock),
                 memory,
                 scanWorkers);
         features.forEach(feature -> feature.addRoutes(routes, http));
@@ -200,7 +205,7 @@ final class RouteWiring {
                 .addTo(routes);
 
         PayloadCodec codec = extensions.find(PayloadCodec.class).orElse(PayloadCodec.plain());
-        addClientRoutes(routes, producer, producerStates, offsets, codec);
+        addClientRoutes(routes, http, codec);
 
         addConsumerRoutes(vertx, routes, http, codec);
         Supplier<ClusterStream.ClusterState> state = new AdminRouteWiring(http, clock, features, extensions, alerts)
@@ -220,29 +225,20 @@ final class RouteWiring {
         return OpenApi.buildWithSpec(vertx, routes, BuildVersion.text());
     }
 
-    private void addClientRoutes(
-            RouteTable.Builder routes,
-            RecordProducer producer,
-            RoutedProducers producerStates,
-            RoutedOffsets offsets,
-            PayloadCodec codec) {
+    private void addClientRoutes(RouteTable.Builder routes, HttpContext http, PayloadCodec codec) {
+        RecordProducer producer = http.producer();
         TopicAutoCreation autoCreation =
                 new TopicAutoCreation(services.cluster(), mutatingServices.topics(), services.configs());
         new BulkResource(autoCreation, producer, memory, config.http().maxBodyBytes()).addTo(routes);
         new TopicResource(
-                        services.cluster(), mutatingServices.topics(), services.configs(), offsets, BuildVersion.text())
+                        services.cluster(),
+                        mutatingServices.topics(),
+                        services.configs(),
+                        http.offsets(),
+                        BuildVersion.text())
                 .addTo(routes);
         new ProduceResource(autoCreation, producer, codec, services.cluster(), memory).addTo(routes);
-        TopicValidators validators = new TopicValidators(
-                extensions.find(ProduceValidator.class).orElse(ProduceValidator.UNAVAILABLE),
-                extensions.find(ScheduleValidator.class).orElse(ScheduleValidator.UNAVAILABLE));
-        new AppProduceResource(
-                        autoCreation,
-                        producer,
-                        producerStates,
-                        new BatchValidation(services.configs(), validators, clock),
-                        codec,
-                        memory)
+        new AppProduceResource(autoCreation, producer, http.producerStates(), http.validation(), codec, memory)
                 .addTo(routes);
     }
 
@@ -290,8 +286,8 @@ final class RouteWiring {
                 joined,
                 http.checkpoints(),
                 memory);
-        new TopicStreamResource(streams, codec).addTo(routes);
-        new AppStreamResource(streams, new StreamOffsets(streams, services.coordinators(), forwarded), codec)
-                .addTo(routes);
+        StreamOffsets groupOffsets = new StreamOffsets(streams, services.coordinators(), forwarded);
+        new TopicStreamResource(streams, groupOffsets, codec).addTo(routes);
+        new AppStreamResource(streams, groupOffsets, codec).addTo(routes);
     }
 }

@@ -56,6 +56,8 @@ final class CodingRules {
             "feature.schedules.runtime.RecordValidation",
             "feature.schedules.runtime.ScheduleMonitor",
             "feature.schedules.runtime.Schedules",
+            "feature.search.query.CopyAttempts",
+            "feature.search.query.CopyWriter",
             "feature.tiering.identity.RefreshingCredentials",
             "feature.tiering.runtime.Backups",
             "feature.tiering.runtime.RemoteRetentionEstimator",

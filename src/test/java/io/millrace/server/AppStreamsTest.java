@@ -161,7 +161,7 @@ class AppStreamsTest {
 
         assertThat(commit(name, name, end).body()).contains("Kafka consumers");
 
-        try (EventStream stream = open(name, "group=" + name, "")) {
+        try (EventStream stream = open(name, "take_over=true&group=" + name, "")) {
             assertReceives(stream, 1, 5);
         }
         Await.until(
@@ -183,7 +183,7 @@ class AppStreamsTest {
                 Clients.consumer(nodes.bootstrap(), Map.of("group.id", "stateful", "enable.auto.commit", false))) {
             consumer.commitSync(Map.of(partition, committed));
 
-            try (EventStream stream = open("stateful", "group=stateful", "")) {
+            try (EventStream stream = open("stateful", "take_over=true&group=stateful", "")) {
                 assertReceives(stream, 1, 3);
             }
 
@@ -198,6 +198,7 @@ class AppStreamsTest {
         http().produceNumbers("joined", 0, 1);
         http().produceNumbers("joined-other", 0, 1);
         TopicPartition partition = new TopicPartition("joined", 0);
+        OffsetAndMetadata ofStream = new OffsetAndMetadata(1, "http-stream");
         try (EventStream stream =
                         new EventStream(http().uri() + "/topics/joined/stream?group=joined&from=earliest", "");
                 KafkaConsumer<String, String> consumer = Clients.consumer(
@@ -214,14 +215,14 @@ class AppStreamsTest {
             stream.take("message", 1);
             Await.until(
                     "the stream has committed",
-                    () -> consumer.committed(Set.of(partition)).containsValue(new OffsetAndMetadata(1)));
+                    () -> consumer.committed(Set.of(partition)).containsValue(ofStream));
             consumer.subscribe(List.of("joined-other"));
             ClientSession.poll(consumer, 1);
 
             http().produceNumbers("joined", 1, 3);
 
             assertThat(stream.take("error", 1).get(0).fields().encode()).contains("Kafka consumers");
-            assertThat(consumer.committed(Set.of(partition))).containsEntry(partition, new OffsetAndMetadata(1));
+            assertThat(consumer.committed(Set.of(partition))).containsEntry(partition, ofStream);
         }
     }
 

@@ -137,7 +137,7 @@ class HttpStreamsTest {
             produce("heard", 7, 8);
             JsonObject message = socket.next();
 
-            assertThat(message.getString("id")).isEqualTo("0:1");
+            assertThat(message.getString("id")).endsWith(".0:1");
             assertThat(message.getJsonObject("record").getInteger("value")).isEqualTo(7);
         } finally {
             HostedNode.await(vertx.close());

@@ -25,8 +25,13 @@ public final class EventStream implements AutoCloseable {
 
     /** Connects; {@code lastId} is empty for a new stream. */
     public EventStream(String url, String lastId) {
+        this("GET", url, lastId);
+    }
+
+    public EventStream(String method, String url, String lastId) {
         try {
             connection = (HttpURLConnection) URI.create(url).toURL().openConnection();
+            connection.setRequestMethod(method);
             connection.setReadTimeout(PATIENCE_MS);
             if (!lastId.isEmpty()) {
                 connection.setRequestProperty("Last-Event-ID", lastId);
@@ -52,7 +57,7 @@ public final class EventStream implements AutoCloseable {
                 } else if (line.isEmpty() && text.length() > 0) {
                     HttpProbe.validator()
                             .ifPresent(validator -> validator.check(
-                                    "GET",
+                                    connection.getRequestMethod(),
                                     connection.getURL().getPath(),
                                     200,
                                     MediaTypes.EVENT_STREAM,

@@ -138,8 +138,14 @@ public final class ConsumeCommand implements Callable<Integer> {
 
     @Option(
             names = "--read-committed",
-            description = "Use isolation.level=read_committed, which omits records of open and aborted transactions.")
+            description = "Omit the records of open and aborted transactions. This is the default.")
     private boolean readCommitted;
+
+    @Option(
+            names = "--read-uncommitted",
+            description = "Also print the records of aborted transactions, marked as aborted, and those from an open"
+                    + " transaction on, marked as open.")
+    private boolean readUncommitted;
 
     private long decodeFailures;
 
@@ -161,13 +167,15 @@ public final class ConsumeCommand implements Callable<Integer> {
         }
         client.requireReachable();
         SkippedPartitions skipped = new SkippedPartitions(client.outages(), clock, topics);
-        if (group.isPresent()) {
-            new GroupReader(client, skipped, console.records(), topics, group.get(), readCommitted)
-                    .read(output(filter), maxMessages.orElse(Long.MAX_VALUE), follow);
-        } else {
-            try (var consumer =
-                    new KafkaConsumer<>(properties(), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
-                read(consumer, position, skipped, output(filter));
+        try (Transactions transactions = new Transactions(client, console, clock, readUncommitted)) {
+            if (group.isPresent()) {
+                new GroupReader(client, skipped, console.records(), topics, group.get(), transactions)
+                        .read(output(filter), maxMessages.orElse(Long.MAX_VALUE), follow);
+            } else {
+                try (var consumer = new KafkaConsumer<>(
+                        properties(transactions), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+                    read(consumer, position, skipped, transactions, output(filter));
+                }
             }
         }
         filter.finish(console, decode);
@@ -178,6 +186,9 @@ public final class ConsumeCommand implements Callable<Integer> {
     }
 
     StartPosition position() {
+        if (readCommitted && readUncommitted) {
+            throw CommandFailure.usage("--read-committed and --read-uncommitted cannot be used together.");
+        }
         if (fromBeginning && (from.isPresent() || tail.isPresent())) {
             throw CommandFailure.usage("--from-beginning cannot be used with --from or --tail.");
         }
@@ -203,7 +214,7 @@ public final class ConsumeCommand implements Callable<Integer> {
         }
     }
 
-    private Map<String, Object> properties() {
+    private Map<String, Object> properties(Transactions transactions) {
         return client.properties(Map.of(
                 ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG,
                 false,
@@ -212,7 +223,7 @@ public final class ConsumeCommand implements Callable<Integer> {
                 ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
                 "none",
                 ConsumerConfig.ISOLATION_LEVEL_CONFIG,
-                readCommitted ? "read_committed" : "read_uncommitted",
+                transactions.isolationLevel(),
                 ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG,
                 client.timeoutMs()));
     }
@@ -248,11 +259,11 @@ public final class ConsumeCommand implements Callable<Integer> {
         UnaryOperator<ConsumerRecord<byte[], byte[]>> decoder = decode
                 ? serdes.get().decoder(client.http(http), console, () -> decodeFailures++)
                 : UnaryOperator.identity();
-        return record -> {
+        return (record, transactionState) -> {
             var decoded = decoder.apply(record);
             boolean matches = expression.isEmpty() || filter.matches(ConsumedRecord.of(decoded), console);
             if (matches) {
-                printer.print(decoded);
+                printer.print(decoded, transactionState);
             }
             return matches;
         };
@@ -271,12 +282,17 @@ public final class ConsumeCommand implements Callable<Integer> {
 
     /** Starts to read more partitions, and returns the plan for all. */
     private static ReadPlan assign(
-            KafkaConsumer<?, ?> consumer, ReadPlan plan, List<TopicPartition> added, StartPosition position) {
+            KafkaConsumer<?, ?> consumer,
+            ReadPlan plan,
+            List<TopicPartition> added,
+            StartPosition position,
+            Transactions transactions) {
         if (added.isEmpty()) {
             return plan;
         }
         consumer.assign(
                 Stream.concat(plan.starts().keySet().stream(), added.stream()).toList());
+        transactions.warnIfOpen(consumer, added);
         ReadPlan more = ReadPlan.resolve(consumer, added, position);
         more.starts().forEach(consumer::seek);
         return plan.plus(more);
@@ -286,6 +302,7 @@ public final class ConsumeCommand implements Callable<Integer> {
             KafkaConsumer<byte[], byte[]> consumer,
             StartPosition position,
             SkippedPartitions skipped,
+            Transactions transactions,
             RecordOutput output)
             throws IOException, InterruptedException {
         // A partition may receive records before this command notices that it is back.
@@ -295,21 +312,25 @@ public final class ConsumeCommand implements Callable<Integer> {
         List<TopicPartition> chosen = topics.stream()
                 .flatMap(topic -> chosenPartitions(consumer, topic).stream())
                 .toList();
-        ReadPlan plan = assign(consumer, new ReadPlan(Map.of(), Map.of()), skipped.skipOffline(chosen), position);
+        ReadPlan plan =
+                assign(consumer, new ReadPlan(Map.of(), Map.of()), skipped.skipOffline(chosen), position, transactions);
         long remaining = maxMessages.orElse(Long.MAX_VALUE);
         EmptyPollTimeout silence = new EmptyPollTimeout(clock, client.timeoutMs());
         while (remaining > 0 && (follow || !plan.isDone(consumer) || skipped.isAwaited())) {
-            plan = assign(consumer, plan, skipped.takeRecovered(), afterRecovery);
+            plan = assign(consumer, plan, skipped.takeRecovered(), afterRecovery, transactions);
             if (follow ? plan.starts().isEmpty() : plan.isDone(consumer)) {
                 Thread.sleep(IDLE_MS);
                 silence = new EmptyPollTimeout(clock, client.timeoutMs());
                 continue;
             }
             var records = RecordPolls.poll(consumer);
+            var marks = transactions.marks(records);
             for (var record : records) {
                 TopicPartition partition = new TopicPartition(record.topic(), record.partition());
                 boolean behindEnd = !follow && plan.isDone(partition, record.offset());
-                if (remaining > 0 && !behindEnd && output.offer(record)) {
+                boolean tooOld =
+                        position instanceof StartPosition.Since since && record.timestamp() < since.timestampMs();
+                if (remaining > 0 && !behindEnd && !tooOld && output.offer(record, marks.apply(record))) {
                     remaining--;
                 }
             }

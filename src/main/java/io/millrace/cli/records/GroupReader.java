@@ -26,7 +26,7 @@ final class GroupReader {
     private final PrintStream out;
     private final Set<String> topics;
     private final String groupId;
-    private final boolean readCommitted;
+    private final Transactions transactions;
 
     /** The end offsets of the partitions at the time they were assigned to this member. */
     private final Map<TopicPartition, Long> endsExclusive = new HashMap<>();
@@ -39,13 +39,13 @@ final class GroupReader {
             PrintStream out,
             Set<String> topics,
             String groupId,
-            boolean readCommitted) {
+            Transactions transactions) {
         this.client = client;
         this.skipped = skipped;
         this.out = out;
         this.topics = topics;
         this.groupId = groupId;
-        this.readCommitted = readCommitted;
+        this.transactions = transactions;
     }
 
     /**
@@ -71,9 +71,11 @@ final class GroupReader {
                                     + ". To read the available partitions, omit --group.");
                 }
                 Map<TopicPartition, OffsetAndMetadata> printed = new HashMap<>();
-                for (ConsumerRecord<byte[], byte[]> record : RecordPolls.poll(consumer)) {
+                var records = RecordPolls.poll(consumer);
+                var marks = transactions.marks(records);
+                for (ConsumerRecord<byte[], byte[]> record : records) {
                     if (remaining > 0) {
-                        remaining -= output.offer(record) ? 1 : 0;
+                        remaining -= output.offer(record, marks.apply(record)) ? 1 : 0;
                         printed.put(
                                 new TopicPartition(record.topic(), record.partition()),
                                 new OffsetAndMetadata(record.offset() + 1, record.leaderEpoch(), ""));
@@ -103,7 +105,7 @@ final class GroupReader {
                 ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
                 "earliest",
                 ConsumerConfig.ISOLATION_LEVEL_CONFIG,
-                readCommitted ? "read_committed" : "read_uncommitted",
+                transactions.isolationLevel(),
                 ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG,
                 client.timeoutMs()));
     }
@@ -117,6 +119,7 @@ final class GroupReader {
         }
         added.removeAll(endsExclusive.keySet());
         if (!added.isEmpty()) {
+            transactions.warnIfOpen(consumer, added);
             endsExclusive.putAll(consumer.endOffsets(added));
         }
         return !assigned.isEmpty()

@@ -9,6 +9,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
@@ -33,13 +34,16 @@ final class JsonRecordPrinter implements RecordPrinter {
     }
 
     @Override
-    public void print(ConsumerRecord<byte[], byte[]> record) throws IOException {
+    public void print(ConsumerRecord<byte[], byte[]> record, Optional<String> transactionState) throws IOException {
         json.writeStartObject();
         json.writeStringField("topic", record.topic());
         json.writeNumberField("partition", record.partition());
         json.writeNumberField("offset", record.offset());
         json.writeNumberField("timestamp", record.timestamp());
         json.writeStringField("timestampType", record.timestampType().toString());
+        if (transactionState.isPresent()) {
+            json.writeStringField("transactionState", transactionState.get());
+        }
         json.writeArrayFieldStart("headers");
         for (Header header : record.headers()) {
             json.writeStartObject();

@@ -1,6 +1,7 @@
 package io.millrace.cli.records;
 
 import java.io.IOException;
+import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /** Decodes, filters and prints the records that {@code consume} reads. */
@@ -8,5 +9,5 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 interface RecordOutput {
 
     /** Returns whether the record was printed. */
-    boolean offer(ConsumerRecord<byte[], byte[]> record) throws IOException;
+    boolean offer(ConsumerRecord<byte[], byte[]> record, Optional<String> transactionState) throws IOException;
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
@@ -34,7 +35,11 @@ final class TextRecordPrinter implements RecordPrinter {
     }
 
     @Override
-    public void print(ConsumerRecord<byte[], byte[]> record) throws IOException {
+    public void print(ConsumerRecord<byte[], byte[]> record, Optional<String> transactionState) throws IOException {
+        if (transactionState.isPresent()) {
+            out.print("[" + transactionState.get() + "]");
+            out.write(separator);
+        }
         for (Column column : Column.values()) {
             if (columns.contains(column)) {
                 printColumn(column, record);

@@ -7,12 +7,14 @@ import io.millrace.feature.BrokerFeature;
 import io.millrace.feature.FeatureContext;
 import io.millrace.feature.HttpContext;
 import io.millrace.feature.search.output.InternalRecordDecoder;
+import io.millrace.feature.search.query.CopyAttempts;
 import io.millrace.feature.search.query.RecordLookup;
 import io.millrace.feature.search.query.SearchResource;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.SequentialReads;
 import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.metadata.ClusterView;
+import java.security.SecureRandom;
 
 /** Wires the search routes of a broker. Used only during broker startup. */
 final class SearchWiring implements BrokerFeature {
@@ -38,7 +40,7 @@ final class SearchWiring implements BrokerFeature {
                         http.reads(),
                         http.offsets(),
                         http.checkpoints(),
-                        http.producer(),
+                        new CopyAttempts(http, new SecureRandom()),
                         codec,
                         http.memory(),
                         broker.config().http().maxSearches())

@@ -21,6 +21,7 @@ import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /**
  * Applies the leaders' validation to all batches of a request before any is sent, so that an invalid record keeps the
@@ -39,6 +40,14 @@ public final class BatchValidation {
 
     /** Fails with a {@link RequestRejectedException} that names an invalid record. */
     Future<Void> validate(TopicRegistration topic, List<ProduceBatch> batches) {
+        return validate(topic, batches, RecordSyntax::inRecord);
+    }
+
+    /** Fails with what {@code inRecord} creates for the position of an invalid record in the request. */
+    public Future<Void> validate(
+            TopicRegistration topic,
+            List<ProduceBatch> batches,
+            BiFunction<Integer, Problem, RequestRejectedException> inRecord) {
         TopicConfig config = configs.effective(topic);
         RecordBatchValidator.Rules rules = readOnlyRules(config);
         RecordBatchValidator validator = new RecordBatchValidator();
@@ -47,15 +56,15 @@ public final class BatchValidation {
             ProduceBatch batch = remaining.next();
             RecordProducer.missingPartitionError(topic, batch.command().partition())
                     .ifPresent(error -> {
-                        throw RecordSyntax.inRecord(
+                        throw inRecord.apply(
                                 batch.indexes().get(0), new Problem(ProblemCode.PARTITION_NOT_FOUND, error.message()));
                     });
             ByteBuffer records = validator
                     .validateClient(batch.command().records().duplicate(), rules, clock.nowMs())
-                    .orElseThrow(error -> rejection(batch, error));
+                    .orElseThrow(error -> rejection(batch, error, inRecord));
             return validators.validate(topic.name(), config, records).map(error -> {
                 if (error.isPresent()) {
-                    throw rejection(batch, error.get());
+                    throw rejection(batch, error.get(), inRecord);
                 }
                 return remaining.hasNext();
             });
@@ -76,16 +85,17 @@ public final class BatchValidation {
                 config.parsesRecords());
     }
 
-    private static RequestRejectedException rejection(ProduceBatch batch, OperationError error) {
+    private static RequestRejectedException rejection(
+            ProduceBatch batch, OperationError error, BiFunction<Integer, Problem, RequestRejectedException> inRecord) {
         Problem problem = Problems.of(error);
         if (error.recordErrors().isEmpty()) {
             return batch.indexes().size() == 1
-                    ? RecordSyntax.inRecord(batch.indexes().get(0), problem)
+                    ? inRecord.apply(batch.indexes().get(0), problem)
                     : new RequestRejectedException(problem);
         }
         // The position in the partition's batch means nothing to the client.
         OperationError.RecordError first = error.recordErrors().get(0);
         String detail = first.message().replaceFirst("(?i)^record \\d+( of the batch)?", "The record");
-        return RecordSyntax.inRecord(batch.indexes().get(first.index()), new Problem(problem.code(), detail));
+        return inRecord.apply(batch.indexes().get(first.index()), new Problem(problem.code(), detail));
     }
 }

@@ -46,6 +46,11 @@ public sealed interface OffsetSelector {
                         + " must be earliest, latest, offset:N or timestamp:MS (milliseconds since the Unix epoch).");
     }
 
+    /** Returns whether a reader that starts here skips a record. Timestamps can be out of order, so an offset does not decide that. */
+    default boolean isAfter(long timestampMs) {
+        return this instanceof AtTime at && timestampMs < at.timestampMs();
+    }
+
     /** Returns the first offset at or after this position, or the end offset if there is none. */
     default Future<Outcome<Long>> resolve(RoutedOffsets offsets, PartitionRef partition, FetchIsolation isolation) {
         OffsetQuery latest = new OffsetQuery.Latest(isolation);

@@ -3,15 +3,22 @@ package io.millrace.http.cluster;
 import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
+import io.millrace.http.Problems;
+import io.millrace.log.record.RequestProducerIds;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.partition.service.FetchIsolation;
+import io.millrace.partition.service.OffsetService;
+import io.millrace.partition.service.OffsetService.OffsetQuery;
 import io.millrace.partition.service.PartitionRef;
 import io.millrace.partition.service.ProducerStateService;
+import io.millrace.service.Steps;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
@@ -26,6 +33,7 @@ public final class RoutedProducers {
     private static final long BACKOFF_MS = 100;
 
     private final ProducerStateService local;
+    private final OffsetService offsets;
     private final ClusterView cluster;
     private final PeerCalls peers;
     private final LongFunction<Future<?>> delay;
@@ -39,8 +47,13 @@ public final class RoutedProducers {
      * @param delay returns a future that completes on the caller's context after the given milliseconds
      */
     public RoutedProducers(
-            ProducerStateService local, ClusterView cluster, PeerCalls peers, LongFunction<Future<?>> delay) {
+            ProducerStateService local,
+            OffsetService offsets,
+            ClusterView cluster,
+            PeerCalls peers,
+            LongFunction<Future<?>> delay) {
         this.local = local;
+        this.offsets = offsets;
         this.cluster = cluster;
         this.peers = peers;
         this.delay = delay;
@@ -79,7 +92,54 @@ public final class RoutedProducers {
                         : Future.succeededFuture(outcome));
     }
 
+    /** Returns a producer's last batch in one partition, and fails if that is offline. */
+    public Future<Optional<LastBatch>> find(TopicRegistration topic, int partition, long producerId) {
+        return cluster.newestImage()
+                .topic(topic.id())
+                .flatMap(current -> current.partition(partition))
+                .filter(PartitionRegistration::hasLeader)
+                .map(led -> peers.call(
+                        led.leader(),
+                        ProducerLookupRpc.KIND,
+                        new ProducerLookupRpc(topic.id(), topic.name(), List.of(partition), producerId),
+                        TIMEOUT_MS))
+                .orElseGet(() -> Future.succeededFuture(
+                        Outcome.refused(Reason.NOT_LEADER, topic.name() + "-" + partition + " has no leader.")))
+                .map(found -> Problems.valueOf(found).stream().findFirst());
+    }
+
+    /**
+     * A request sends a batch that it finds again, and the response waits for its replication. A copy, whose sequence numbers
+     * are no fingerprints, skips the batch, so it must not find one that a failover can still truncate.
+     */
     private Future<Outcome<List<LastBatch>>> findHere(PartitionRef partition, long producerId) {
+        return lastBatch(partition, producerId).compose(Steps.ifDone(found -> {
+            if (found.stream().allMatch(batch -> batch.lastSequence() >= RequestProducerIds.MIN_FINGERPRINT)) {
+                return Future.succeededFuture(Outcome.done(found));
+            }
+            return offsets.find(partition, new OffsetQuery.Latest(FetchIsolation.LOG_END))
+                    .compose(Steps.ifDone(end -> awaitHighWatermark(partition, end.offset(), MAX_RETRIES)))
+                    .compose(Steps.ifDone(reached -> lastBatch(partition, producerId)));
+        }));
+    }
+
+    private Future<Outcome<Long>> awaitHighWatermark(PartitionRef partition, long offset, int retries) {
+        return offsets.find(partition, new OffsetQuery.Latest(FetchIsolation.HIGH_WATERMARK))
+                .compose(Steps.ifDone(found -> {
+                    if (found.offset() >= offset) {
+                        return Future.succeededFuture(Outcome.done(offset));
+                    }
+                    return retries > 0
+                            ? delay.apply(BACKOFF_MS)
+                                    .compose(elapsed -> awaitHighWatermark(partition, offset, retries - 1))
+                            : Future.succeededFuture(Outcome.<Long>refused(
+                                    Reason.TIMED_OUT,
+                                    "The latest records of " + partition.topic() + "-" + partition.partition()
+                                            + " are not replicated yet. Retry shortly."));
+                }));
+    }
+
+    private Future<Outcome<List<LastBatch>>> lastBatch(PartitionRef partition, long producerId) {
         return local.findProducer(partition, producerId)
                 .map(outcome -> failedWith(outcome, Reason.STORAGE_ERROR)
                         ? Outcome.done(List.of())

@@ -1,6 +1,7 @@
 package io.millrace.http.consumers;
 
 import io.millrace.common.TopicPartition;
+import io.millrace.coordinator.group.command.SkipRecords;
 import io.millrace.coordinator.runtime.CoordinatorLookup;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.Problems;
@@ -111,7 +112,8 @@ public record StreamConsumers(
                 () -> find(member).commit(topic, offsets).map(BrokerCall.NONE),
                 COMMIT,
                 () -> new ConsumerOffsets(offsets.entrySet().stream()
-                        .map(at -> new ConsumerOffset(topic.name(), at.getKey(), at.getValue(), ""))
+                        .map(at -> new ConsumerOffset(
+                                topic.name(), at.getKey(), at.getValue(), SkipRecords.STREAM_METADATA))
                         .toList()),
                 Function.identity());
     }

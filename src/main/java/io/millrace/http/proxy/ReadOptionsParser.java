@@ -6,14 +6,24 @@ import io.millrace.http.MediaTypes;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.records.EmbeddedFormat;
+import io.millrace.http.spec.Param;
 import io.millrace.partition.service.FetchIsolation;
 import io.millrace.service.consume.ReadLimits;
+import io.vertx.core.MultiMap;
 import java.util.Arrays;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
 
 /** Parses the options of a read request: record format, isolation level, size and wait. Stateless. */
 public final class ReadOptionsParser {
+    /** The parameter of searches and streams. */
+    public static final Param ISOLATION = Param.oneOf(
+            "isolation",
+            "read_committed, the default, stops at an open transaction. read_uncommitted also returns the records of open"
+                    + " and aborted transactions, and marks them",
+            "read_uncommitted",
+            "read_committed");
+
     private static final Set<String> ANY = Set.of("*/*", "application/*", ApiReply.JSON, MediaTypes.KAFKA_V2);
 
     private ReadOptionsParser() {}
@@ -49,13 +59,17 @@ public final class ReadOptionsParser {
                         .anyMatch(accepted -> ANY.contains(accepted) || accepted.equals(format.mediaType()));
     }
 
-    /** Parses a Kafka isolation level name. The default is read_uncommitted. */
-    public static FetchIsolation isolation(Optional<String> name) {
-        return ReadLimits.isolation(name.orElse("read_uncommitted"))
+    /** Parses {@link #ISOLATION}. */
+    public static FetchIsolation isolation(MultiMap query) {
+        return isolation(Objects.requireNonNullElse(query.get(ISOLATION.name()), "read_committed"));
+    }
+
+    /** Parses a Kafka isolation level name. */
+    static FetchIsolation isolation(String name) {
+        return ReadLimits.isolation(name)
                 .orElseThrow(() -> new RequestRejectedException(
                         ProblemCode.BAD_PARAMETER,
-                        "Unknown isolation level '" + name.orElse("")
-                                + "'. Valid values: read_uncommitted, read_committed."));
+                        "Unknown isolation level '" + name + "'. Valid values: read_uncommitted, read_committed."));
     }
 
     public static int maxBytes(ApiRequest request) {

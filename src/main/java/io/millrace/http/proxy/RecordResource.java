@@ -73,7 +73,8 @@ public final class RecordResource {
         EmbeddedFormat format = ReadOptionsParser.format(request);
         int maxBytes = ReadOptionsParser.maxBytes(request);
         int timeoutMs = ReadOptionsParser.waitMs(request, "timeout", 0);
-        FetchIsolation isolation = ReadOptionsParser.isolation(request.queryParameter("isolation_level"));
+        FetchIsolation isolation = ReadOptionsParser.isolation(
+                request.queryParameter("isolation_level").orElse("read_uncommitted"));
         PartitionRef place = new PartitionRef(topic.id(), topic.name(), partition.partition(), -1);
         RecordFormatConverter converter = new RecordFormatConverter(codec.visibleTo(request.permissions()), format);
         RecordPages pages =

@@ -22,9 +22,10 @@ public final class TopicViews {
         return cluster.image().visibleTo(request.permissions().access());
     }
 
-    /** The topic in the path. */
+    /** The topic in the path, as the caller may see it. */
     public TopicRegistration topic(ApiRequest request) {
-        return topic(request.pathParameter("topic"), request.permissions());
+        TopicRegistration topic = topic(request.pathParameter("topic"), request.permissions());
+        return cluster.image().views().shownTo(topic, request.permissions()::mayRead);
     }
 
     /** Returns the named topic, which must exist and be visible to the caller. */

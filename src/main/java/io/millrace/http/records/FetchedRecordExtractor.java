@@ -4,6 +4,8 @@ import io.millrace.http.HttpMemory;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.InMemoryFetchResult;
+import io.millrace.http.cluster.TransactionState;
+import io.millrace.http.cluster.TransactionStates;
 import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.LogCursor;
 import io.millrace.log.record.RecordHeader;
@@ -72,6 +74,11 @@ public final class FetchedRecordExtractor {
 
     private void rejectAsTooLarge(long offset) {
         throw new RequestRejectedException(RecordBudget.tooLargeError(partition, offset));
+    }
+
+    /** Returns the state of the record that {@link #forEach} is passing. */
+    public TransactionState stateIn(TransactionStates states) {
+        return states.at(cursor.batch(), cursor.record().offset());
     }
 
     /** Returns the offset after the last record examined. */

@@ -17,15 +17,15 @@ import java.util.Set;
 final class AcknowledgedStream implements PartitionSource {
     private final Clock clock;
     private final StreamMember member;
-    private final StreamOffsets offsets;
+    private final StreamOffsets.Admission admission;
     private boolean fromLatest;
     private boolean assigned;
     private long checkedMs;
 
-    AcknowledgedStream(Clock clock, StreamMember member, StreamOffsets offsets, boolean fromLatest) {
+    AcknowledgedStream(Clock clock, StreamMember member, StreamOffsets.Admission admission, boolean fromLatest) {
         this.clock = clock;
         this.member = member;
-        this.offsets = offsets;
+        this.admission = admission;
         this.fromLatest = fromLatest;
     }
 
@@ -43,7 +43,7 @@ final class AcknowledgedStream implements PartitionSource {
             return Future.succeededFuture(false);
         }
         // A stream that cannot use the group must not take partitions from its members.
-        Future<?> admitted = assigned ? Future.succeededFuture() : offsets.start(member.groupId(), topic, fromLatest);
+        Future<?> admitted = assigned ? Future.succeededFuture() : admission.start(topic, fromLatest);
         return admitted.compose(started -> member.assignment(topic))
                 .compose(partitions ->
                         assigned && partitions.equals(positions.offsets().keySet())
@@ -53,7 +53,7 @@ final class AcknowledgedStream implements PartitionSource {
     }
 
     private Future<?> assign(TopicRegistration topic, Set<Integer> partitions, StreamPositions positions) {
-        return offsets.start(member.groupId(), topic, fromLatest).map(committed -> {
+        return admission.start(topic, fromLatest).map(committed -> {
             Map<Integer, Long> start = new HashMap<>(committed);
             start.putAll(positions.offsets());
             start.keySet().retainAll(partitions);

@@ -4,7 +4,6 @@ import io.millrace.http.MediaTypes;
 import io.millrace.http.RequiredPermissions;
 import io.millrace.http.RouteTable;
 import io.millrace.http.StreamRoute;
-import io.millrace.http.app.AppRecord;
 import io.millrace.http.app.AppRecordWriter;
 import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.http.proxy.ReadOptionsParser;
@@ -53,18 +52,15 @@ public final class AppStreamResource {
                                         + " A new group starts at `earliest`, its default, or at `latest`"),
                         Param.number("partition", "Streams only this partition. Not with `group`"),
                         Param.text("group", "The consumer group whose streams divide the partitions among them"),
-                        Param.oneOf(
-                                "isolation",
-                                "With `read_committed`, records of open and aborted transactions are not sent",
-                                "read_uncommitted",
-                                "read_committed"),
+                        StreamOffsets.TAKE_OVER,
+                        ReadOptionsParser.ISOLATION,
                         AFTER,
                         AppRecordWriter.ENCODING)
                 .headers(LAST_EVENT_ID)
                 .produces(MediaTypes.EVENT_STREAM)
                 .responseExample("""
                         {"topic":"orders","partition":0,"offset":41,"timestamp":1767225600000,"key":"c1","value":"paid","headers":{}}""")
-                .returns(AppRecord.class)
+                .returns(StreamedRecords.StreamedRecord.class)
                 .responseExample("{\"message\":\"Streaming 2 partitions of orders.\"}")
                 .returns(StreamNotice.class)
                 .stream(this::open);
@@ -78,8 +74,7 @@ public final class AppStreamResource {
         AppRecordWriter writer = new AppRecordWriter(
                 codec.visibleTo(StreamRoute.permissions(context)),
                 AppRecordWriter.Encoding.of(Optional.ofNullable(query.get("encoding"))));
-        StreamFormat format = new StreamFormat.Application(
-                writer, ReadOptionsParser.isolation(Optional.ofNullable(query.get("isolation"))));
+        StreamFormat format = new StreamFormat.Application(writer, ReadOptionsParser.isolation(query));
         Optional<EventId> last =
                 eventId(LAST_EVENT_ID, context.request().headers()).or(() -> eventId(AFTER, query));
         if (group.isEmpty()) {
@@ -93,7 +88,10 @@ public final class AppStreamResource {
                 topic,
                 format,
                 new AcknowledgedStream(
-                        connections.clock(), connections.member(context, group.get()), offsets, fromLatest),
+                        connections.clock(),
+                        connections.member(context, group.get()),
+                        offsets.admission(group.get(), query),
+                        fromLatest),
                 last.map(id -> new EventId(id.topicId(), EventPositions.NONE)));
     }
 

@@ -23,6 +23,7 @@ final class GroupStream implements PartitionSource {
 
     private final Clock clock;
     private final StreamGroup member;
+    private final StreamOffsets.Admission admission;
     private final BiFunction<OffsetSelector, PartitionRef, Future<Outcome<Long>>> lookup;
     private OffsetSelector resetPolicy;
 
@@ -41,14 +42,17 @@ final class GroupStream implements PartitionSource {
     private boolean current;
 
     private boolean replaying;
+    private boolean admitted;
 
     GroupStream(
             Clock clock,
             StreamGroup member,
+            StreamOffsets.Admission admission,
             BiFunction<OffsetSelector, PartitionRef, Future<Outcome<Long>>> lookup,
             OffsetSelector resetPolicy) {
         this.clock = clock;
         this.member = member;
+        this.admission = admission;
         this.lookup = lookup;
         this.resetPolicy = resetPolicy;
     }
@@ -64,12 +68,18 @@ final class GroupStream implements PartitionSource {
         replaying = !resumed.isEmpty();
         committed.clear();
         current = false;
+        admitted = false;
         member.abandon();
     }
 
     @Override
     public Future<Boolean> update(TopicRegistration topic, StreamPositions positions) {
-        return member.assignment(topic)
+        Future<?> started = admitted
+                ? Future.succeededFuture()
+                : admission
+                        .start(topic, resetPolicy instanceof OffsetSelector.Latest)
+                        .onSuccess(done -> admitted = true);
+        return started.compose(done -> member.assignment(topic))
                 .compose(assigned -> {
                     boolean replayed = replaying && current && hasReplayed(positions);
                     if (current && !replayed && assigned.equals(committed.keySet())) {

@@ -22,6 +22,11 @@ interface PartitionSource {
      */
     Future<Boolean> update(TopicRegistration topic, StreamPositions positions);
 
+    /** Returns whether a record is older than the time that the stream starts at. */
+    default boolean skips(long timestampMs) {
+        return false;
+    }
+
     /** Returns the longest time between updates while there are no records. */
     int updateIntervalMs();
 

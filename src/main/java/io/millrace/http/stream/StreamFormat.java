@@ -5,6 +5,7 @@ import io.millrace.http.decoding.RecordFormatConverter;
 import io.millrace.http.json.ApiJson;
 import io.millrace.http.records.OutgoingRecord;
 import io.millrace.http.records.RecordWriter;
+import io.millrace.metadata.ClusterView;
 import io.millrace.partition.service.FetchIsolation;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -28,7 +29,8 @@ sealed interface StreamFormat {
     }
 
     /** The format of the REST proxies. */
-    record Proxy(RecordFormatConverter converter, RecordWriter writer) implements StreamFormat {
+    record Proxy(RecordFormatConverter converter, RecordWriter writer, FetchIsolation isolation, ClusterView cluster)
+            implements StreamFormat {
         @Override
         public boolean escapesNul() {
             return writer.escapesNul();
@@ -43,12 +45,7 @@ sealed interface StreamFormat {
 
         @Override
         public String eventId(EventId id) {
-            return id.positions().text();
-        }
-
-        @Override
-        public FetchIsolation isolation() {
-            return FetchIsolation.HIGH_WATERMARK;
+            return id.text(cluster);
         }
 
         @Override

@@ -7,17 +7,20 @@ import io.millrace.http.ApiRequest;
 import io.millrace.http.AsyncLoop;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
+import io.millrace.http.QueryParameters;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RequiredPermissions;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.BrokerCall;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.json.Doc;
+import io.millrace.http.spec.Param;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.partition.service.PartitionRef;
 import io.millrace.security.access.Operation;
 import io.millrace.service.consume.ConsumeService;
 import io.vertx.core.Future;
+import io.vertx.core.MultiMap;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,16 +28,21 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The committed offsets of the groups that stream through the application API. Requests run on the group coordinator.
+ * The committed offsets of the groups that streams consume for. Requests run on the group coordinator.
  * Thread-safe because it has no mutable state.
  */
 public final class StreamOffsets {
     static final String EXAMPLE_ID = "Uq3ZfVn0Qx2mC9aT1bLw7g.0:42,1:7";
+    static final Param TAKE_OVER = Param.flag(
+            "take_over", "Whether to continue from offsets that were not committed by a stream, and to move them");
+
     private static final BrokerCall<StartRequest, GroupOffsets> START = BrokerCall.of(
                     "stream-start", StartRequest.class, GroupOffsets.class)
-            .inPath("group", "topic");
+            .inPath("group", "topic")
+            .inQuery("take_over");
     private static final int TIMEOUT_MS = 30_000;
     private static final int MAX_CONCURRENT_PARTITIONS = 64;
 
@@ -62,7 +70,19 @@ public final class StreamOffsets {
         }
     }
 
-    record StartRequest(String group, String topic, String topicId, boolean fromLatest) {}
+    record StartRequest(
+            String group,
+            String topic,
+            String topicId,
+            boolean fromLatest,
+            @Nullable Boolean takeOver) {}
+
+    /** Admits one stream to its group. */
+    @FunctionalInterface
+    interface Admission {
+        /** Calls {@link ConsumeService#start} on the coordinator. */
+        Future<Map<Integer, Long>> start(TopicRegistration topic, boolean fromLatest);
+    }
 
     public StreamOffsets(StreamConnections streams, CoordinatorLookup coordinators, ForwardedRequests forwarded) {
         this.streams = streams;
@@ -94,10 +114,15 @@ public final class StreamOffsets {
                 .map(outcome -> Problems.valueOf(outcome).nodeId());
     }
 
-    /** Calls {@link ConsumeService#start} on the coordinator. */
-    Future<Map<Integer, Long>> start(String groupId, TopicRegistration topic, boolean fromLatest) {
+    Admission admission(String groupId, MultiMap query) {
+        boolean takeOver = new QueryParameters(query::get).flag(TAKE_OVER.name());
+        return (topic, fromLatest) -> start(groupId, topic, fromLatest, takeOver);
+    }
+
+    private Future<Map<Integer, Long>> start(
+            String groupId, TopicRegistration topic, boolean fromLatest, boolean takeOver) {
         StartRequest request =
-                new StartRequest(groupId, topic.name(), topic.id().toString(), fromLatest);
+                new StartRequest(groupId, topic.name(), topic.id().toString(), fromLatest, takeOver ? true : null);
         return StreamConnections.onCallersContext(
                 streams.vertx(),
                 coordinator(groupId)
@@ -110,7 +135,7 @@ public final class StreamOffsets {
                 .flatMap(consume.cluster().image()::topic)
                 .orElseThrow(() -> new RequestRejectedException(
                         ProblemCode.TOPIC_NOT_FOUND, "Topic '" + request.topic() + "' was deleted."));
-        return consume.start(request.group(), topic, request.fromLatest())
+        return consume.start(request.group(), topic, request.fromLatest(), Boolean.TRUE.equals(request.takeOver()))
                 .map(Problems::valueOf)
                 .map(GroupOffsets::of);
     }

@@ -10,21 +10,27 @@ import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.InMemoryFetchResult;
 import io.millrace.http.cluster.OffsetSelector;
+import io.millrace.http.cluster.SequentialReads;
+import io.millrace.http.cluster.TransactionState;
+import io.millrace.http.cluster.TransactionStates;
 import io.millrace.http.records.FetchedRecordExtractor;
 import io.millrace.http.records.OutgoingRecord;
 import io.millrace.http.records.RecordBudget;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
+import io.millrace.partition.service.FetchIsolation;
 import io.millrace.partition.service.PartitionRef;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -140,13 +146,37 @@ final class StreamReader {
             FetchCommand command = command(0);
             return broker.reads()
                     .read(command)
-                    .map(outcomes -> new Batch(
-                            closed ? List.of() : command.reads(),
-                            outcomes,
-                            new RecordBudget(memory, format.escapesNul())))
+                    .compose(outcomes -> transactions(command, outcomes)
+                            .map(states -> new Batch(
+                                    closed ? List.of() : command.reads(),
+                                    outcomes,
+                                    states,
+                                    new RecordBudget(memory, format.escapesNul()))))
                     .andThen(done -> memory.close())
                     .compose(batch -> closed ? Future.succeededFuture() : batch.send());
         });
+    }
+
+    /** Returns the states by partition. A read_committed stream needs none. */
+    private Future<Map<Integer, TransactionStates>> transactions(
+            FetchCommand command, List<Outcome<InMemoryFetchResult>> outcomes) {
+        if (format.isolation() == FetchIsolation.LAST_STABLE_OFFSET) {
+            return Future.succeededFuture(Map.of());
+        }
+        Map<Integer, TransactionStates> states = new HashMap<>();
+        SequentialReads again = new SequentialReads(broker.reads(), broker.offsets());
+        return AsyncLoop.forEach(IntStream.range(0, outcomes.size()).boxed().toList(), index -> {
+                    PartitionRead read = command.reads().get(index);
+                    return outcomes.get(index) instanceof Outcome.Done<InMemoryFetchResult> done
+                            ? TransactionStates.of(again, partition(read), read.offset(), done.value())
+                                    .onSuccess(found -> states.put(read.partition(), found))
+                            : Future.succeededFuture();
+                })
+                .map(states);
+    }
+
+    private PartitionRef partition(PartitionRead read) {
+        return new PartitionRef(topic.id(), topic.name(), read.partition(), -1);
     }
 
     private Future<?> write(Event event) {
@@ -199,10 +229,7 @@ final class StreamReader {
     }
 
     private Future<Long> find(PartitionRead read, OffsetSelector selector) {
-        return selector.resolve(
-                        broker.offsets(),
-                        new PartitionRef(topic.id(), topic.name(), read.partition(), -1),
-                        format.isolation())
+        return selector.resolve(broker.offsets(), partition(read), format.isolation())
                 .map(Problems::valueOf);
     }
 
@@ -216,10 +243,18 @@ final class StreamReader {
 
         private boolean stopped;
 
-        Batch(List<PartitionRead> reads, List<Outcome<InMemoryFetchResult>> outcomes, RecordBudget budget) {
+        Batch(
+                List<PartitionRead> reads,
+                List<Outcome<InMemoryFetchResult>> outcomes,
+                Map<Integer, TransactionStates> states,
+                RecordBudget budget) {
             for (int index = 0; index < reads.size() && !stopped; index++) {
                 if (outcomes.get(index) instanceof Outcome.Done<InMemoryFetchResult> done) {
-                    extract(reads.get(index), done.value(), budget);
+                    extract(
+                            reads.get(index),
+                            done.value(),
+                            states.getOrDefault(reads.get(index).partition(), TransactionStates.UNKNOWN),
+                            budget);
                 } else {
                     errors.put(reads.get(index), outcomes.get(index).error());
                 }
@@ -227,12 +262,15 @@ final class StreamReader {
             firstRead = stopped ? (firstRead + 1) % reads.size() : firstRead;
         }
 
-        private void extract(PartitionRead read, InMemoryFetchResult found, RecordBudget budget) {
+        private void extract(
+                PartitionRead read, InMemoryFetchResult found, TransactionStates states, RecordBudget budget) {
             long limit = positions.limit(read.partition());
             FetchedRecordExtractor records =
                     new FetchedRecordExtractor(topic.name(), read.partition(), read.offset(), found).within(budget);
             try {
-                records.forEach(record -> record.offset() >= limit || add(record));
+                records.forEach(record -> record.offset() >= limit
+                        || source.skips(record.timestampMs())
+                        || add(record, records.stateIn(states)));
             } catch (RequestRejectedException unreadable) {
                 obstacle = Future.failedFuture(unreadable);
                 stopped = true;
@@ -242,7 +280,7 @@ final class StreamReader {
             }
         }
 
-        private boolean add(OutgoingRecord record) {
+        private boolean add(OutgoingRecord record, TransactionState state) {
             Future<Buffer> json = format.write(record);
             if (!json.succeeded()) {
                 obstacle = json;
@@ -255,7 +293,8 @@ final class StreamReader {
                 missingBytes = eventBytes;
                 return false;
             }
-            return events.add(new Event(record.partition(), record.offset() + 1, json.result()));
+            return events.add(
+                    new Event(record.partition(), record.offset() + 1, StreamedRecords.mark(json.result(), state)));
         }
 
         Future<Void> send() {

@@ -85,6 +85,11 @@ final class StreamStart implements PartitionSource {
     }
 
     @Override
+    public boolean skips(long timestampMs) {
+        return from.isAfter(timestampMs);
+    }
+
+    @Override
     public int updateIntervalMs() {
         return ReadLimits.KEEP_ALIVE_MS;
     }

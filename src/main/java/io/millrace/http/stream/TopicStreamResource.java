@@ -13,8 +13,8 @@ import io.millrace.http.StreamRoute;
 import io.millrace.http.cluster.OffsetSelector;
 import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.http.decoding.RecordFormatConverter;
+import io.millrace.http.proxy.ReadOptionsParser;
 import io.millrace.http.records.EmbeddedFormat;
-import io.millrace.http.records.RecordShapes;
 import io.millrace.http.records.RecordWriter;
 import io.millrace.http.spec.Param;
 import io.millrace.metadata.TopicRegistration;
@@ -33,9 +33,11 @@ import org.jspecify.annotations.Nullable;
 public final class TopicStreamResource {
     private final StreamConnections connections;
 
+    private final StreamOffsets offsets;
     private final PayloadCodec codec;
 
-    public TopicStreamResource(StreamConnections connections, PayloadCodec codec) {
+    public TopicStreamResource(StreamConnections connections, StreamOffsets offsets, PayloadCodec codec) {
+        this.offsets = offsets;
         this.connections = connections;
 
         this.codec = codec;
@@ -57,9 +59,11 @@ public final class TopicStreamResource {
                                 "json",
                                 "text",
                                 "binary"),
-                        Param.text("group", "Consumer group to join"))
+                        Param.text("group", "Consumer group to join"),
+                        StreamOffsets.TAKE_OVER,
+                        ReadOptionsParser.ISOLATION)
                 .produces(MediaTypes.EVENT_STREAM)
-                .returns(RecordShapes.ConsumerRecord.class)
+                .returns(StreamedRecords.StreamedConsumerRecord.class)
                 .returns(ServerSentEvent.Failure.class)
                 .stream(this::open);
     }
@@ -82,11 +86,12 @@ public final class TopicStreamResource {
                 query.contains("format") ? EmbeddedFormat.named(query.get("format")) : EmbeddedFormat.TEXT;
         StreamFormat format = new StreamFormat.Proxy(
                 new RecordFormatConverter(codec.visibleTo(StreamRoute.permissions(context)), embedded),
-                new RecordWriter(embedded));
+                new RecordWriter(embedded),
+                ReadOptionsParser.isolation(query),
+                connections.consume().cluster());
         Optional<String> header = Optional.ofNullable(context.request().getHeader("Last-Event-ID"))
                 .filter(id -> !id.isEmpty());
-        Optional<EventId> last =
-                header.flatMap(EventPositions::parse).map(positions -> new EventId(topic.id(), positions));
+        Optional<EventId> last = header.flatMap(id -> EventId.parse(id, topic.id()));
         // A group has its committed offsets, so it can ignore what is not an event ID, such as a client's initial 0.
         if (header.isPresent() && last.isEmpty() && group.isEmpty()) {
             throw new RequestRejectedException(
@@ -97,6 +102,7 @@ public final class TopicStreamResource {
                 : new GroupStream(
                         connections.clock(),
                         connections.member(context, group.get()),
+                        offsets.admission(group.get(), query),
                         (selector, partition) -> selector.resolve(connections.offsets(), partition, format.isolation()),
                         OffsetSelector.parse("from", resetPolicy(query).orElse("latest")));
         connections.open(context, topic, format, source, last);

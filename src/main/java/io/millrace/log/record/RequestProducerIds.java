@@ -1,7 +1,7 @@
 package io.millrace.log.record;
 
 /**
- * The producer IDs that stand for one idempotent HTTP request each. They are derived from a hash instead of being
+ * The producer IDs that stand for one idempotent HTTP request each, or one batch of a copy. They are derived from a hash instead of being
  * allocated, and lie far above the allocated ones. Each writes at most one batch to a partition. Stateless.
  */
 public final class RequestProducerIds {

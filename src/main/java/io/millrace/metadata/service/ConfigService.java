@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -170,13 +171,14 @@ public final class ConfigService {
         return EffectiveConfigs.ofBroker(startup, cluster.image());
     }
 
-    public Outcome<List<ConfigValue>> describeTopic(String name) {
+    public Outcome<List<ConfigValue>> describeTopic(String name, Predicate<String> mayRead) {
         Optional<String> badName = TopicNames.validationError(name);
         if (badName.isPresent()) {
             return Outcome.refused(Reason.INVALID_TOPIC, badName.get());
         }
         return cluster.image()
                 .topic(name)
+                .map(topic -> cluster.image().views().shownTo(topic, mayRead))
                 .<Outcome<List<ConfigValue>>>map(
                         topic -> Outcome.done(Stream.concat(describe(topic).stream(), mirrorLink(topic))
                                 .toList()))

@@ -7,6 +7,7 @@ import io.millrace.common.Outcome;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.group.command.OffsetFetch;
 import io.millrace.coordinator.group.command.SkipRecords;
+import io.millrace.coordinator.group.command.ViewGroups;
 import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
@@ -94,8 +95,43 @@ public record ConsumeService(ClusterView cluster, GroupService groups, OffsetFin
      * member starts after unacknowledged records. Those of other consumers are claimed.
      *
      * @param fromLatest applies only if the group has no offset in the topic, and therefore not to added partitions
+     * @param takeOver whether to claim a group whose offsets other consumers have committed
      */
-    public Future<Outcome<Map<Integer, Long>>> start(String groupId, TopicRegistration topic, boolean fromLatest) {
+    public Future<Outcome<Map<Integer, Long>>> start(
+            String groupId, TopicRegistration topic, boolean fromLatest, boolean takeOver) {
+        return groups.submit(groupId, new ViewGroups(List.of(groupId))).compose(found -> {
+            if (found instanceof Outcome.Refused<?> refused && refused.error().reason() != Reason.GROUP_ID_NOT_FOUND) {
+                return Future.succeededFuture(found.propagate());
+            }
+            if (!takeOver
+                    && found instanceof Outcome.Done<ViewGroups.Reply> done
+                    && belongsToOthers(done.value().groups().get(0), topic)) {
+                return Future.succeededFuture(Outcome.refused(
+                        Reason.INVALID_REQUEST,
+                        "Group '" + groupId + "' has offsets that other consumers or a reset have committed. Those"
+                                + " consumers would miss the records that the stream commits. Give the stream a group"
+                                + " of its own, or add take_over=true."));
+            }
+            return claim(groupId, topic, fromLatest);
+        });
+    }
+
+    /** Members are either streams, or make the claim fail. Other topics count only until the group has offsets in this one. */
+    private static boolean belongsToOthers(ViewGroups.GroupView group, TopicRegistration topic) {
+        List<ViewGroups.PartitionView> committed = group.partitions().stream()
+                .filter(each -> each.committed().isPresent())
+                .toList();
+        List<ViewGroups.PartitionView> here = committed.stream()
+                .filter(each -> each.partition().topic().equals(topic.name()))
+                .toList();
+        return group.members().isEmpty()
+                && (here.isEmpty() ? committed : here)
+                        .stream()
+                                .flatMap(each -> each.committed().stream())
+                                .anyMatch(offset -> !offset.metadata().equals(SkipRecords.STREAM_METADATA));
+    }
+
+    private Future<Outcome<Map<Integer, Long>>> claim(String groupId, TopicRegistration topic, boolean fromLatest) {
         return fetch(groupId, topic)
                 .compose(Steps.ifDone(stored -> byPartition(stored)
                         .fold(

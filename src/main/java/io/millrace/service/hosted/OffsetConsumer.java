@@ -4,6 +4,7 @@ import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.group.command.OffsetFetch;
+import io.millrace.coordinator.group.command.SkipRecords;
 import io.millrace.coordinator.group.event.ClientIdentity;
 import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.metadata.ClusterView;
@@ -294,11 +295,13 @@ public final class OffsetConsumer extends HostedConsumer {
                 .toList());
     }
 
-    /** Commits offsets in exactly this topic, and not in a later one of its name. */
+    /** Commits a stream's offsets in exactly this topic, and not in a later one of its name. */
     public Future<Void> commit(TopicRegistration topic, Map<Integer, Long> offsets) {
         return positions.commit(offsets.entrySet().stream()
                 .map(at -> Positions.toCommit(
-                        new TopicIdPartition(topic.id(), topic.name(), at.getKey()), at.getValue(), ""))
+                        new TopicIdPartition(topic.id(), topic.name(), at.getKey()),
+                        at.getValue(),
+                        SkipRecords.STREAM_METADATA))
                 .toList());
     }
 

@@ -20,8 +20,8 @@ class RecordPrinterTest {
     void writesOneJsonObjectALineWithEverythingARecordHas() throws IOException {
         RecordPrinter printer = new JsonRecordPrinter(captured.console().records());
 
-        printer.print(record(bytes("k\n"), bytes("say \"w\u00f6rld\"")));
-        printer.print(record(null, new byte[] {(byte) 0xff, (byte) 0xfe}));
+        printer.print(record(bytes("k\n"), bytes("say \"w\u00f6rld\"")), Optional.empty());
+        printer.print(record(null, new byte[] {(byte) 0xff, (byte) 0xfe}), Optional.empty());
 
         assertThat(captured.out()).isEqualTo("""
                 {"topic":"orders","partition":2,"offset":7,"timestamp":1000,"timestampType":"CreateTime",\
@@ -35,7 +35,7 @@ class RecordPrinterTest {
     void writesTheValueAloneUnlessColumnsAreChosen() throws IOException {
         RecordPrinter printer = text();
 
-        printer.print(record(bytes("k"), bytes("v")));
+        printer.print(record(bytes("k"), bytes("v")), Optional.empty());
 
         assertThat(captured.out()).isEqualTo("v\n");
     }
@@ -44,7 +44,7 @@ class RecordPrinterTest {
     void writesColumnsInAFixedOrder() throws IOException {
         RecordPrinter printer = text(TextRecordPrinter.Column.KEY, TextRecordPrinter.Column.values());
 
-        printer.print(record(null, bytes("v")));
+        printer.print(record(null, bytes("v")), Optional.empty());
 
         assertThat(captured.out()).isEqualTo("1970-01-01T00:00:01Z|orders|2|7|h=1,h=null|null|v\n");
     }

@@ -367,8 +367,8 @@ class HttpSearchTest {
                         .filter(event -> event.name().equals("match"))
                         .allMatch(event -> event.fields().getBoolean("transactional")))
                 .isTrue();
-        assertThat(numbers(found("transactions", "order=oldest"))).containsExactly(1, 2);
-        assertThat(found("transactions", "transaction_state=true&decode=true"))
+        assertThat(numbers(found("transactions", "order=oldest"))).containsExactly(2);
+        assertThat(found("transactions", "isolation=read_uncommitted&decode=true"))
                 .filteredOn(event -> event.name().equals("match"))
                 .extracting(event -> event.fields().getString("transaction_state"))
                 .containsExactly("committed", "aborted");

@@ -90,7 +90,7 @@ class WorkbenchIT {
 
     @Test
     void oneLineTakesTextAndExpressionsAndChosenFiltersAreChips() {
-        browser.open(PAGE + "?filter=value.n%20%3E%20100%20%26%26%20value.who.city%20%3D%3D%20%22Oslo%22");
+        browser.open(PAGE + "?filter=value.n%20%3E%20100&filter=value.who.city%20%3D%3D%20%22Oslo%22");
         browser.await(".message-query .chip", "n > 100");
         browser.type("input[name=q]", "oslo" + Keys.ENTER);
         browser.await(".message-query .meant", "text");
@@ -265,16 +265,90 @@ class WorkbenchIT {
         browser.click("input[aria-label='Select 0:1']");
         browser.click("input[aria-label='Select 0:3']");
         browser.press("Send 2");
+        browser.type("dialog [name=target]", "bench-target");
         browser.await("dialog .plan", "2 messages");
+        browser.await("dialog .plan", "2 records are older");
         assertThat(browser.obstacles()).isEmpty();
 
-        browser.type("dialog [name=target]", "bench-target");
         browser.press("Send 2");
 
         browser.await("dialog .plan", "2 of 2 sent");
         browser.press("View messages");
         browser.await(".standing", "2 matches");
         browser.await("tbody code", "k3");
+    }
+
+    @Test
+    void aChipAppliesToBothSidesOfAnAlternative() {
+        browser.open(PAGE + "?filter=value.n%3C5");
+
+        browser.type("input[name=q]", "(value.n == 1) || (value.n > 600)" + Keys.ENTER);
+
+        browser.await(".standing", "1 match");
+        assertThat(browser.all("tbody a")).hasSize(1);
+    }
+
+    @Test
+    void anEmptyOrInvalidRangeIsReportedAsSuch() {
+        browser.open(PAGE + "?from=timestamp:1900000000000");
+        browser.await(".state", "in this range");
+
+        browser.open(PAGE + "?from=timestamp:abc");
+
+        browser.await(".problem", "timestamp:abc");
+        browser.click(".message-query .chip", "timestamp:abc");
+        browser.await(".standing", "500 matches");
+    }
+
+    @Test
+    void aStoppedCopyShowsItsCountAndResumes() {
+        http.post(
+                "/admin/topics",
+                "{\"topic_name\":\"bench-resumed\",\"partitions_count\":2,\"configs\":{\"retention.ms\":\"-1\"}}");
+        browser.open(PAGE);
+        browser.press("Send");
+        browser.type("dialog [name=target]", "bench-resumed");
+        browser.type("dialog [name=rate]", "5");
+        browser.await("dialog .plan", "1,200 messages");
+        browser.press("Send 1,200");
+        browser.await("dialog .meter");
+        browser.until(
+                "the count moves",
+                () -> browser.await("dialog .plan strong").getText().equals("0") ? null : true);
+
+        browser.press("Stop");
+
+        browser.until(
+                "the count is exact",
+                () -> browser.await("dialog .plan").getText().matches("(?s)Stopped\\. \\d.*") ? true : null);
+        Copies copies = new Copies(http);
+        assertThat(copies.export("bench-resumed", ""))
+                .hasSize(Integer.parseInt(browser.await("dialog .plan strong").getText()));
+        browser.type("dialog [name=rate]", "100000");
+        browser.click("dialog button", "Resume");
+        browser.await("dialog .plan", "1,200 of 1,200 sent");
+        assertThat(copies.export("bench-resumed", "")).hasSize(RECORDS);
+    }
+
+    @Test
+    void aCloneKeepsThePartitionOfEachRecord() {
+        http.createTopic("placed", 3);
+        http.postKafka(
+                "/topics/placed",
+                "json",
+                "{\"records\":[{\"key\":1,\"partition\":0},{\"key\":1,\"partition\":1},{\"key\":1,\"partition\":2}]}");
+        browser.open("/console/topics/placed");
+        browser.press("Clone");
+        browser.await("dialog .plan", "3 partitions");
+        browser.click("dialog label", "Also copy the records");
+        browser.press("Create topic");
+
+        browser.press("Send 3");
+
+        browser.await("dialog .plan", "3 of 3 sent");
+        assertThat(new Copies(http).export("placed-copy", ""))
+                .extracting(record -> record.getInteger("partition"))
+                .containsExactlyInAnyOrder(0, 1, 2);
     }
 
     @Test

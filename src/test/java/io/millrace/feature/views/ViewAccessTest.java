@@ -13,11 +13,14 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
@@ -64,6 +67,31 @@ class ViewAccessTest {
                         allow("masked:orders", PatternType.LITERAL, AclOperation.READ)))
                 .all()
                 .get();
+    }
+
+    @Test
+    void hidesTheFilterOfAMaskedViewFromThoseWhoCannotReadItsTopic() throws Exception {
+        ConfigResource view = new ConfigResource(ConfigResource.Type.TOPIC, "shared-eu");
+
+        for (ViewClient user : List.of(root, ann)) {
+            Config config = user.admin()
+                    .describeConfigs(List.of(view))
+                    .all()
+                    .get()
+                    .values()
+                    .iterator()
+                    .next();
+            assertThat(Objects.requireNonNull(config.get("view.filter")).value())
+                    .isEqualTo(user.equals(root) ? EU : "***");
+        }
+        String login = "Basic " + Base64.getEncoder().encodeToString("ann:secret".getBytes(StandardCharsets.UTF_8));
+        for (String path : List.of("/topics/shared-eu", "/admin/topics/shared-eu", "/admin/topics/shared-eu/configs")) {
+            assertThat(node.http()
+                            .send("GET", path, "", "", "Authorization", login)
+                            .body())
+                    .contains("view.filter", "***")
+                    .doesNotContain(":\"headers.region");
+        }
     }
 
     private ViewClient client(String user) {

@@ -26,6 +26,7 @@ class GroupStreamTest {
     private final GroupStream stream = new GroupStream(
             clock,
             new Member(),
+            (topic, fromLatest) -> Future.succeededFuture(committed),
             (selector, partition) -> Future.succeededFuture(Outcome.done(77L)),
             new OffsetSelector.Latest());
 

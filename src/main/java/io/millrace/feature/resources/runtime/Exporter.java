@@ -105,6 +105,7 @@ public final class Exporter {
                 .filter(topic -> !Unmanaged.isInternal(topic.name())
                         && allows(Operation.DESCRIBE, ResourceKind.TOPIC, topic.name())
                         && allows(Operation.DESCRIBE_CONFIGS, ResourceKind.TOPIC, topic.name()))
+                .map(topic -> image.views().shownTo(topic, name -> allows(Operation.READ, ResourceKind.TOPIC, name)))
                 .sorted(Comparator.comparing(TopicRegistration::name))
                 .toList();
         section("topics", topics, topic -> {

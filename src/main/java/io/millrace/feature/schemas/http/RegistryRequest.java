@@ -9,10 +9,7 @@ import io.millrace.http.JsonSyntaxError;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.vertx.core.buffer.Buffer;
-import java.net.URLDecoder;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -107,24 +104,13 @@ final class RegistryRequest {
 
     /** Returns the properties in the query, whose names and values are repeated parameters. */
     static Map<String, String> properties(ApiRequest request) {
-        List<String> names = all(request, "key");
-        List<String> values = all(request, "value");
+        List<String> names = request.queryValues("key");
+        List<String> values = request.queryValues("value");
         Map<String, String> properties = new HashMap<>();
         for (int index = 0; index < Math.min(names.size(), values.size()); index++) {
             properties.put(names.get(index), values.get(index));
         }
         return properties;
-    }
-
-    private static List<String> all(ApiRequest request, String name) {
-        int query = request.target().indexOf('?');
-        return query < 0
-                ? List.of()
-                : Arrays.stream(request.target().substring(query + 1).split("&", -1))
-                        .filter(parameter -> parameter.startsWith(name + "="))
-                        .map(parameter ->
-                                URLDecoder.decode(parameter.substring(name.length() + 1), StandardCharsets.UTF_8))
-                        .toList();
     }
 
     /** Returns the requested page of a list. */

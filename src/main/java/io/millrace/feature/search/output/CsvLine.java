@@ -3,12 +3,14 @@ package io.millrace.feature.search.output;
 import io.millrace.filter.CandidateRecord;
 import io.millrace.filter.PayloadFormat;
 import io.millrace.filter.Payloads;
+import io.millrace.http.cluster.TransactionState;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordHeader;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +32,10 @@ public final class CsvLine implements MatchWriter {
 
     private final List<FieldPath> fields;
 
-    public CsvLine(List<FieldPath> fields) {
+    private final boolean hasTransactionStates;
+
+    public CsvLine(List<FieldPath> fields, boolean hasTransactionStates) {
+        this.hasTransactionStates = hasTransactionStates;
         this.fields = List.copyOf(fields);
     }
 
@@ -42,11 +47,12 @@ public final class CsvLine implements MatchWriter {
             line.add("value");
         }
         fields.forEach(field -> line.add(cell(field.text())));
-        return line.add("headers").toString();
+        line.add("headers");
+        return (hasTransactionStates ? line.add("transaction_state") : line).toString();
     }
 
     @Override
-    public byte[] write(RecordBatch batch, CandidateRecord record) {
+    public byte[] write(RecordBatch batch, CandidateRecord record, TransactionState transaction) {
         StringJoiner line = new StringJoiner(",", "", "\r\n");
         line.add(Integer.toString(record.partition()))
                 .add(Long.toString(record.offset()))
@@ -62,7 +68,11 @@ public final class CsvLine implements MatchWriter {
         for (RecordHeader header : record.headers()) {
             headers.add(header.key() + "=" + text(header.value()));
         }
-        return line.add(cell(headers.toString())).toString().getBytes(StandardCharsets.UTF_8);
+        line.add(cell(headers.toString()));
+        if (hasTransactionStates) {
+            line.add(Objects.requireNonNullElse(transaction.label(), ""));
+        }
+        return line.toString().getBytes(StandardCharsets.UTF_8);
     }
 
     private static String text(@Nullable ByteBuffer payload) {

@@ -15,7 +15,8 @@ public record ExportedRecord(
         @JsonInclude(NON_NULL) @Nullable String keyFormat,
         @Nullable Object value,
         @JsonInclude(NON_NULL) @Nullable String valueFormat,
-        List<Header> headers) {
+        List<Header> headers,
+        @JsonInclude(NON_NULL) @Nullable String transactionState) {
     public record Header(
             String key,
             @Nullable Object value,

@@ -2,6 +2,7 @@ package io.millrace.feature.search.output;
 
 import io.millrace.filter.CandidateRecord;
 import io.millrace.filter.Payloads;
+import io.millrace.http.cluster.TransactionState;
 import io.millrace.http.records.IncomingRecord;
 import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordHeader;
@@ -12,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -20,13 +22,21 @@ import org.jspecify.annotations.Nullable;
  * value, header count, and the header names and values. Byte strings are length-prefixed, with -1 for null. Stateless.
  */
 public final class RecordBytes implements MatchWriter {
+    /** Marks the copy of a record that was not committed. */
+    private static final String STATE_HEADER = "copy.transaction.state";
+
     private static final int NULL = -1;
 
     @Override
-    public byte[] write(RecordBatch batch, CandidateRecord record) {
+    public byte[] write(RecordBatch batch, CandidateRecord record, TransactionState transaction) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
         try (DataOutputStream out = new DataOutputStream(bytes)) {
             List<RecordHeader> headers = record.headers();
+            if (transaction == TransactionState.ABORTED || transaction == TransactionState.OPEN) {
+                headers = new ArrayList<>(headers);
+                headers.add(new RecordHeader(
+                        STATE_HEADER, StandardCharsets.UTF_8.encode(Objects.requireNonNull(transaction.label()))));
+            }
             out.writeLong(record.timestampMs());
             out.writeInt(headers.size());
             put(out, record.key());
@@ -51,10 +61,9 @@ public final class RecordBytes implements MatchWriter {
     /**
      * Deserializes a record for producing.
      *
-     * @param partition the target partition, or empty to partition by key
      * @param keepsTime whether the record keeps its timestamp
      */
-    public static IncomingRecord read(byte[] bytes, Optional<Integer> partition, boolean keepsTime) {
+    public static IncomingRecord read(byte[] bytes, boolean keepsTime) {
         ByteBuffer in = ByteBuffer.wrap(bytes);
         long timestampMs = in.getLong();
         int headerCount = in.getInt();
@@ -67,7 +76,7 @@ public final class RecordBytes implements MatchWriter {
                     name == null ? "" : StandardCharsets.UTF_8.decode(name).toString(), next(in)));
         }
         return new IncomingRecord(
-                partition, keepsTime ? Math.max(0, timestampMs) : IncomingRecord.NOW, key, value, headers);
+                Optional.empty(), keepsTime ? Math.max(0, timestampMs) : IncomingRecord.NOW, key, value, headers);
     }
 
     private static @Nullable ByteBuffer next(ByteBuffer in) {

@@ -4,9 +4,9 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.util.ByteArrayBuilder;
 import io.millrace.filter.CandidateRecord;
+import io.millrace.http.cluster.TransactionState;
 import io.millrace.log.record.RecordBatch;
 import java.io.IOException;
-import java.util.Locale;
 
 /**
  * Writes a record as a JSON object: its location and timestamp, followed by the subclass's fields. Confined to one
@@ -19,11 +19,6 @@ abstract class RecordJson implements MatchWriter {
     private final ByteArrayBuilder bytes = new ByteArrayBuilder(1024);
 
     @Override
-    public final byte[] write(RecordBatch batch, CandidateRecord record) {
-        return write(batch, record, TransactionState.UNKNOWN);
-    }
-
-    @Override
     public final byte[] write(RecordBatch batch, CandidateRecord record, TransactionState transaction) {
         bytes.reset();
         try (JsonGenerator json = JSON.createGenerator(bytes)) {
@@ -33,7 +28,7 @@ abstract class RecordJson implements MatchWriter {
             json.writeNumberField("timestamp", record.timestampMs());
             fields(json, batch, record);
             if (transaction != TransactionState.UNKNOWN) {
-                json.writeStringField("transaction_state", transaction.name().toLowerCase(Locale.ROOT));
+                json.writeStringField("transaction_state", transaction.label());
             }
             json.writeEndObject();
         } catch (IOException impossible) {

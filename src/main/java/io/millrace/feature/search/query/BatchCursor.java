@@ -6,6 +6,7 @@ import io.millrace.filter.CandidateRecord;
 import io.millrace.filter.RecordFilter;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.InMemoryFetchResult;
+import io.millrace.http.cluster.TransactionStates;
 import io.millrace.http.decoding.SchemaNotLoadedException;
 import io.millrace.http.records.OutgoingRecord;
 import io.millrace.http.records.RecordBudget;

@@ -58,8 +58,8 @@ final class ExportSearchSink extends ResponseSink {
 
     @Override
     void writeTrailer(SearchStatus done, String id) {
-        if (SearchProgress.FAILED.equals(done.reason())) {
-            String message = Objects.requireNonNull(done.message());
+        String message = Objects.requireNonNull(done.message());
+        if (!message.isEmpty()) {
             pending()
                     .appendString(
                             isCsv

@@ -1,13 +1,11 @@
 package io.millrace.feature.search.query;
 
 import io.millrace.feature.search.output.MatchWriter;
-import io.millrace.feature.search.output.TransactionState;
 import io.millrace.filter.CandidateRecord;
 import io.millrace.filter.RecordFilter;
 import io.millrace.http.decoding.DecodedRecord;
 import io.millrace.http.decoding.PayloadDecoder;
 import io.millrace.http.masking.RecordMask;
-import io.millrace.log.record.RecordBatch;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -52,17 +50,7 @@ final class RecordDecoding {
 
     /** Writes the record that the filter has just accepted. */
     MatchWriter writer(MatchWriter writer) {
-        return new MatchWriter() {
-            @Override
-            public byte[] write(RecordBatch batch, CandidateRecord record) {
-                return write(batch, record, TransactionState.UNKNOWN);
-            }
-
-            @Override
-            public byte[] write(RecordBatch batch, CandidateRecord record, TransactionState transaction) {
-                return writer.write(batch, last == null ? shown(record) : last, transaction);
-            }
-        };
+        return (batch, record, transaction) -> writer.write(batch, last == null ? shown(record) : last, transaction);
     }
 
     private CandidateRecord shown(CandidateRecord record) {

@@ -16,6 +16,7 @@ import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.InMemoryFetchResult;
 import io.millrace.http.cluster.SequentialReads;
+import io.millrace.http.cluster.TransactionStates;
 import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.http.decoding.SchemaNotLoadedException;
 import io.millrace.http.masking.RecordMask;
@@ -97,6 +98,7 @@ public final class RecordLookup {
         return decoding.compose(known -> reads.read(ref, offset, 1, FetchIsolation.HIGH_WATERMARK)
                 .map(Problems::valueOf)
                 .compose(found -> TransactionStates.of(reads, ref, offset, found)
+                        .otherwise(TransactionStates.UNKNOWN) // The record itself can still be shown.
                         .map(states -> new FetchedRecord(partition, offset, found, states, view)))
                 .compose(fetched -> write(name + "-" + partition, fetched, known)));
     }

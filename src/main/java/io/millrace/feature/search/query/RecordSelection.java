@@ -4,8 +4,6 @@ import io.millrace.filter.CandidateRecord;
 import io.millrace.filter.RecordFilter;
 import io.millrace.http.QueryParameters;
 import io.millrace.metadata.TopicRegistration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -32,10 +30,10 @@ record RecordSelection(Map<Integer, TreeSet<Long>> offsets) implements RecordFil
         return offsets.isEmpty();
     }
 
-    List<SearchPlan> plans() {
-        List<SearchPlan> plans = new ArrayList<>();
-        offsets.forEach((partition, chosen) -> plans.add(new SearchPlan(partition, chosen.first(), chosen.last() + 1)));
-        return plans;
+    /** Narrows the range of a partition to its selected records. */
+    SearchPlan narrow(SearchPlan plan) {
+        TreeSet<Long> chosen = offsets.get(plan.partition());
+        return chosen == null ? plan : plan.within(chosen.first(), chosen.last() + 1);
     }
 
     @Override

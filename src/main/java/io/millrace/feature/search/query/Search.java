@@ -2,6 +2,7 @@ package io.millrace.feature.search.query;
 
 import io.millrace.common.Clock;
 import io.millrace.feature.search.output.MatchWriter;
+import io.millrace.feature.search.output.RecordBytes;
 import io.millrace.feature.search.query.SearchReadBuffer.BufferedRead;
 import io.millrace.feature.search.query.SearchReads.Gap;
 import io.millrace.feature.search.query.SearchReads.LogStartMoved;
@@ -16,8 +17,10 @@ import io.millrace.http.cluster.RoutedReads;
 import io.millrace.http.decoding.PayloadDecoder;
 import io.millrace.http.records.RecordBudget;
 import io.millrace.http.stream.CheckpointStore;
+import io.millrace.http.stream.EventId;
 import io.millrace.http.stream.StreamPositions;
 import io.millrace.log.record.SchemaTag;
+import io.millrace.metadata.ClusterView;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
@@ -59,7 +62,8 @@ final class Search {
             Clock clock,
             RoutedReads reads,
             RoutedOffsets offsets,
-            CheckpointStore checkpoints) {}
+            CheckpointStore checkpoints,
+            ClusterView cluster) {}
 
     private final Dependencies dependencies;
     private final SearchRequest request;
@@ -169,15 +173,17 @@ final class Search {
         } else if (request.follow()) {
             read(merge.scans(), FOLLOW_WAIT_MS);
         } else {
-            finish(SearchProgress.END, "");
+            finish(SearchProgress.END, progress.omissions(merge.scans()));
         }
     }
 
-    /** Emits the matches that are ready. Returns whether the client can accept more. */
+    /** Emits the matches that are ready. Returns whether all were emitted, and the client can accept more. */
     private boolean emitMatches() {
         int unflushed = 0;
+        boolean exhausted = false;
         while (emittedMatches < request.limit() && !sink.isFull()) {
             Optional<Match> match = merge.next();
+            exhausted = match.isEmpty();
             if (match.isEmpty()) {
                 break;
             }
@@ -192,21 +198,26 @@ final class Search {
         if (emittedMatches >= request.limit()) {
             finish(SearchProgress.LIMIT, "");
         }
-        return !ended && !sink.isFull();
+        return exhausted && !ended && !sink.isFull();
     }
 
     private String matchId() {
-        return request.isExport() || scans.size() > MAX_PARTITIONS_IN_IDS ? "" : id().result();
+        return scans.size() > MAX_PARTITIONS_IN_IDS ? "" : id().result();
     }
 
     /** The future is complete unless there are too many partitions to list. */
     private Future<String> id() {
-        if (!sink.isResumable() && scans.size() > StreamPositions.MAX_LISTED) {
+        if (!sink.isResumable()) {
             return Future.succeededFuture("");
         }
         scans.forEach((partition, scan) -> positions.move(partition, scan.resumeOffset()));
         long matches = emittedMatches;
-        return positions.forEventId().map(current -> SearchPosition.eventId(request.order(), matches, current));
+        return positions
+                .forEventId()
+                .map(current -> SearchPosition.eventId(
+                        request.order(),
+                        matches,
+                        new EventId(request.topic().id(), current).text(dependencies.cluster())));
     }
 
     private void scan(BufferedRead turn) {
@@ -216,7 +227,7 @@ final class Search {
                 .workers()
                 .executeBlocking(
                         () -> turn.cursor()
-                                .within(budget, request.isExport())
+                                .within(budget, request.isExport() && !(writer instanceof RecordBytes))
                                 .scan(filter, writer, dependencies.clock(), reads.partitionBytes()),
                         false)
                 .onComplete(scanned -> {
@@ -354,7 +365,7 @@ final class Search {
     }
 
     private void reportIfChanged() {
-        if ((changed || ++idleTicks >= MAX_IDLE_TICKS) && !sink.isFull() && reported.isComplete()) {
+        if ((changed || ++idleTicks >= MAX_IDLE_TICKS) && sink.acceptsProgress() && reported.isComplete()) {
             idleTicks = 0;
             reportProgress();
         }

@@ -3,6 +3,8 @@ package io.millrace.feature.search.query;
 import io.millrace.http.Problems;
 import io.millrace.http.cluster.OffsetSelector;
 import io.millrace.http.cluster.RoutedOffsets;
+import io.millrace.partition.service.FetchIsolation;
+import io.millrace.partition.service.OffsetService.OffsetQuery;
 import io.millrace.partition.service.PartitionRef;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -13,8 +15,9 @@ import java.util.List;
  *
  * @param begin the first offset
  * @param end the exclusive end offset, as of the start of the search
+ * @param endsAtOpenTransaction whether the requested range has later records, which cannot be read yet
  */
-record SearchPlan(int partition, long begin, long end) {
+record SearchPlan(int partition, long begin, long end, boolean endsAtOpenTransaction) {
     private static final int PARTITIONS_AT_ONCE = 200;
 
     /** Queries the leaders for the ranges. Fails with {@code RequestRejectedException} if any lookup fails. */
@@ -42,18 +45,26 @@ record SearchPlan(int partition, long begin, long end) {
         });
     }
 
+    /** A time cannot end the range of offsets, because a record with any timestamp can be the last one. */
     private static Future<SearchPlan> of(SearchRequest request, PartitionRef partition, RoutedOffsets offsets) {
         Future<Long> first = find(new OffsetSelector.Earliest(), request, partition, offsets);
-        Future<Long> last = find(new OffsetSelector.Latest(), request, partition, offsets);
+        Future<Long> written = offsets.find(partition, new OffsetQuery.Latest(FetchIsolation.HIGH_WATERMARK))
+                .map(Problems::valueOf);
+        // In the other order, a record that arrives between the lookups would look like an open transaction.
+        Future<Long> visible = request.isUncommitted()
+                ? written
+                : written.compose(known -> find(new OffsetSelector.Latest(), request, partition, offsets));
         Future<Long> from = request.from() instanceof OffsetSelector.Earliest
                 ? first
                 : find(request.from(), request, partition, offsets);
-        Future<Long> to =
-                request.to() instanceof OffsetSelector.Latest ? last : find(request.to(), request, partition, offsets);
-        return Future.all(first, last, from, to).map(all -> {
-            long end = Math.min(to.result(), last.result());
-            long begin = Math.min(Math.max(from.result(), first.result()), Math.max(end, first.result()));
-            return resumed(request, new SearchPlan(partition.partition(), begin, Math.max(begin, end)));
+        return Future.all(first, visible, from).map(all -> {
+            long to = request.to() instanceof OffsetSelector.AtOffset at
+                    ? at.offset()
+                    : request.to() instanceof OffsetSelector.Earliest ? first.result() : Long.MAX_VALUE;
+            long last = Math.max(written.result(), visible.result());
+            long begin = Math.max(first.result(), Math.min(from.result(), last));
+            long end = Math.max(begin, Math.min(to, visible.result()));
+            return resumed(request, new SearchPlan(partition.partition(), begin, end, Math.min(to, last) > end));
         });
     }
 
@@ -70,8 +81,19 @@ record SearchPlan(int partition, long begin, long end) {
             return plan;
         }
         return request.order() == SearchOrder.OLDEST
-                ? new SearchPlan(plan.partition(), behind, Math.max(behind, plan.end()))
-                : new SearchPlan(plan.partition(), plan.begin(), Math.max(plan.begin(), Math.min(behind, plan.end())));
+                ? new SearchPlan(plan.partition(), behind, Math.max(behind, plan.end()), plan.endsAtOpenTransaction())
+                : new SearchPlan(
+                        plan.partition(),
+                        plan.begin(),
+                        Math.max(plan.begin(), Math.min(behind, plan.end())),
+                        plan.endsAtOpenTransaction());
+    }
+
+    /** Returns the part of the range that is also in another one. */
+    SearchPlan within(long otherBegin, long otherEnd) {
+        long from = Math.max(begin, otherBegin);
+        return new SearchPlan(
+                partition, from, Math.max(from, Math.min(end, otherEnd)), endsAtOpenTransaction && otherEnd > end);
     }
 
     PartitionScan newScan(SearchRequest request, long wantedMatches) {

@@ -1,14 +1,16 @@
 package io.millrace.feature.search.query;
 
+import io.millrace.common.text.Amounts;
 import io.millrace.filter.RecordFilter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /** Tracks and reports the progress of a search. Owned by the search's event loop. */
 final class SearchProgress {
-    /** All records that existed when the search started were examined. */
+    /** The search has reached the end of its range. A message names the records that it could not examine. */
     static final String END = "end";
     /** The match limit was reached. */
     static final String LIMIT = "limit";
@@ -52,6 +54,26 @@ final class SearchProgress {
         }
     }
 
+    /** A search that follows the topic passes the end of its plan once the transaction has ended. */
+    private List<Integer> openTransactions(List<PartitionScan> walks) {
+        return IntStream.range(0, plans.size())
+                .filter(index -> plans.get(index).endsAtOpenTransaction()
+                        && walks.get(index).position() <= plans.get(index).end())
+                .mapToObj(index -> plans.get(index).partition())
+                .toList();
+    }
+
+    /** Describes the records in the range that were not examined, or returns an empty text. */
+    String omissions(List<PartitionScan> walks) {
+        List<String> open =
+                openTransactions(walks).stream().map(String::valueOf).toList();
+        return open.isEmpty()
+                ? notice
+                : ("The result ends at an open transaction in partition" + (open.size() == 1 ? " " : "s ")
+                                + Amounts.names(open) + ". The later records can be read when it has ended. " + notice)
+                        .strip();
+    }
+
     /** Returns the counters, and the partitions that have advanced since the last report. */
     SearchStatus.Counters report(List<PartitionScan> walks, long matches, long elapsedMs) {
         List<SearchStatus.Position> moved = new ArrayList<>();
@@ -70,6 +92,7 @@ final class SearchProgress {
                 failed,
                 unreadableBatches,
                 skippedPartitions,
+                openTransactions(walks),
                 elapsedMs,
                 moved,
                 firstFailure,

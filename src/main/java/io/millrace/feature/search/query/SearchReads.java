@@ -10,6 +10,7 @@ import io.millrace.http.cluster.InMemoryFetchResult;
 import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
 import io.millrace.http.cluster.SequentialReads;
+import io.millrace.http.cluster.TransactionStates;
 import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
 import io.millrace.partition.service.OffsetService.OffsetQuery;
@@ -86,7 +87,7 @@ final class SearchReads {
     }
 
     private Future<TransactionStates> transactions(PartitionScan scan, Outcome<InMemoryFetchResult> read) {
-        return request.transactionStates() && read instanceof Outcome.Done<InMemoryFetchResult> done
+        return request.isUncommitted() && read instanceof Outcome.Done<InMemoryFetchResult> done
                 ? TransactionStates.of(new SequentialReads(reads, offsets), partition(scan), scan.next(), done.value())
                 : Future.succeededFuture(TransactionStates.UNKNOWN);
     }

@@ -1,11 +1,13 @@
 package io.millrace.feature.search.query;
 
 import io.millrace.feature.search.output.FieldPath;
+import io.millrace.filter.RecordFilter;
 import io.millrace.filter.TextFilter;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.QueryParameters;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.OffsetSelector;
+import io.millrace.http.proxy.ReadOptionsParser;
 import io.millrace.http.spec.Param;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.PartitionRegistration;
@@ -25,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *     partial
  * @param to the end of the search; {@link OffsetSelector.Latest} means the end offset when the search starts
  * @param limit the maximum number of matches
- * @param expression a CEL filter, or empty for none
+ * @param expressions the CEL filters, all of which must match
  * @param fields the fields to extract for each match
  * @param decode whether to decode keys and values that have a schema to JSON
  * @param resumed the position that an earlier connection of this search reached
@@ -41,12 +43,11 @@ record SearchRequest(
         boolean follow,
         FetchIsolation isolation,
         List<TextFilter> texts,
-        String expression,
+        List<String> expressions,
         Export export,
         int maxPayloadBytes,
         List<FieldPath> fields,
         boolean decode,
-        boolean transactionStates,
         Optional<SearchPosition> resumed) {
     static final Param DECODE = Param.flag(
             "decode",
@@ -57,30 +58,25 @@ record SearchRequest(
     /** The parameters that select records. */
     static final List<Param> SELECTION = List.of(
             Param.text("from", "Start of the range: earliest, latest, offset:N or timestamp:MS"),
-            Param.text("to", "End of the range: latest, offset:N or timestamp:MS"),
+            Param.text("to", "End of the range, exclusive: latest, offset:N or timestamp:MS"),
             Param.text("partitions", "Comma-separated partitions to search. Defaults to all partitions"),
             Param.oneOf("order", "Which records come first", "newest", "oldest"),
             Param.text("key", "Substring to match in the key"),
             Param.text("value", "Substring to match in the value"),
             Param.text("header", "Substring to match in any header, or NAME=SUBSTRING"),
             Param.text("text", "Substring to match in the key, the value or a header"),
-            Param.text(
+            Param.repeated(
                     "filter",
-                    "CEL expression over key, value, key_text, value_text, headers, partition, offset, timestamp and size"),
-            Param.oneOf(
-                    "isolation",
-                    "Isolation level. read_committed excludes the records of open and aborted transactions",
-                    "read_uncommitted",
-                    "read_committed"),
+                    "CEL expression over key, value, key_text, value_text, headers, partition, offset, timestamp and size."
+                            + " If it is repeated, all must match"),
+            ReadOptionsParser.ISOLATION,
             DECODE);
 
     /** The parameters that determine how matches are returned. */
     static final List<Param> OUTPUT = List.of(
             Param.number("limit", "Maximum number of matches"),
             Param.flag("follow", "Whether to continue with new records as they arrive"),
-            Param.flag(
-                    "transaction_state",
-                    "Whether to report if transactional records are committed, aborted or open. They are then read twice"),
+            Param.flag("transaction_state", "Makes read_uncommitted the default of isolation"),
             Param.flag("export", "Whether to return all matches as a download"),
             Param.oneOf("format", "File format of an export", "ndjson", "csv"),
             Param.text("fields", "Comma-separated fields of the key or value to return"),
@@ -100,6 +96,7 @@ record SearchRequest(
         partitions = List.copyOf(partitions);
         skippedPartitions = List.copyOf(skippedPartitions);
         texts = List.copyOf(texts);
+        expressions = List.copyOf(expressions);
         fields = List.copyOf(fields);
     }
 
@@ -143,15 +140,36 @@ record SearchRequest(
                 query.contains("to") ? OffsetSelector.parse("to", query.get("to")) : new OffsetSelector.Latest(),
                 number(query, "limit", Long.MAX_VALUE, 1, Long.MAX_VALUE),
                 follow,
-                isolation(query.get("isolation")),
+                parameters.flag("transaction_state") && !query.contains("isolation")
+                        ? FetchIsolation.HIGH_WATERMARK
+                        : ReadOptionsParser.isolation(query),
                 texts(query),
-                query.contains("filter") ? query.get("filter").strip() : "",
+                query.getAll("filter").stream()
+                        .map(String::strip)
+                        .filter(filter -> !filter.isEmpty())
+                        .toList(),
                 !export ? Export.NONE : format.equals("csv") ? Export.CSV : Export.LINES,
                 (int) number(query, "max_bytes", DEFAULT_PAYLOAD_BYTES, 16, MAX_PAYLOAD_BYTES),
                 FieldPath.parseAll(query.contains("fields") ? query.get("fields") : ""),
                 parameters.flag("decode") && !InternalTopics.contains(topic.name()),
-                parameters.flag("transaction_state") && !export,
                 resumed);
+    }
+
+    /** Returns whether records of open and aborted transactions are returned, and must therefore be marked. */
+    boolean isUncommitted() {
+        return isolation != FetchIsolation.LAST_STABLE_OFFSET;
+    }
+
+    /** Returns a filter that passes the records in the time range on to another one. */
+    RecordFilter inTimeRange(RecordFilter filter) {
+        if (!(from instanceof OffsetSelector.AtTime || to instanceof OffsetSelector.AtTime)) {
+            return filter;
+        }
+        RecordFilter range = record -> !from.isAfter(record.timestampMs())
+                        && (!(to instanceof OffsetSelector.AtTime) || to.isAfter(record.timestampMs()))
+                ? RecordFilter.Verdict.ACCEPTED
+                : RecordFilter.Verdict.REJECTED;
+        return RecordFilter.allOf(List.of(range, filter));
     }
 
     boolean isExport() {
@@ -203,17 +221,6 @@ record SearchRequest(
                         .isEmpty())
                 .toList();
         return leaderless.size() < topic.partitions().size() ? leaderless : List.of();
-    }
-
-    private static FetchIsolation isolation(@Nullable String text) {
-        if (text == null || text.equals("read_uncommitted")) {
-            return FetchIsolation.HIGH_WATERMARK;
-        }
-        if (text.equals("read_committed")) {
-            return FetchIsolation.LAST_STABLE_OFFSET;
-        }
-        throw new RequestRejectedException(
-                ProblemCode.BAD_PARAMETER, "isolation=" + text + " must be read_uncommitted or read_committed.");
     }
 
     private static List<TextFilter> texts(MultiMap query) {

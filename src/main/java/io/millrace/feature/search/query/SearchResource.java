@@ -16,6 +16,7 @@ import io.millrace.feature.search.output.RecordView;
 import io.millrace.feature.search.tally.RecordTally;
 import io.millrace.filter.RecordFilter;
 import io.millrace.http.ApiReply;
+import io.millrace.http.ApiRequest;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.MediaTypes;
@@ -27,16 +28,18 @@ import io.millrace.http.RouteTable;
 import io.millrace.http.StreamRoute;
 import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
+import io.millrace.http.cluster.VisibleTopics;
 import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.http.decoding.PayloadDecoder;
 import io.millrace.http.masking.RecordMask;
 import io.millrace.http.records.FilterExpressions;
-import io.millrace.http.records.RecordProducer;
+import io.millrace.http.spec.Param;
 import io.millrace.http.stream.CheckpointStore;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.security.access.Operation;
 import io.vertx.core.Future;
+import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.core.http.HttpServerResponse;
@@ -61,7 +64,7 @@ public final class SearchResource {
     private final ClusterView cluster;
     private final InternalRecordDecoder internalRecords;
     private final Search.Dependencies dependencies;
-    private final RecordProducer producer;
+    private final CopyAttempts copies;
     private final PayloadCodec codec;
     private final HttpMemory memory;
     private final int maxSearches;
@@ -71,8 +74,6 @@ public final class SearchResource {
      * Creates the resource.
      *
      * @param workers decompress and filter records off the event loops
-     * @param producer writes records that are copied to another topic; rejects them if the broker's HTTP API is
-     *     read-only
      * @param codec used to decode keys and values on request
      * @param maxSearches the maximum number of concurrent searches
      */
@@ -85,14 +86,14 @@ public final class SearchResource {
             RoutedReads reads,
             RoutedOffsets offsets,
             CheckpointStore checkpoints,
-            RecordProducer producer,
+            CopyAttempts copies,
             PayloadCodec codec,
             HttpMemory memory,
             int maxSearches) {
         this.cluster = cluster;
         this.internalRecords = internalRecords;
-        this.dependencies = new Search.Dependencies(vertx, workers, clock, reads, offsets, checkpoints);
-        this.producer = producer;
+        this.dependencies = new Search.Dependencies(vertx, workers, clock, reads, offsets, checkpoints, cluster);
+        this.copies = copies;
         this.codec = codec;
         this.memory = memory;
         this.maxSearches = maxSearches;
@@ -130,21 +131,33 @@ public final class SearchResource {
                         "/topics/{topic}/send",
                         onTopic(READ),
                         "Copies the records that match a search to another topic, byte for byte")
+                .description(
+                        "Repeat the request with the ID of any of its events, or of its dry run, to continue it. Each record is stored once.")
+                .headers(Param.text("Last-Event-ID", "The event of a copy or a dry run after which to continue"))
                 .query(SendRequest.PARAMETERS)
                 .query(SearchRequest.SELECTION)
                 .dryRun()
                 .produces(MediaTypes.EVENT_STREAM)
                 .returns(SendSink.CopyStatus.class)
                 .stream(this::send);
+        routes.get(
+                        "/topics/{topic}/search-filter",
+                        toViewTopic(),
+                        "Returns the conditions of a search as one filter expression, for example for a view")
+                .query(SearchRequest.SELECTION)
+                .handle(SearchExpression.class, this::expression);
+    }
+
+    private Future<SearchExpression> expression(ApiRequest request) {
+        MultiMap query = MultiMap.caseInsensitiveMultiMap();
+        query.addAll(request.query()).set("filter", request.queryValues("filter"));
+        SearchRequest search =
+                SearchRequest.of(query, Optional.empty(), topic(request.pathParameter("topic"), request.permissions()));
+        return dependencies.workers().executeBlocking(() -> SearchExpression.of(search, query), false);
     }
 
     private TopicRegistration topic(String name, CallerPermissions callerPermissions) {
-        return cluster.image()
-                .visibleTo(callerPermissions.access())
-                .topic(name)
-                .orElseThrow(() -> new RequestRejectedException(
-                        ProblemCode.TOPIC_NOT_FOUND,
-                        "Topic '" + name + "' does not exist. Use GET /topics to list topics."));
+        return VisibleTopics.require(cluster, name, callerPermissions);
     }
 
     private TopicRegistration writable(String name, CallerPermissions callerPermissions) {
@@ -212,7 +225,7 @@ public final class SearchResource {
     private Output responseOutput(SearchRequest request, HttpServerResponse response) {
         String name = request.topic().name();
         if (request.export() == SearchRequest.Export.CSV) {
-            CsvLine table = new CsvLine(request.fields());
+            CsvLine table = new CsvLine(request.fields(), request.isUncommitted());
             return new Output(table, ExportSearchSink.csv(response, name, table.headerRow()), true);
         }
         return request.isExport()
@@ -235,17 +248,17 @@ public final class SearchResource {
                 topic(context.pathParam("topic"), callerPermissions),
                 name -> writable(name, callerPermissions));
         HttpServerResponse response = context.response();
+        Future<SendSink.Attempt> attempt =
+                copies.prepare(request, context.request().getHeader("Last-Event-ID"), dependencies);
         open(
                 request.search(),
-                request.selection().isEmpty()
-                        ? SearchPlan.of(request.search(), dependencies.offsets())
-                        : Future.succeededFuture(request.selection().plans()),
+                attempt.map(ready -> ready.start().remaining()),
                 request.selection().isEmpty() ? List.of() : List.of(request.selection()),
                 List.of(),
                 context,
                 () -> new Output(
                         new RecordBytes(),
-                        new SendSink(dependencies.vertx(), dependencies.clock(), producer, request.options(), response),
+                        new SendSink(dependencies.vertx(), dependencies.clock(), attempt.result(), response),
                         false));
     }
 
@@ -286,8 +299,8 @@ public final class SearchResource {
             SearchRequest request, List<RecordFilter> first, List<RecordFilter> last, RecordMask mask) {
         List<RecordFilter> filters = new ArrayList<>(first);
         filters.addAll(request.texts());
-        if (!request.expression().isEmpty()) {
-            RecordFilter filter = FilterExpressions.compile(request.expression());
+        for (String expression : request.expressions()) {
+            RecordFilter filter = FilterExpressions.compile(expression);
             mask.check(filter);
             filters.add(filter);
         }
@@ -312,7 +325,7 @@ public final class SearchResource {
                 dependencies,
                 request,
                 plans,
-                decodes ? records.filter(filter) : filter,
+                request.inTimeRange(decodes ? records.filter(filter) : filter),
                 decodes && made.isForReaders() ? records.writer(made.writer()) : made.writer(),
                 records.payloads(),
                 made.sink(),

@@ -26,6 +26,11 @@ interface SearchSink {
     /** Whether the client has to catch up first. */
     boolean isFull();
 
+    /** Whether a progress report can be sent, which it may be while matches have to wait. */
+    default boolean acceptsProgress() {
+        return !isFull();
+    }
+
     void onDrain(Runnable drained);
 
     /** Registers a callback that runs, possibly more than once, when the connection or the response ends. */

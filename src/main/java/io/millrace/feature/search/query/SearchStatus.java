@@ -13,11 +13,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The data of a search's {@code progress} and {@code done} events. Immutable.
  *
- * @param counters null if a copy has failed
  * @param reason why the search ended; null while it runs
  */
 record SearchStatus(
-        @JsonUnwrapped @Nullable Counters counters,
+        @JsonUnwrapped Counters counters,
 
         @OneOf({SearchProgress.END, SearchProgress.LIMIT, SearchProgress.FAILED}) @JsonInclude(NON_NULL) @Nullable
         String reason,
@@ -30,6 +29,10 @@ record SearchStatus(
             @Doc("Records on which the filter failed") long failed,
             long unreadableBatches,
             List<Integer> offlinePartitions,
+
+            @Doc("Partitions whose later records were not read, because a transaction is open in them")
+            List<Integer> openTransactionPartitions,
+
             long elapsedMs,
 
             @Doc("The partitions that have advanced since the last event")

@@ -1,22 +1,38 @@
 package io.millrace.feature.search.query;
 
+import com.google.common.hash.Hashing;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.QueryParameters;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.spec.Param;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.MultiMap;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * A request to copy records to another topic. Immutable.
  *
  * @param search the search that finds the records
  * @param selection the explicitly selected records; empty to copy all matches
+ * @param rate the maximum records per second, or 0 for no limit
+ * @param checksum of what must stay the same when the copy is resumed
  */
-record SendRequest(SearchRequest search, RecordSelection selection, SendSink.CopyOptions options) {
+record SendRequest(
+        SearchRequest search,
+        RecordSelection selection,
+        TopicRegistration target,
+        long rate,
+        boolean keepsPartition,
+        boolean keepsTimestamp,
+        boolean dryRun,
+        int checksum) {
     static final List<Param> PARAMETERS = List.of(
             Param.text("target", "Destination topic"),
             Param.text("records", "Records to select, as a comma-separated list of PARTITION:OFFSET"),
@@ -34,16 +50,49 @@ record SendRequest(SearchRequest search, RecordSelection selection, SendSink.Cop
         if (target == null || target.isBlank()) {
             throw new RequestRejectedException(ProblemCode.BAD_PARAMETER, "target must specify the destination topic.");
         }
-        if (!query.contains("order")) {
-            query.set("order", "oldest"); // Preserves the original order.
-        }
+        TopicRegistration topic = topics.apply(target.strip());
+        int checksum = checksum(query, topic);
         RecordSelection chosen = RecordSelection.parse(query.contains("records") ? query.get("records") : "", source);
-        SendSink.CopyOptions wish = new SendSink.CopyOptions(
-                topics.apply(target.strip()),
+        if (!chosen.isEmpty()) {
+            query.set(
+                    "partitions",
+                    chosen.offsets().keySet().stream().map(String::valueOf).collect(Collectors.joining(",")));
+        }
+        query.set(
+                "export", "true"); // Like an export, a copy starts at the oldest record and skips no offline partition.
+        return new SendRequest(
+                SearchRequest.of(query, Optional.empty(), source),
+                chosen,
+                topic,
                 parameters.number("rate", 0, 0, MAX_RATE),
                 parameters.flag("keep_partition"),
                 parameters.flag("keep_time"),
-                !parameters.flag("dry_run"));
-        return new SendRequest(SearchRequest.of(query, Optional.empty(), source), chosen, wish);
+                parameters.flag("dry_run"),
+                checksum);
+    }
+
+    private static int checksum(MultiMap query, TopicRegistration target) {
+        String parameters = query.entries().stream()
+                .filter(each -> !Set.of("rate", "dry_run").contains(each.getKey()))
+                .map(each -> each.getKey() + "=" + each.getValue())
+                .sorted()
+                .collect(Collectors.joining("\n"));
+        return Hashing.crc32c()
+                .hashString(target.id() + parameters, StandardCharsets.UTF_8)
+                .asInt();
+    }
+
+    /** Rejects a target that accepts no records at all. */
+    void checkTarget(ClusterImage image) {
+        String kind = target.isView()
+                ? "a view"
+                : InternalTopics.contains(target.name())
+                        ? "an internal topic"
+                        : image.mirrors().sourceOf(target.id()).isPresent() ? "a mirror topic" : "";
+        if (!kind.isEmpty()) {
+            throw new RequestRejectedException(
+                    ProblemCode.BAD_PARAMETER,
+                    "Topic '" + target.name() + "' is " + kind + ", which is read-only. Choose another target.");
+        }
     }
 }

@@ -2,156 +2,181 @@ package io.millrace.feature.search.query;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.millrace.common.Clock;
-import io.millrace.common.Outcome;
-import io.millrace.feature.search.output.RecordBytes;
-import io.millrace.http.Problems;
-import io.millrace.http.records.IncomingRecord;
-import io.millrace.http.records.RecordProducer;
-import io.millrace.http.records.RecordProducer.RecordLocation;
-import io.millrace.metadata.TopicRegistration;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.json.Doc;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerResponse;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Produces a search's matches to another topic and reports progress. One batch is in flight at a time; the search
- * pauses for it and for the rate limit. Owned by the connection's event loop, and ends when the connection closes.
+ * Copies a search's matches to another topic in rounds, and reports progress. The search collects the next round while one is
+ * written or waits for the rate limit. Owned by the connection's event loop, and ends when the connection closes.
  */
 final class SendSink implements SearchSink {
-    private static final int MAX_BATCH_RECORDS = 500;
-    private static final int MAX_BATCH_BYTES = 1 << 20;
-    private static final int BATCHES_PER_SECOND = 5;
-
-    /**
-     * The options for copying records. Immutable.
-     *
-     * @param rate the maximum records per second, or 0 for no limit
-     * @param keepsPartition whether a record keeps its partition number
-     * @param keepsTimestamp whether a record keeps its timestamp
-     * @param writes false for a dry run, which only counts
-     */
-    record CopyOptions(
-            TopicRegistration target, long rate, boolean keepsPartition, boolean keepsTimestamp, boolean writes) {}
+    private static final Logger log = LoggerFactory.getLogger(SendSink.class);
+    private static final int MAX_ROUND_RECORDS = 2_000;
+    private static final int MAX_ROUND_BYTES = 512 << 10;
+    private static final int ROUNDS_PER_SECOND = 5;
 
     /** The data of the events of a copy. */
-    record CopyStatus(@JsonUnwrapped SearchStatus search, long sent, long sentBytes) {}
+    record CopyStatus(
+            @JsonUnwrapped SearchStatus search,
 
-    private record PendingRecord(Match match, IncomingRecord record) {}
+            @Doc("The records that all attempts of this copy have stored. A dry run adds those that it would store")
+            long sent,
+
+            long sentBytes,
+
+            @Doc("The part of `sent` that is in the target") long stored,
+
+            @Doc("How the target's retention or compaction will remove the records")
+            List<String> warnings) {}
 
     private final Vertx vertx;
     private final Clock clock;
-    private final RecordProducer producer;
-    private final CopyOptions options;
+    private final SendRequest request;
+    private final CopyWriter writer;
+    private final CopyPosition.Cursor cursor;
+    private final CopyWarnings warnings;
     private final SseSearchSink responseSink;
-    private final long startNanos;
-    private List<PendingRecord> waiting = new ArrayList<>();
+    private List<Match> waiting = new ArrayList<>();
     private long waitingBytes;
     private long sent;
     private long sentBytes;
-    private boolean sending;
-    private boolean disconnected;
-    private Runnable drained = () -> {};
-    private Optional<SearchStatus> last = Optional.empty();
+    private long stored;
 
-    SendSink(Vertx vertx, Clock clock, RecordProducer producer, CopyOptions options, HttpServerResponse response) {
+    /** Every record before it is stored. It stays at the start during a dry run, so that it also runs the plan. */
+    private String eventId;
+
+    /** When the rate limit allows the next round. */
+    private long dueNanos;
+
+    private boolean sending;
+    private boolean ended;
+    private Runnable drained = () -> {};
+    private @Nullable SearchStatus latest;
+
+    /** A copy that is ready to run. */
+    record Attempt(
+            SendRequest request,
+            CopyPosition start,
+            CopyPosition.Cursor cursor,
+            String eventId,
+            CopyWriter writer,
+            CopyWarnings warnings) {}
+
+    SendSink(Vertx vertx, Clock clock, Attempt attempt, HttpServerResponse response) {
         this.vertx = vertx;
         this.clock = clock;
-        this.producer = producer;
-        this.options = options;
-        this.responseSink = new SseSearchSink(response, false, status -> new CopyStatus(status, sent, sentBytes));
-        this.startNanos = clock.nowNanos();
+        this.request = attempt.request();
+        this.writer = attempt.writer();
+        this.cursor = attempt.cursor();
+        this.warnings = attempt.warnings();
+        this.eventId = attempt.eventId();
+        this.sent = attempt.start().sent();
+        this.stored = sent;
+        this.sentBytes = attempt.start().sentBytes();
+        this.dueNanos = clock.nowNanos();
+        this.responseSink = new SseSearchSink(
+                response, false, status -> new CopyStatus(status, sent, sentBytes, stored, warnings.list()));
     }
 
     @Override
     public void match(Match match, String id) {
-        Optional<Integer> partition = options.keepsPartition() ? Optional.of(match.partition()) : Optional.empty();
-        waiting.add(new PendingRecord(match, RecordBytes.read(match.json(), partition, options.keepsTimestamp())));
+        waiting.add(match);
         waitingBytes += match.json().length;
     }
 
-    private boolean isBatchFull() {
-        long most = options.rate() == 0
-                ? MAX_BATCH_RECORDS
-                : Math.min(MAX_BATCH_RECORDS, options.rate() / BATCHES_PER_SECOND + 1);
-        return waiting.size() >= most || waitingBytes >= MAX_BATCH_BYTES;
+    private boolean isLimited() {
+        return request.rate() > 0 && !request.dryRun();
     }
 
     @Override
     public void flush() {
-        if (sending || disconnected || waiting.isEmpty()) {
+        if (sending || ended || waiting.isEmpty()) {
             return;
         }
-        List<PendingRecord> batch = waiting;
-        long bytes = waitingBytes;
+        List<Match> round = waiting;
         waiting = new ArrayList<>();
         waitingBytes = 0;
-        if (!options.writes()) {
-            sent += batch.size();
-            sentBytes += bytes;
-            return;
-        }
         sending = true;
-        producer.produce(
-                        options.target(),
-                        batch.stream().map(PendingRecord::record).toList())
-                .onSuccess(placed -> written(batch, placed, bytes))
-                .onFailure(failure -> stop(batch.get(0), String.valueOf(failure.getMessage())));
+        long waitMs = (dueNanos - clock.nowNanos()) / 1_000_000;
+        Future<?> due = waitMs > 0 ? vertx.timer(waitMs) : Future.succeededFuture();
+        // A dry run can complete at once, and must not call back into the search that has called this method.
+        due.compose(rested -> write(round)).onComplete(done -> vertx.runOnContext(next -> resume(done.cause())));
     }
 
-    private void written(List<PendingRecord> batch, List<Outcome<RecordLocation>> placed, long bytes) {
-        for (int index = 0; index < placed.size(); index++) {
-            if (placed.get(index) instanceof Outcome.Refused<RecordLocation> refused) {
-                stop(batch.get(index), Problems.of(refused.error()).detail());
-                return;
+    private Future<?> write(List<Match> round) {
+        long startNanos = clock.nowNanos();
+        return writer.write(round).compose(written -> {
+            dueNanos = startNanos + (isLimited() ? written.size() * 1_000_000_000L / request.rate() : 0);
+            sent += round.size();
+            stored += round.size() - (request.dryRun() ? written.size() : 0);
+            round.forEach(match -> sentBytes += match.json().length);
+            written.forEach(warnings::count);
+            if (request.dryRun()) {
+                return Future.succeededFuture(eventId);
             }
-            sent++;
-        }
-        sentBytes += bytes;
-        long dueMs = options.rate() == 0 ? 0 : sent * 1_000 / options.rate();
-        long passedMs = (clock.nowNanos() - startNanos) / 1_000_000;
-        if (dueMs > passedMs) {
-            vertx.setTimer(dueMs - passedMs, rested -> resume());
-        } else {
-            resume();
-        }
+            round.forEach(cursor::pass);
+            return cursor.eventId(sent, sentBytes).onSuccess(id -> eventId = id);
+        });
     }
 
-    private void resume() {
+    private void resume(@Nullable Throwable failure) {
         sending = false;
-        flush();
-        if (!sending && last.isPresent()) {
-            responseSink.done(last.get(), "");
-        } else if (!sending) {
+        SearchStatus status = Objects.requireNonNull(latest, "a search reports its progress before its first match");
+        if (failure != null) {
+            if (!(failure instanceof RequestRejectedException)) {
+                log.error("{}: copy failed", request.search().topic().name(), failure);
+            }
+            ended = true;
+            responseSink.done(
+                    new SearchStatus(status.counters(), SearchProgress.FAILED, String.valueOf(failure.getMessage())),
+                    eventId);
+        } else if (status.reason() != null) {
+            done(status, "");
+        } else {
+            flush();
             drained.run();
         }
     }
 
-    /** Records already written remain, and the client is told where the copy stopped. */
-    private void stop(PendingRecord at, String why) {
-        String message = "Stopped at partition " + at.match().partition() + ", offset "
-                + at.match().offset() + ": " + why;
-        responseSink.done(new SearchStatus(null, SearchProgress.FAILED, message), "");
-    }
-
     @Override
     public void progress(SearchStatus progress, String id) {
-        responseSink.progress(progress, id);
+        latest = progress;
+        responseSink.progress(progress, eventId);
     }
 
     @Override
     public void done(SearchStatus done, String id) {
-        last = Optional.of(done);
+        latest = done;
+        if (SearchProgress.FAILED.equals(done.reason())) {
+            waiting.clear(); // The caller may have lost its permissions.
+        }
         flush();
-        if (!sending) {
-            responseSink.done(done, id);
+        if (sending) {
+            responseSink.progress(new SearchStatus(done.counters(), null, null), eventId);
+        } else {
+            responseSink.done(done, eventId);
         }
     }
 
     @Override
     public boolean isFull() {
-        return sending || isBatchFull() || responseSink.isFull();
+        long most =
+                isLimited() ? Math.min(MAX_ROUND_RECORDS, request.rate() / ROUNDS_PER_SECOND + 1) : MAX_ROUND_RECORDS;
+        return waiting.size() >= most || waitingBytes >= MAX_ROUND_BYTES || responseSink.isFull();
+    }
+
+    @Override
+    public boolean acceptsProgress() {
+        return !responseSink.isFull();
     }
 
     @Override
@@ -161,10 +186,11 @@ final class SendSink implements SearchSink {
     }
 
     @Override
-    public void onEnd(Runnable ended) {
+    public void onEnd(Runnable callback) {
         responseSink.onEnd(() -> {
-            disconnected = true;
-            ended.run();
+            ended = true;
+            writer.stop();
+            callback.run();
         });
     }
 }

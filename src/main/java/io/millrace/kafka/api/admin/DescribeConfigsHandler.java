@@ -15,6 +15,8 @@ import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
 import io.millrace.kafka.api.RequestDeniedException;
 import io.millrace.metadata.service.ConfigService;
+import io.millrace.security.access.Operation;
+import io.millrace.security.access.ResourceKind;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -65,7 +67,7 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
                 continue;
             }
             boolean first = described.add(new ResourceName(resource.resourceType(), resource.resourceName()));
-            results.add(result(resource, first ? find(resource, request) : DUPLICATE_RESOURCE));
+            results.add(result(resource, first ? find(context, resource, request) : DUPLICATE_RESOURCE));
         }
         return Future.succeededFuture(new DescribeConfigsResponseData().setResults(results));
     }
@@ -89,10 +91,12 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
     }
 
     private Outcome<List<DescribeConfigsResourceResult>> find(
-            DescribeConfigsResource resource, DescribeConfigsRequestData request) {
+            RequestContext context, DescribeConfigsResource resource, DescribeConfigsRequestData request) {
         String name = resource.resourceName();
         return switch (ConfigResource.Type.forId(resource.resourceType())) {
-            case TOPIC -> configs.describeTopic(name).map(values -> results(values, request));
+            case TOPIC ->
+                configs.describeTopic(name, topic -> context.access().allows(Operation.READ, ResourceKind.TOPIC, topic))
+                        .map(values -> results(values, request));
             case BROKER ->
                 name.isEmpty()
                         ? Outcome.done(results(configs.describeClusterDefaults(), request))

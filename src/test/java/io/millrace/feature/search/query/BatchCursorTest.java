@@ -7,6 +7,7 @@ import io.millrace.feature.search.output.RecordView;
 import io.millrace.filter.RecordFilter;
 import io.millrace.filter.RecordFilter.Verdict;
 import io.millrace.http.cluster.InMemoryFetchResult;
+import io.millrace.http.cluster.TransactionStates;
 import io.millrace.log.record.Compression;
 import io.millrace.log.record.RecordBatchBuilder;
 import io.millrace.testkit.ManualClock;
