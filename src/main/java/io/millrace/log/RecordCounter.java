@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class RecordCounter {
     /** The disk reads that a broker spends on the records of one topic. */
-    public static final long BUDGET_BYTES = 64 << 20;
+    public static final long BUDGET_BYTES = 16 << 20;
 
     private static final Logger LOG = LoggerFactory.getLogger(RecordCounter.class);
 

@@ -105,9 +105,10 @@ class OperationsPagesIT {
         browser.type("dialog [name=topic]", "unread");
         browser.click("dialog [name=to] option", "Latest offset");
         browser.await("dialog .plan", "20 records will be skipped");
+        browser.type("dialog [name=confirm]", "newcomers");
+        browser.await("dialog button.primary:enabled");
         http.produceNumbers("unread", 20, 25);
 
-        browser.type("dialog [name=confirm]", "newcomers");
         browser.press("Reset offsets");
 
         browser.await(".toast", "Reset 1 offset of newcomers");

@@ -28,6 +28,8 @@ final class Brokers implements AutoCloseable {
             Map.entry("transaction.state.log.num.partitions", "1"),
             Map.entry("share.coordinator.state.topic.num.partitions", "1"),
             Map.entry("log.retention.check.interval.ms", "100"),
+            // With a chosen size, Millrace deletes only whole segments, as Kafka does.
+            Map.entry("log.segment.bytes", "1073741824"),
             Map.entry("log.cleaner.backoff.ms", "100"),
             Map.entry("offsets.retention.check.interval.ms", "86400000"),
             Map.entry("producer.id.expiration.ms", "2000000000"),

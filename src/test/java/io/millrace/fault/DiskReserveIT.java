@@ -92,7 +92,7 @@ class DiskReserveIT {
             node.start();
             try (ClientSession session = new ClientSession(node)) {
                 HttpProbe http = new HttpProbe(node.http());
-                String topic = session.topic(1, Map.of("retention.bytes", "10000000"));
+                String topic = session.topic(1, Map.of("retention.bytes", "10000000", "segment.bytes", "1073741824"));
                 Await.until(
                         "the limit is questioned",
                         () -> node.story().contains("before retention.bytes limits topic " + topic));

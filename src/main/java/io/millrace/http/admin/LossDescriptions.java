@@ -37,6 +37,9 @@ final class LossDescriptions {
                                 + " after it and all records before it are past a limit."
                         : "Any other record is deleted when its whole segment is past a limit, because "
                                 + (config.tier().enabled() ? "the topic is tiered." : "segment.bytes is set."));
+        if (config.expiresWithinSegments()) {
+            sentences.add("Disk space returns when all records of a segment are deleted.");
+        }
         return String.join(" ", sentences);
     }
 
