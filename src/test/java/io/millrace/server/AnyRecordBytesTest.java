@@ -127,7 +127,7 @@ class AnyRecordBytesTest {
             assertThat(http.post("/consumers/" + group + "/instances/c/offsets", nextOffset())
                             .status())
                     .isEqualTo(204);
-            takeEvents("json", http.get("/topics/bytes/stream?format=json&group=" + group));
+            takeEvents("json", http.get("/topics/bytes/stream?format=json&take_over=true&group=" + group));
         });
     }
 
