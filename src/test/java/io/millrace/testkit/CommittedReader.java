@@ -2,6 +2,7 @@ package io.millrace.testkit;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -15,8 +16,14 @@ public final class CommittedReader {
 
     /** Values of all partitions, in the order of each; up to the last stable offsets. */
     public static List<String> read(String bootstrap, String topic, int partitionCount) {
-        try (KafkaConsumer<String, String> consumer =
-                Clients.consumer(bootstrap, Map.of("isolation.level", "read_committed"))) {
+        return read(bootstrap, Map.of(), topic, partitionCount);
+    }
+
+    /** Reads with further client configs, such as credentials. */
+    public static List<String> read(String bootstrap, Map<String, Object> configs, String topic, int partitionCount) {
+        Map<String, Object> all = new HashMap<>(configs);
+        all.put("isolation.level", "read_committed");
+        try (KafkaConsumer<String, String> consumer = Clients.consumer(bootstrap, all)) {
             List<TopicPartition> partitions = IntStream.range(0, partitionCount)
                     .mapToObj(number -> new TopicPartition(topic, number))
                     .toList();

@@ -72,9 +72,10 @@ class BackupModelIT {
                 Backups.createTopic(
                         node.bootstrap(), topic, Workload.PARTITIONS, CONFIGS.getOrDefault(topic, Map.of()));
             }
-            try (Workload first = new Workload(node.bootstrap(), "first", true, random.nextLong());
-                    Workload second = new Workload(node.bootstrap(), "second", true, random.nextLong());
-                    Workload plain = new Workload(node.bootstrap(), "plain", false, random.nextLong())) {
+            Connection connection = Connection.plain(node.bootstrap(), node.http());
+            try (Workload first = new Workload(connection, "first", true, random.nextLong());
+                    Workload second = new Workload(connection, "second", true, random.nextLong());
+                    Workload plain = new Workload(connection, "plain", false, random.nextLong())) {
                 repeat(node, List.of(first, second, plain));
             }
         }
@@ -132,7 +133,7 @@ class BackupModelIT {
         Path copy = home.resolve("restored");
         LogFixture.copyTree(target, copy);
         try (HttpNode restored = HttpNode.start(copy)) {
-            new RestoredState(restored.bootstrap(), clients).check(atLeast, CONFIGS);
+            new RestoredState(Backups.connectionTo(restored), clients).check(atLeast, CONFIGS);
         }
         assertThat(copy.toFile().list()).noneMatch(name -> name.endsWith("-stray"));
         TestFiles.removeTree(copy);

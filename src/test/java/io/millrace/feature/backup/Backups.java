@@ -74,6 +74,10 @@ final class Backups {
         }
     }
 
+    static Connection connectionTo(HttpNode node) {
+        return Connection.plain(node.bootstrap(), "http://" + http(node));
+    }
+
     static String http(HttpNode node) {
         return node.http().uri().getAuthority();
     }

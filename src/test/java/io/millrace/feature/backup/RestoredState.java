@@ -9,7 +9,6 @@ import io.millrace.model.state.PartitionModel.Status;
 import io.millrace.model.state.Reading;
 import io.millrace.model.state.TopicModel;
 import io.millrace.testkit.Await;
-import io.millrace.testkit.Clients;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -35,15 +34,15 @@ final class RestoredState {
     private final Map<String, Map<Integer, Long>> offsets = new HashMap<>();
 
     /** Ends the open transactions, as restarted producers do, and reads everything. */
-    RestoredState(String bootstrap, List<Workload> clients) throws ExecutionException, InterruptedException {
+    RestoredState(Connection connection, List<Workload> clients) throws ExecutionException, InterruptedException {
         this.clients = clients;
         for (Workload client :
                 clients.stream().filter(Workload::isTransactional).toList()) {
-            try (var producer = Clients.producer(bootstrap, Map.of("transactional.id", client.name()))) {
+            try (var producer = connection.producer(Map.of("transactional.id", client.name()))) {
                 producer.initTransactions();
             }
         }
-        try (Admin admin = Clients.admin(bootstrap)) {
+        try (Admin admin = connection.admin()) {
             for (Workload client : clients) {
                 Map<Integer, Long> committed = offsets.computeIfAbsent(client.name(), name -> new HashMap<>());
                 admin.listConsumerGroupOffsets(client.name(), new ListConsumerGroupOffsetsOptions().requireStable(true))
@@ -55,20 +54,18 @@ final class RestoredState {
         List<TopicPartition> partitions = TOPICS.stream()
                 .flatMap(topic -> IntStream.range(0, PARTITIONS).mapToObj(index -> new TopicPartition(topic, index)))
                 .toList();
-        try (var consumer = Clients.consumer(bootstrap, Map.of())) {
+        try (var consumer = connection.consumer(Map.of())) {
             ends.putAll(consumer.endOffsets(partitions));
         }
-        try (KafkaConsumer<String, String> consumer = Clients.consumer(
-                bootstrap,
-                Map.of(
-                        "isolation.level",
-                        "read_committed",
-                        "auto.offset.reset",
-                        "earliest",
-                        "fetch.max.wait.ms",
-                        20,
-                        "max.poll.records",
-                        100_000))) {
+        try (KafkaConsumer<String, String> consumer = connection.consumer(Map.of(
+                "isolation.level",
+                "read_committed",
+                "auto.offset.reset",
+                "earliest",
+                "fetch.max.wait.ms",
+                20,
+                "max.poll.records",
+                100_000))) {
             consumer.assign(partitions);
             TOPICS.forEach(topic -> records.put(topic, new ArrayList<>()));
             Await.until("no transaction is open, and all records are read", () -> {

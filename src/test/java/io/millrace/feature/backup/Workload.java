@@ -2,7 +2,6 @@ package io.millrace.feature.backup;
 
 import io.millrace.model.state.Message;
 import io.millrace.testkit.Await;
-import io.millrace.testkit.Clients;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,13 +46,12 @@ final class Workload implements AutoCloseable {
     private FutureTask<Boolean> running = new FutureTask<>(() -> true);
     private volatile boolean stopping;
 
-    Workload(String bootstrap, String name, boolean transactional, long seed) {
+    Workload(Connection connection, String name, boolean transactional, long seed) {
         this.name = name;
         this.transactional = transactional;
         this.random = new Random(seed);
-        this.admin = Admin.create(Map.of("bootstrap.servers", bootstrap, "default.api.timeout.ms", 300_000));
-        this.producer = Clients.producer(
-                bootstrap,
+        this.admin = connection.admin();
+        this.producer = connection.producer(
                 transactional
                         ? Map.of(
                                 "linger.ms",
