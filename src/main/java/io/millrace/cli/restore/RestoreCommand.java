@@ -9,6 +9,7 @@ import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.common.config.BrokerConfig;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -99,10 +100,29 @@ public final class RestoreCommand implements Callable<Integer> {
         dataDirectory.ifPresent(
                 directory -> StartCommand.applyShorthand(merged, "--data", "log.dirs", directory.toString()));
         BrokerConfig config = context.configLoader().apply(new StartRequest(configFile, merged, false));
+        rejectUnintendedConfig(config);
         return from.isPresent()
                 ? source(Restoration.FromDirectory.class, "backups to a directory")
                         .plan(context, config, new Restoration.Directory(from.get(), asOf, brokers))
                 : source(Restoration.FromBucket.class, "tiered storage").plan(context, config, cluster);
+    }
+
+    /** With the addresses and the cluster of the machine's own broker, a test of a backup would take that broker's place. */
+    private void rejectUnintendedConfig(BrokerConfig config) {
+        String file = System.getProperty(StartRequest.DEFAULT_FILE_PROPERTY);
+        if (from.isEmpty() || dataDirectory.isEmpty() || configFile.isPresent() || file == null) {
+            return;
+        }
+        for (Path directory : context.configLoader()
+                .apply(new StartRequest(configFile, Map.of(), false))
+                .logDirs()) {
+            if (!config.logDirs().contains(directory) && Files.exists(directory.resolve("meta.properties"))) {
+                throw CommandFailure.usage("Without --config, the restored broker would use " + file
+                        + ", which belongs to the broker in " + directory + ". To test the backup, give 'restore' and"
+                        + " 'start' another file, such as --config /dev/null. To replace that broker, use --config "
+                        + file + ".");
+            }
+        }
     }
 
     private <T> T source(Class<T> type, String feature) {

@@ -23,7 +23,8 @@ public final class BackupLocations {
 
     /** Rejects a data directory inside a backup, where a broker would start empty or use up an older state. */
     public static void requireOutsideBackups(Path directory) throws IOException {
-        Optional<Path> backup = above(directory, BackupDirectory::isBackup);
+        Optional<Path> backup =
+                above(directory, parent -> BackupDirectory.isBackup(parent) || parent.endsWith(OlderStates.DIRECTORY));
         if (backup.isPresent()) {
             throw new BackupException("The data directory " + directory + " is inside the backup " + backup.get()
                     + ". Choose a data directory outside it, or move the backup away. To restore the backup, run"

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -114,12 +115,43 @@ public final class BackupStartup {
             }
             backup.recover();
             OriginalBucket.requireOther(root, config.remoteStore()); // It may only have been staged.
+            if (BackupOrigin.isOriginal(root)) {
+                keepState(backup, found.manifest(), checked);
+            }
             backup.release();
             log.info(
                     "Starting from the backup in {}, as of {}. From now on it is a data directory, and no longer a backup",
                     root,
                     Instant.ofEpochMilli(found.manifest().timeMs()));
         }
+    }
+
+    /** The directory may be the only backup, so its files become an older state, and the broker gets copies of them. */
+    private static void keepState(BackupDirectory backup, Manifest manifest, Predicate<String> verified)
+            throws IOException {
+        Path root = backup.root();
+        FileStore disk = Files.getFileStore(root);
+        if (disk.getTotalSpace() > 0 && disk.getUsableSpace() < manifest.sizeBytes()) {
+            throw new BackupException(root + " is a backup, and its disk has no space for the broker's copy of "
+                    + Amounts.bytes(manifest.sizeBytes())
+                    + ". Restore it to another disk with 'millrace restore --from'.");
+        }
+        List<Manifest.Entry> files = new ArrayList<>();
+        for (Manifest.Entry entry : manifest.files()) {
+            Path file = backup.locate(entry.name());
+            if (verified.test(entry.name())) {
+                files.add(entry);
+            } else if (Files.exists(file)) {
+                long sizeBytes = Files.size(file);
+                int crc = (int) Verification.checksum(file, 0, sizeBytes).getValue();
+                files.add(new Manifest.Entry(entry.name(), sizeBytes, crc, entry.version()));
+            }
+        }
+        new OlderStates(backup).retain(new Manifest(manifest.source(), manifest.timeMs(), manifest.logs(), files));
+        log.warn(
+                "{} is a backup itself, so its states are kept in {}. Move that directory elsewhere, or delete it when you no longer need them",
+                root,
+                root.resolve(OlderStates.DIRECTORY));
     }
 
     /** Rejects the usual mistakes of a first try while the directory is still a backup. */

@@ -43,10 +43,16 @@ public record OlderStates(BackupDirectory backup) {
     }
 
     private List<State> all() throws IOException {
-        if (!Files.isDirectory(directory())) {
+        return in(backup.root());
+    }
+
+    /** Returns the states in a directory, the newest first, whatever has become of its latest state. */
+    public static List<State> in(Path root) throws IOException {
+        Path directory = root.resolve(DIRECTORY);
+        if (!Files.isDirectory(directory)) {
             return List.of();
         }
-        try (Stream<Path> children = Files.list(directory())) {
+        try (Stream<Path> children = Files.list(directory)) {
             return children.filter(child -> NAME.matcher(nameOf(child)).matches())
                     .map(child -> new State(
                             child,

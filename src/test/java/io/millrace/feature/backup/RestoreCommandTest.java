@@ -12,8 +12,10 @@ import static io.millrace.feature.backup.Backups.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.millrace.cli.start.StartRequest;
 import io.millrace.common.SystemClock;
 import io.millrace.log.LogFixture;
+import io.millrace.log.backup.OlderStates;
 import io.millrace.log.directory.RestoreDirectories;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.Clients;
@@ -176,6 +178,54 @@ class RestoreCommandTest {
                 .contains("has no state as of");
         restore(0, restored, "--as-of", Instant.ofEpochMilli(times.get(1)).toString());
         assertOrders(restored, 20);
+    }
+
+    @Test
+    void restoresAnOlderStateIfTheLatestManifestIsCorrupt() throws Exception {
+        try (HttpNode node = HttpNode.start(data)) {
+            createTopic(node.bootstrap(), "orders", 1, Map.of());
+            produce(node.bootstrap(), "orders", values(0, 10, 10));
+            keep(node, 2);
+            keep(node, 2);
+        }
+        Files.writeString(target.resolve("millrace.backup/manifest"), "damaged");
+
+        assertThat(restore(1, restored)).contains("is corrupt", "--as-of");
+        assertThat(restore(0, restored, "--as-of", "2999-01-01T00:00:00Z")).contains("Only the older states");
+        assertOrders(restored, 10);
+    }
+
+    @Test
+    void aStartOnTheBackupItselfKeepsItsStateButOneOnACopyDoesNot() throws Exception {
+        backUpOrders();
+        Path copy = home.resolve("copy");
+        LogFixture.copyTree(target, copy);
+
+        try (HttpNode node = HttpNode.start(target)) {
+            produce(node.bootstrap(), "orders", values(10, 20, 10));
+        }
+
+        assertOrders(target, 20);
+        Path state = OlderStates.in(target).get(0).root();
+        assertThatThrownBy(() -> HttpNode.start(state)).hasMessageContaining("inside the backup");
+        verify(state);
+        restore(0, restored, "--as-of", "2999-01-01T00:00:00Z");
+        assertOrders(restored, 10);
+        assertOrders(copy, 10);
+        assertThat(OlderStates.in(copy)).isEmpty();
+    }
+
+    @Test
+    void aDrillOnABrokersMachineDoesNotTakeThatBrokersConfig() throws Exception {
+        backUpOrders();
+        Path file = Files.writeString(home.resolve("millrace.properties"), "node.id=7\nlog.dirs=" + data);
+        System.setProperty(StartRequest.DEFAULT_FILE_PROPERTY, file.toString());
+        try {
+            assertThat(restore(2, restored)).contains(file.toString(), "--config /dev/null");
+            assertThat(restore(0, restored, "--config", "/dev/null")).contains("standalone broker 1");
+        } finally {
+            System.clearProperty(StartRequest.DEFAULT_FILE_PROPERTY);
+        }
     }
 
     private JsonObject keep(HttpNode node, int count) throws Exception {

@@ -14,6 +14,7 @@ import io.millrace.feature.backup.source.BackupResource;
 import io.millrace.feature.backup.source.SnapshotListing;
 import io.millrace.log.backup.BackupDirectory;
 import io.millrace.log.backup.BackupException;
+import io.millrace.log.backup.BackupOrigin;
 import io.millrace.log.backup.Manifest;
 import io.millrace.log.backup.OlderStates;
 import java.io.IOException;
@@ -199,6 +200,7 @@ public final class BackupCommand implements Callable<Integer> {
         try {
             copied = update.copy(snapshot, clock, console::printErr);
             tryOtherReplicas(snapshot.listing(), copied.corruption());
+            BackupOrigin.record(backup.root());
             backup.commit(copied.manifest());
         } catch (IOException | RuntimeException failed) {
             try {

@@ -2,10 +2,12 @@ package io.millrace.feature.backup.cli;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.common.file.FileReplacement;
 import io.millrace.common.file.OwnerOnly;
 import io.millrace.common.file.PrimaryLogDirectory;
 import io.millrace.common.text.Amounts;
+import io.millrace.common.text.FileErrorMessages;
 import io.millrace.feature.backup.restore.Placement;
 import io.millrace.log.backup.BackupDirectory;
 import io.millrace.log.backup.BackupException;
@@ -127,6 +129,7 @@ final class BackupCopy {
                     FileReplacement.fsync(directory);
                 }
             }
+            handOver(existing); // If this cannot be done, it must fail while the restore can be undone.
             directories.finish(metadata.image().clusterId(), nodeId);
         } catch (IOException | RuntimeException failed) {
             try {
@@ -138,6 +141,17 @@ final class BackupCopy {
         } finally {
             directories.close();
         }
+        try {
+            handOver(existing);
+        } catch (IOException failed) {
+            throw CommandFailure.failed(
+                    "The backup is restored, but some files still belong to root: " + FileErrorMessages.describe(failed)
+                            + ". Give " + logDirs + " to the broker's user with 'chown -R', and start the broker.",
+                    failed);
+        }
+    }
+
+    private void handOver(List<Path> existing) throws IOException {
         for (int index = 0; index < logDirs.size(); index++) {
             handOver(logDirs.get(index), existing.get(index));
         }

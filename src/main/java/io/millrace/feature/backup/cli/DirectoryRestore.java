@@ -74,7 +74,7 @@ public final class DirectoryRestore implements Restoration {
     /** Verifies the backup, and changes nothing. */
     public static Restoration plan(CommandContext context, BrokerConfig config, Restoration.Directory source) {
         try {
-            BackupDirectory backup = open(source.path().toAbsolutePath().normalize(), source.asOf());
+            BackupDirectory backup = open(source.path().toAbsolutePath().normalize(), source.asOf(), context);
             try {
                 return new DirectoryRestore(context, config, backup, source.brokers());
             } catch (IOException | RuntimeException failed) {
@@ -86,24 +86,30 @@ public final class DirectoryRestore implements Restoration {
         }
     }
 
-    private static BackupDirectory open(Path root, Optional<Instant> asOf) throws IOException {
-        if (asOf.isEmpty()) {
+    private static BackupDirectory open(Path root, Optional<Instant> asOf, CommandContext context) throws IOException {
+        List<OlderStates.State> states = new ArrayList<>(OlderStates.in(root));
+        if (states.isEmpty() && asOf.isEmpty()) {
             return BackupDirectory.openToRead(root);
         }
         try (BackupDirectory latest = BackupDirectory.openToRead(root)) {
-            List<OlderStates.State> states = new ArrayList<>(new OlderStates(latest).list());
             states.add(0, new OlderStates.State(root, latest.requireManifest().timeMs()));
-            Path chosen = states.stream()
-                    .filter(state -> state.timeMs() <= asOf.get().toEpochMilli())
-                    .findFirst()
-                    .orElseThrow(() -> new BackupException("The backup in " + root + " has no state as of " + asOf.get()
-                            + " or earlier. Its states are as of " + timesOf(states) + "."))
-                    .root();
-            if (!chosen.equals(root)) {
-                return BackupDirectory.openToRead(chosen);
+        } catch (BackupException unusable) {
+            if (states.isEmpty()) {
+                throw unusable;
             }
+            if (asOf.isEmpty()) {
+                throw new BackupException(
+                        unusable.getMessage() + " --as-of selects one of the states as of " + timesOf(states) + ".",
+                        unusable);
+            }
+            context.console().printErr("Warning: Only the older states can be restored. " + unusable.getMessage());
         }
-        return BackupDirectory.openToRead(root);
+        return BackupDirectory.openToRead(states.stream()
+                .filter(state -> asOf.isEmpty() || state.timeMs() <= asOf.get().toEpochMilli())
+                .findFirst()
+                .orElseThrow(() -> new BackupException("The backup in " + root + " has no state as of " + asOf.get()
+                        + " or earlier. Its states are as of " + timesOf(states) + "."))
+                .root());
     }
 
     private static String timesOf(List<OlderStates.State> states) {
