@@ -176,12 +176,27 @@ groups:
         expr: millrace_certificate_remaining_seconds >= 0 and millrace_certificate_remaining_seconds < 30 * 86400 and millrace_certificate_remaining_seconds < 0.2 * millrace_certificate_validity_seconds
         labels: {severity: warning}
         annotations:
-          summary: The TLS certificate of {{ $labels.port }} on broker {{ $labels.instance }} expires soon. Renew it.
+          summary: The TLS certificate of {{ $labels.port }} on broker {{ $labels.instance }}, or its CA, expires soon. Renew it.
       - alert: CertificateExpired
         expr: millrace_certificate_remaining_seconds < 0
         labels: {severity: critical}
         annotations:
-          summary: The TLS certificate of {{ $labels.port }} on broker {{ $labels.instance }} has expired, so new connections fail. Renew it.
+          summary: The TLS certificate of {{ $labels.port }} on broker {{ $labels.instance }}, or its CA, has expired, so new connections fail. Renew it.
+      - alert: CertificateNotYetValid
+        expr: millrace_certificate_remaining_seconds > millrace_certificate_validity_seconds
+        labels: {severity: critical}
+        annotations:
+          summary: The TLS certificate of {{ $labels.port }} on broker {{ $labels.instance }}, or its CA, is not valid yet, so new connections fail. Correct the clock, or replace it.
+      - alert: TokenExpiring
+        expr: min by (token) (millrace_api_token_remaining_seconds >= 0 and millrace_api_token_remaining_seconds < 30 * 86400 and millrace_api_token_remaining_seconds < 0.2 * millrace_api_token_validity_seconds and millrace_api_token_validity_seconds >= 86400)
+        labels: {severity: warning}
+        annotations:
+          summary: The API token {{ $labels.token }} expires soon. Give its application a new one, and revoke the old one.
+      - alert: TokenExpired
+        expr: min by (token) (millrace_api_token_remaining_seconds < 0 and millrace_api_token_validity_seconds >= 86400)
+        labels: {severity: warning}
+        annotations:
+          summary: The API token {{ $labels.token }} has expired. Give its application a new one, and revoke the old one.
       - alert: NodeIsNotWell
         expr: min by (instance, check) (millrace_health) < 1
         for: 2m

@@ -24,6 +24,7 @@ import io.millrace.feature.ShardHosts;
 import io.millrace.feature.StartupSteps;
 import io.millrace.http.RouteTable;
 import io.millrace.http.alert.MissingTopics;
+import io.millrace.http.alert.TokenExpiry;
 import io.millrace.kafka.api.ApiTable;
 import io.millrace.kafka.net.http.GuardedTransport;
 import io.millrace.kafka.net.memory.ConnectionCapacity;
@@ -315,6 +316,7 @@ public final class MillraceBroker implements RunningNode {
         CertificateExpiry certificates =
                 security.certificateExpiry(resources.cluster().flatMap(part -> part.sockets()), broker.clock());
         metrics.add(certificates);
+        metrics.add(new TokenExpiry(services.cluster(), broker.clock()));
         List<MetricsSource> sources = metrics.sources(kafka.endpoint(), services, diagnostics, features);
         RouteWiring routes = new RouteWiring(
                 context,

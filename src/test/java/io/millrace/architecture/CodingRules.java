@@ -65,6 +65,7 @@ final class CodingRules {
             "feature.tiering.runtime.TieredStorageMetrics",
             "feature.tiering.runtime.UploadStatus",
             "feature.tiering.s3.StoreClient",
+            "http.alert.TokenExpiry",
             "http.admin.AdminTransactionResource",
             "http.app.BatchValidation",
             "http.checklist.ChecklistResource",

@@ -131,6 +131,7 @@ class HttpInOneProcessTest {
                     .filter(name -> InstalledFeatures.contains("tiering") || !name.startsWith("millrace_remote_"))
                     .filter(name -> InstalledFeatures.contains("queues") || !name.startsWith("millrace_dlq_"))
                     .filter(name -> !name.startsWith("millrace_certificate_")) // Needs TLS: CertificateExpiryTest.
+                    .filter(name -> !name.startsWith("millrace_api_token_")) // Needs a token: TokenExpiryTest.
                     .collect(Collectors.toSet());
             assertThat(names).as(file).isNotEmpty();
             Await.untilAsserted(

@@ -1,6 +1,5 @@
 package io.millrace.cluster.tls;
 
-import io.millrace.security.keys.Identity;
 import io.millrace.security.keys.UnusableKeysException;
 import io.millrace.security.tls.MemberKeys;
 import io.millrace.security.tls.TlsProvider;
@@ -13,6 +12,7 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,7 +27,7 @@ public final class MemberSockets {
     private final TlsProvider provider;
     private final List<String> cipherSuites;
     private volatile TlsFactory.MemberContexts contexts;
-    private volatile Identity identity;
+    private volatile List<X509Certificate> certificates;
     private final Set<InetSocketAddress> secured = ConcurrentHashMap.newKeySet();
 
     /**
@@ -41,18 +41,18 @@ public final class MemberSockets {
         this.provider = provider;
         this.cipherSuites = List.copyOf(cipherSuites);
         this.contexts = TlsFactory.member(keys, provider, cipherSuites);
-        this.identity = keys.identity();
+        this.certificates = keys.identity().path(keys.trustedCertificates());
     }
 
     /** Installs new keys for subsequent connections, if they pass a handshake. */
     public void reloadKeys(MemberKeys keys) throws UnusableKeysException {
         contexts = TlsFactory.member(keys, provider, cipherSuites);
-        identity = keys.identity();
+        certificates = keys.identity().path(keys.trustedCertificates());
     }
 
-    /** Returns the identity that new connections get. */
-    public Identity identity() {
-        return identity;
+    /** Returns the certificates that other brokers check. */
+    public List<X509Certificate> certificates() {
+        return certificates;
     }
 
     /** Records that another broker has announced TLS support at this address. */

@@ -110,10 +110,12 @@ final class ClusterConditions {
         all.addAll(tooFew.partitions().keySet());
         all.addAll(behind.partitions().keySet());
         all.addAll(away.keySet());
-        List<JsonObject> notices = Stream.of(SingleReplicaTopics.notice(image), upgradeNotice(image))
-                .flatMap(Optional::stream)
+        List<JsonObject> immediate = Stream.concat(
+                        Stream.of(SingleReplicaTopics.notice(image), upgradeNotice(image))
+                                .flatMap(Optional::stream),
+                        TokenExpiry.alerts(image, nowMs))
                 .toList();
-        notices.forEach(notice -> all.add(Alerts.kind(notice)));
+        immediate.forEach(alert -> all.add(Alerts.kind(alert)));
         Optional<JsonObject> demoted = image.demotedBroker().map(ClusterConditions::demotionAlert);
         demoted.map(Alerts::key).ifPresent(all::add);
         conditionAges.observe(all, nowNanos);
@@ -139,8 +141,8 @@ final class ClusterConditions {
                 conditionAges.ageMs(state, nowNanos),
                 afterMs,
                 nowMs)));
-        notices.forEach(notice ->
-                now.add(Alerts.withTimestamps(notice, conditionAges.ageMs(Alerts.kind(notice), nowNanos), 0, nowMs)));
+        immediate.forEach(alert ->
+                now.add(Alerts.withTimestamps(alert, conditionAges.ageMs(Alerts.kind(alert), nowNanos), 0, nowMs)));
         demoted.ifPresent(alert ->
                 now.add(Alerts.withTimestamps(alert, conditionAges.ageMs(Alerts.key(alert), nowNanos), 0, nowMs)));
         found = List.copyOf(now);

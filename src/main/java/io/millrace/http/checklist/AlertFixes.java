@@ -40,7 +40,12 @@ final class AlertFixes {
             new Fix(
                     "certificate_.*",
                     ConfigChecks.SECURITY,
-                    "Replace the keystore file, which the broker reloads. For cluster.ca, run 'millrace cluster ca --renew'."),
+                    "Replace the keystore file, which the broker reloads. For cluster.ca, run 'millrace cluster ca --renew'."
+                            + " For the CA in authority.pem, follow \"Replacing the keys\" in the manual's production reference."),
+            new Fix(
+                    "token_expir.*",
+                    ConfigChecks.SECURITY,
+                    "Run 'millrace token create', and then 'millrace token revoke ID' for the old token."),
             new Fix(
                     "disk_.*",
                     HostChecks.DISKS,

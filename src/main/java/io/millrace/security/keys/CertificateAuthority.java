@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 
 /**
  * A CA that signs certificates. Anyone who holds its key can impersonate any identity to those who trust it. Immutable.
@@ -26,9 +27,7 @@ public record CertificateAuthority(Identity identity) {
     /** Creates a CA with a new key. */
     public static CertificateAuthority create(String name, Instant now, Duration lifetime) {
         KeyPair keys = generateKeyPair();
-        UnsignedCertificate form =
-                UnsignedCertificate.forCa(name, keys.getPublic(), now.minus(BACKDATE), now.plus(lifetime));
-        X509Certificate certificate = form.signBy(keys.getPrivate());
+        X509Certificate certificate = CertificateSigner.selfSignedCa(name, keys, validity(now, lifetime));
         return new CertificateAuthority(new Identity(keys.getPrivate(), List.of(certificate)));
     }
 
@@ -43,6 +42,9 @@ public record CertificateAuthority(Identity identity) {
             if (identity.certificate().getBasicConstraints() < 0) {
                 throw new UnusableKeysException("The certificate of " + Identity.subject(identity.certificate())
                         + " in " + origin + " is not a CA certificate, so it cannot sign other certificates.");
+            }
+            if (!canSignWith(identity.key())) {
+                throw new UnusableKeysException("The CA in " + origin + " must have an RSA, ECDSA or Ed25519 key.");
             }
             authorities.add(new CertificateAuthority(identity));
         }
@@ -59,10 +61,25 @@ public record CertificateAuthority(Identity identity) {
      * @param addresses a server's host names and IP addresses; empty for a client
      */
     public Identity issue(String name, List<String> addresses, Instant now, Duration lifetime) {
-        KeyPair keys = generateKeyPair();
-        UnsignedCertificate form = UnsignedCertificate.forEndEntity(
-                name, addresses, keys.getPublic(), now.minus(BACKDATE), now.plus(lifetime));
-        return new Identity(keys.getPrivate(), List.of(form.signBy(identity)));
+        return issue(name, addresses, UUID.randomUUID().toString(), now, lifetime);
+    }
+
+    /** Like {@link #issue}, but returns the same key and certificate whenever the CA and the arguments are the same. */
+    public Identity issueRepeatably(String name, List<String> addresses, Instant start, Duration lifetime) {
+        return issue(name, addresses, "", start, lifetime);
+    }
+
+    private Identity issue(String name, List<String> addresses, String nonce, Instant start, Duration lifetime) {
+        String purpose = String.join(
+                "\n", "millrace certificate", name, addresses.toString(), start.toString(), lifetime.toString(), nonce);
+        KeyPair keys = DeterministicKeys.derive(identity.key(), purpose);
+        X509Certificate issued =
+                CertificateSigner.endEntity(name, addresses, keys.getPublic(), validity(start, lifetime), identity);
+        return new Identity(keys.getPrivate(), List.of(issued));
+    }
+
+    private static CertificateSigner.Validity validity(Instant start, Duration lifetime) {
+        return new CertificateSigner.Validity(start.minus(BACKDATE), start.plus(lifetime));
     }
 
     /** Returns the certificate that peers must trust. */

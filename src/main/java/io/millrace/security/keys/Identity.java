@@ -9,7 +9,9 @@ import java.security.interfaces.ECKey;
 import java.security.interfaces.RSAKey;
 import java.security.spec.MGF1ParameterSpec;
 import java.security.spec.PSSParameterSpec;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -99,6 +101,24 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
         };
     }
 
+    /**
+     * Returns the certificates that a client checks: the chain, and the CA that issued it if that is among these. Of several with
+     * one name, the CA that lasts longest counts.
+     */
+    public List<X509Certificate> path(List<X509Certificate> authorities) {
+        List<X509Certificate> candidates = new ArrayList<>(chain);
+        candidates.addAll(authorities);
+        candidates.sort(Comparator.comparing(X509Certificate::getNotAfter).reversed());
+        List<X509Certificate> path = new ArrayList<>();
+        for (X509Certificate next : chain(certificate(), candidates)) {
+            path.add(next);
+            if (next.getSubjectX500Principal().equals(next.getIssuerX500Principal())) {
+                break;
+            }
+        }
+        return path;
+    }
+
     /** Returns the leaf certificate. */
     public X509Certificate certificate() {
         return chain.get(0);
@@ -106,7 +126,7 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
 
     /** Returns the key as unencrypted PEM, for an owner-only file or a library that accepts no other format. */
     public String keyPem() {
-        return new PemBlock("PRIVATE KEY", key.getEncoded()).text();
+        return PemText.encode("PRIVATE KEY", key.getEncoded());
     }
 
     /** Returns the certificate chain as PEM. */
@@ -117,10 +137,20 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
     /** Encodes one certificate as PEM. */
     public static String pem(X509Certificate certificate) {
         try {
-            return new PemBlock("CERTIFICATE", certificate.getEncoded()).text();
+            return PemText.encode("CERTIFICATE", certificate.getEncoded());
         } catch (GeneralSecurityException impossible) {
             throw new IllegalStateException("cannot encode a loaded certificate", impossible);
         }
+    }
+
+    /** Returns why a certificate is not valid at a time, as the rest of a sentence about it. */
+    public static Optional<String> validityDefect(X509Certificate certificate, Instant now) {
+        Instant start = certificate.getNotBefore().toInstant();
+        Instant end = certificate.getNotAfter().toInstant();
+        if (now.isAfter(end)) {
+            return Optional.of("expired on " + end);
+        }
+        return now.isBefore(start) ? Optional.of("is not valid until " + start) : Optional.empty();
     }
 
     /** Returns a certificate's subject in RFC 2253 format. */

@@ -50,7 +50,7 @@ final class KeyFile {
         return switch (bytes.length < 4 ? 0 : bytes[0] & 0xff) {
             case 0xfe -> bytes[1] == (byte) 0xed ? "JKS" : PEM;
             case 0xce -> "JCEKS";
-            case Der.SEQUENCE -> "PKCS12";
+            case 0x30 -> "PKCS12";
             default -> PEM;
         };
     }

@@ -22,8 +22,7 @@ import java.util.regex.Matcher;
 
 /**
  * The directory with a broker's generated secrets: the CA of its certificate, and the password of the initial user. With
- * {@code --listen}, the broker creates it atomically, and every startup renews the certificate, because addresses can
- * change. {@code cluster init} writes one that the broker only reads. Immutable.
+ * {@code --listen}, the broker creates it atomically. {@code cluster init} writes one that the broker only reads. Immutable.
  *
  * @param directory readable only by its owner
  */
@@ -33,7 +32,6 @@ public record GeneratedSecrets(Path directory) {
 
     private static final String CA_FILE = "authority.pem";
     private static final String TRUSTED = "ca.pem";
-    private static final String NODE = "node.pem";
     private static final String CLIENT_CONFIG = "admin.properties";
     /** This file exists until the user has been stored in the cluster. */
     private static final String NEW_PASSWORD = "new-password";
@@ -46,28 +44,17 @@ public record GeneratedSecrets(Path directory) {
 
     private static final Duration CA_LIFETIME = Duration.ofDays(20 * 365);
 
-    /** Returns the file with the broker's key and certificate. */
-    public Path keyFile() {
-        return directory.resolve(NODE);
-    }
-
     /** Returns the config file with which any Kafka Java client can authenticate as {@link #USER}. */
     public Path clientConfigFile() {
         return directory.resolve(CLIENT_CONFIG);
     }
 
-    /**
-     * Creates any missing files and issues a new certificate.
-     *
-     * @param names the host names and addresses at which clients reach the broker
-     * @param bootstrap the bootstrap host and port for clients
-     */
-    public void prepare(List<String> names, String bootstrap, Instant now) throws IOException, UnusableKeysException {
+    /** Creates the directory if it is missing, and otherwise updates the bootstrap host and port in its client config. */
+    public void prepare(String bootstrap, Instant now) throws IOException {
         if (!Files.exists(directory)) {
-            create(names, bootstrap, now);
+            create(bootstrap, now);
             return;
         }
-        PrivateFiles.write(keyFile(), certificate(authority(), names, now));
         if (Files.exists(clientConfigFile())) {
             String moved = "bootstrap.servers=" + Matcher.quoteReplacement(bootstrap);
             String before = Files.readString(clientConfigFile());
@@ -91,11 +78,10 @@ public record GeneratedSecrets(Path directory) {
                 && Files.getPosixFilePermissions(directory.resolve(CA_FILE)).contains(PosixFilePermission.OTHERS_READ);
     }
 
-    private void create(List<String> names, String bootstrap, Instant now) throws IOException {
+    private void create(String bootstrap, Instant now) throws IOException {
         Path making = directory.resolveSibling(directory.getFileName() + ".new");
         PrivateFiles.emptyDirectory(making);
-        CertificateAuthority authority = generate(making.resolve(NEW_PASSWORD), making, bootstrap, now);
-        PrivateFiles.write(making.resolve(NODE), certificate(authority, names, now));
+        generate(making.resolve(NEW_PASSWORD), making, bootstrap, now);
         FileReplacement.move(making, directory);
     }
 
@@ -109,8 +95,7 @@ public record GeneratedSecrets(Path directory) {
     }
 
     /** Writes a new CA next to the password file, and what clients need to their own directory. */
-    private static CertificateAuthority generate(Path passwordFile, Path clients, String bootstrap, Instant now)
-            throws IOException {
+    private static void generate(Path passwordFile, Path clients, String bootstrap, Instant now) throws IOException {
         CertificateAuthority authority = CertificateAuthority.create("Millrace " + now, now, CA_LIFETIME);
         String trusted = Identity.pem(authority.certificate());
         Secret password = PasswordGenerator.generate();
@@ -119,12 +104,6 @@ public record GeneratedSecrets(Path directory) {
         // It is public, and its copies should be readable by the users that run clients.
         FileReplacement.write(clients.resolve(TRUSTED), UTF_8.encode(trusted), FileReplacement.Durability.FULL);
         PrivateFiles.write(clients.resolve(CLIENT_CONFIG), settings(bootstrap, password, trusted));
-        return authority;
-    }
-
-    private static String certificate(CertificateAuthority authority, List<String> names, Instant now) {
-        Identity node = new RenewingCertificate(authority, names, now).at(now);
-        return node.certificatesPem() + node.keyPem();
     }
 
     private static String settings(String bootstrap, Secret password, String trusted) {

@@ -24,10 +24,14 @@ final class CertificateChange {
 
     private CertificateChange() {}
 
-    static void check(X509Certificate before, X509Certificate after, TlsSettings settings, Instant now)
+    static void check(LoadedKeys current, LoadedKeys changed, TlsSettings settings, Instant now)
             throws UnusableKeysException {
-        Optional<String> defect = defect(after, now);
-        if (defect.isPresent() && defect(before, now).isEmpty()) {
+        X509Certificate before = current.identities().get(0).certificate();
+        X509Certificate after = changed.identities().get(0).certificate();
+        Optional<String> defect = defect(changed.identities().get(0), changed.trustedCertificates(), now);
+        if (defect.isPresent()
+                && defect(current.identities().get(0), current.trustedCertificates(), now)
+                        .isEmpty()) {
             throw new UnusableKeysException(
                     "clients would reject the certificate of " + Identity.subject(after) + ", which " + defect.get());
         }
@@ -45,14 +49,15 @@ final class CertificateChange {
     }
 
     /** Returns why clients reject a server's certificate even if they trust its CA. A test handshake does not show it. */
-    static Optional<String> defect(X509Certificate certificate, Instant now) {
-        Instant start = certificate.getNotBefore().toInstant();
-        Instant end = certificate.getNotAfter().toInstant();
-        if (now.isAfter(end)) {
-            return Optional.of("expired on " + end);
-        }
-        if (now.isBefore(start)) {
-            return Optional.of("is not valid until " + start);
+    static Optional<String> defect(Identity identity, List<X509Certificate> authorities, Instant now) {
+        X509Certificate certificate = identity.certificate();
+        for (X509Certificate checked : identity.path(authorities)) {
+            Optional<String> invalid = Identity.validityDefect(checked, now);
+            if (invalid.isPresent()) {
+                return checked.equals(certificate)
+                        ? invalid
+                        : invalid.map(why -> "depends on the CA " + Identity.subject(checked) + ", which " + why);
+            }
         }
         try {
             return Optional.ofNullable(certificate.getExtendedKeyUsage())

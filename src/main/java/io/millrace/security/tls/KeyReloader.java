@@ -68,11 +68,7 @@ public final class KeyReloader {
         }
         try {
             LoadedKeys read = LoadedKeys.read(now);
-            CertificateChange.check(
-                    current.identities().get(0).certificate(),
-                    read.identities().get(0).certificate(),
-                    now,
-                    Instant.ofEpochMilli(clock.nowMs()));
+            CertificateChange.check(current, read, now, Instant.ofEpochMilli(clock.nowMs()));
             if (read.equals(current)) {
                 seen = stamp;
                 return Optional.empty();
@@ -100,7 +96,7 @@ public final class KeyReloader {
         for (Identity identity : current.identities()) {
             Instant end = identity.certificate().getNotAfter().toInstant();
             Duration left = Duration.between(now, end);
-            Optional<String> defect = CertificateChange.defect(identity.certificate(), now);
+            Optional<String> defect = CertificateChange.defect(identity, current.trustedCertificates(), now);
             if (left.isNegative()) {
                 log.error(
                         "{}: the certificate of {} expired on {}, and clients will reject it. Replace the certificate.",

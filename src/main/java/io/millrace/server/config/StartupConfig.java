@@ -52,8 +52,9 @@ public final class StartupConfig {
         addSources(request);
         complete();
         if (request.listen().isPresent()) {
-            SecureListenerSetup.of(request.listen().get())
-                    .prepare(sources.load(), SystemClock.INSTANCE)
+            SecureListenerSetup listen = SecureListenerSetup.of(request.listen().get());
+            listen.loopbackWarning().ifPresent(process.warnings());
+            listen.prepare(sources.load(), SystemClock.INSTANCE)
                     .forEach((name, value) -> sources.derive(name, value, "--listen"));
         }
         Optional<BrokerConfig> preview = sources.preview();

@@ -2,7 +2,6 @@ package io.millrace.server.port;
 
 import io.millrace.common.Clock;
 import io.millrace.common.config.BrokerConfig;
-import io.millrace.common.config.Listener;
 import io.millrace.common.text.FileErrorMessages;
 import io.millrace.security.keys.CertificateAuthority;
 import io.millrace.security.keys.Identity;
@@ -11,11 +10,14 @@ import io.millrace.security.own.GeneratedSecrets;
 import io.millrace.security.own.RenewingCertificate;
 import io.millrace.security.tls.ClientAuthMode;
 import io.millrace.security.tls.KeyReloader;
+import io.millrace.security.tls.LoadedKeys;
 import io.millrace.security.tls.TlsSettings;
 import io.millrace.security.transport.TlsPort;
 import java.io.IOException;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -32,7 +34,8 @@ final class EncryptedPort {
     private final Function<BrokerConfig, TlsSettings> settings;
     private final TlsPort tls;
     private final KeyReloader keys;
-    private volatile List<Identity> identities;
+    private final List<X509Certificate> generatingCa;
+    private volatile LoadedKeys current;
     private Runnable reloadListener = () -> {};
 
     /**
@@ -45,7 +48,14 @@ final class EncryptedPort {
             throws IOException {
         this.name = name;
         try {
-            this.settings = withGeneratedKeys(name, startup, settings, clock);
+            Optional<RenewingCertificate> generated =
+                    settings.apply(startup).keys().isEmpty() ? generate(name, startup, clock) : Optional.empty();
+            this.generatingCa =
+                    generated.map(RenewingCertificate::issuer).stream().toList();
+            this.settings = settings.andThen(
+                    port -> generated.isPresent() && port.keys().isEmpty()
+                            ? port.withIdentity(generated.get().at(Instant.ofEpochMilli(clock.nowMs())))
+                            : port);
             TlsSettings initial = this.settings.apply(startup);
             this.keys = new KeyReloader(name, initial, clock);
             this.tls = new TlsPort(name, initial, keys.current());
@@ -58,15 +68,14 @@ final class EncryptedPort {
         } catch (UnusableKeysException | IllegalArgumentException unusable) {
             throw new IOException("Cannot enable TLS for " + name + ": " + unusable.getMessage(), unusable);
         }
-        this.identities = keys.current().identities();
+        this.current = keys.current();
     }
 
     /** A port without a keystore gets its certificate from the CA in {@code security.secrets.dir}. */
-    private static Function<BrokerConfig, TlsSettings> withGeneratedKeys(
-            String name, BrokerConfig startup, Function<BrokerConfig, TlsSettings> configured, Clock clock)
+    private static Optional<RenewingCertificate> generate(String name, BrokerConfig startup, Clock clock)
             throws IOException, UnusableKeysException {
-        if (startup.secretsDir().isEmpty() || !configured.apply(startup).keys().isEmpty()) {
-            return configured;
+        if (startup.secretsDir().isEmpty()) {
+            return Optional.empty();
         }
         CertificateAuthority authority;
         try {
@@ -85,23 +94,28 @@ final class EncryptedPort {
                             + " user their owner.",
                     unreadable);
         }
-        List<String> hosts = Stream.concat(
-                        startup.listeners().stream().map(Listener::host),
-                        Stream.of(startup.http().host()))
-                .toList();
-        RenewingCertificate certificate = new RenewingCertificate(
-                authority, SecureListenerSetup.names(startup, hosts), Instant.ofEpochMilli(clock.nowMs()));
-        return configured.andThen(port ->
-                port.keys().isEmpty() ? port.withIdentity(certificate.at(Instant.ofEpochMilli(clock.nowMs()))) : port);
+        Instant now = Instant.ofEpochMilli(clock.nowMs());
+        Identity.validityDefect(authority.certificate(), now)
+                .ifPresent(defect -> log.error(
+                        "{}: clients will reject the CA in {}, which {}. Correct this machine's clock, or replace the CA",
+                        name,
+                        startup.secretsDir().get(),
+                        defect));
+        return Optional.of(new RenewingCertificate(authority, CertificateNames.of(startup), now));
     }
 
     String name() {
         return name;
     }
 
-    /** Returns the identities that new connections get. Any thread. */
-    List<Identity> identities() {
-        return identities;
+    /** Returns the certificates that new clients check, each key's own one first. Any thread. */
+    List<X509Certificate> certificates() {
+        LoadedKeys loaded = current;
+        List<X509Certificate> authorities = Stream.concat(generatingCa.stream(), loaded.trustedCertificates().stream())
+                .toList();
+        return loaded.identities().stream()
+                .flatMap(identity -> identity.path(authorities).stream())
+                .toList();
     }
 
     TlsPort tls() {
@@ -116,7 +130,7 @@ final class EncryptedPort {
     /** Checks for new keys. Performs blocking file I/O. */
     void reloadIfChanged(BrokerConfig now) {
         keys.maybeReload(settings.apply(now), tls::reloadKeys).ifPresent(renewed -> {
-            identities = renewed.identities();
+            current = renewed;
             reloadListener.run();
         });
     }

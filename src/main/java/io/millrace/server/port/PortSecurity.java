@@ -17,7 +17,6 @@ import io.millrace.security.delegation.DelegationTokens;
 import io.millrace.security.issuer.IdentityProvider;
 import io.millrace.security.issuer.IdentityProviders;
 import io.millrace.security.issuer.OidcLoginFlow;
-import io.millrace.security.keys.Identity;
 import io.millrace.security.keys.UnusableKeysException;
 import io.millrace.security.login.JaasFile;
 import io.millrace.security.login.PasswordLogin;
@@ -30,6 +29,7 @@ import io.millrace.security.transport.TlsPort;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -271,10 +271,10 @@ public final class PortSecurity {
 
     /** Returns the expiry monitor for the certificates of all TLS ports, including those between brokers. */
     public CertificateExpiry certificateExpiry(Optional<MemberSockets> interBroker, Clock clock) {
-        Map<String, Supplier<List<Identity>>> ports = new HashMap<>();
+        Map<String, Supplier<List<X509Certificate>>> ports = new HashMap<>();
         Stream.concat(listeners.values().stream(), http.stream())
-                .forEach(port -> ports.put(port.name(), port::identities));
-        interBroker.ifPresent(sockets -> ports.put("inter-broker TLS", () -> List.of(sockets.identity())));
+                .forEach(port -> ports.put(port.name(), port::certificates));
+        interBroker.ifPresent(sockets -> ports.put("inter-broker TLS", sockets::certificates));
         return new CertificateExpiry(ports, clock);
     }
 

@@ -1,6 +1,7 @@
 package io.millrace.server.port;
 
 import io.millrace.common.Clock;
+import io.millrace.common.IpAddress;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.ConfigDescriptions;
 import io.millrace.common.config.ConfigException;
@@ -11,20 +12,17 @@ import io.millrace.common.text.FileErrorMessages;
 import io.millrace.log.backup.BackupDirectory;
 import io.millrace.log.backup.BackupLocations;
 import io.millrace.log.backup.BackupStartup;
-import io.millrace.security.keys.UnusableKeysException;
 import io.millrace.security.own.GeneratedSecrets;
 import io.millrace.server.address.LocalAddresses;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.NetworkInterface;
-import java.net.UnknownHostException;
+import java.net.InetSocketAddress;
 import java.nio.file.FileSystemException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -40,7 +38,6 @@ public record SecureListenerSetup(String host, int port) {
     private static final int MAX_PORT = 65_535;
     private static final Pattern FORM = Pattern.compile("(\\[[0-9a-fA-F:.]+]|[^:/\\[\\]\\s,]+)(?::([0-9]{1,5}))?");
     private static final Pattern BARE_V6 = Pattern.compile("[0-9a-fA-F.]*:[0-9a-fA-F.]*:[0-9a-fA-F:.]*");
-    private static final Pattern CERTIFIABLE = Pattern.compile("[A-Za-z0-9._-]+|[0-9a-fA-F:.]+");
     private static final String NAME = "SASL_SSL";
 
     /**
@@ -78,15 +75,12 @@ public record SecureListenerSetup(String host, int port) {
                             + " keystore, set listeners=SASL_SSL://" + host + ":" + port + " instead of --listen.");
         }
         BackupLocations.requireOutsideBackups(config.primaryLogDir());
-        if (BackupDirectory.isBackup(config.primaryLogDir())) { // The new certificate replaces a file of the backup.
+        if (BackupDirectory.isBackup(config.primaryLogDir())) { // The new client config replaces a file of the backup.
             BackupStartup.check(config.with("listeners", "PLAINTEXT://" + host + ":" + port));
         }
         GeneratedSecrets secrets = new GeneratedSecrets(config.primaryLogDir().resolve("secrets"));
         try {
-            secrets.prepare(
-                    names(config, List.of(plain(host))), bootstrap(config), Instant.ofEpochMilli(clock.nowMs()));
-        } catch (UnusableKeysException unusable) {
-            throw new IOException(unusable.getMessage(), unusable);
+            secrets.prepare(bootstrap(config), Instant.ofEpochMilli(clock.nowMs()));
         } catch (FileSystemException unusable) {
             throw new IOException(
                     "Cannot store the keys and credentials for --listen in "
@@ -103,10 +97,6 @@ public record SecureListenerSetup(String host, int port) {
         if (config.isAuthorizerUnset()) {
             settings.put("authorizer.class.name", AccessKeys.STANDARD_AUTHORIZER);
         }
-        settings.put("http.ssl.keystore.location", secrets.keyFile().toString());
-        settings.put(
-                "listener.name.sasl_ssl.ssl.keystore.location",
-                secrets.keyFile().toString());
         settings.put("listeners", NAME + "://" + host + ":" + port);
         settings.put("security.secrets.dir", secrets.directory().toString());
         return settings;
@@ -137,22 +127,18 @@ public record SecureListenerSetup(String host, int port) {
         return host.contains(":") ? "[" + host.replaceFirst("%.*", "") + "]" : host;
     }
 
-    /** Returns all names and addresses at which a broker that binds to these hosts may be reached. */
-    static List<String> names(BrokerConfig config, List<String> hosts) throws IOException {
-        Set<String> names = new LinkedHashSet<>(List.of("localhost", "127.0.0.1", "::1"));
-        hosts.stream().filter(host -> !LocalAddresses.isWildcard(host)).forEach(names::add);
-        config.advertisedListeners().forEach(advertised -> names.add(advertised.host()));
-        try {
-            names.add(InetAddress.getLocalHost().getHostName());
-        } catch (UnknownHostException nameless) {
-            names.add("localhost");
+    /** Returns a warning if the host is a name that looks reachable from other machines, but is not. */
+    public Optional<String> loopbackWarning() {
+        String name = plain(host);
+        if (IpAddress.of(name).isPresent() || name.equalsIgnoreCase("localhost")) {
+            return Optional.empty();
         }
-        NetworkInterface.networkInterfaces()
-                .flatMap(NetworkInterface::inetAddresses)
-                .filter(address -> !address.isLoopbackAddress())
-                .forEach(address -> names.add(address.getHostAddress().replaceFirst("%.*", "")));
-        List<String> certifiable = new ArrayList<>(names);
-        certifiable.removeIf(name -> !CERTIFIABLE.matcher(name).matches());
-        return certifiable;
+        InetAddress address =
+                new InetSocketAddress(name, port).getAddress(); // Binding reports a name that does not resolve.
+        return address == null || !address.isLoopbackAddress()
+                ? Optional.empty()
+                : Optional.of(
+                        "--listen %s: this name resolves to the loopback address %s here, so other machines cannot connect. Use --listen 0.0.0.0:%s --set advertised.listeners=%s://%s:%s instead."
+                                .formatted(name, address.getHostAddress(), port, NAME, name, port));
     }
 }

@@ -76,15 +76,15 @@ class WholeFilesTest {
 
     @Test
     void keepsTheKeysThatANodeMadeForItself() throws Exception {
-        new GeneratedSecrets(watched.resolve("own")).prepare(List.of("localhost"), "localhost:9092", NOW);
+        new GeneratedSecrets(watched.resolve("own")).prepare("localhost:9092", NOW);
         int made = diary.size();
-        new GeneratedSecrets(watched.resolve("own")).prepare(List.of("localhost"), "localhost:9093", NOW);
+        new GeneratedSecrets(watched.resolve("own")).prepare("localhost:9093", NOW);
 
         cutAtEveryMoment((left, moment) -> {
             GeneratedSecrets secrets = new GeneratedSecrets(left.resolve("own"));
             assertThat(moment < made || Files.exists(secrets.clientConfigFile()))
                     .isTrue();
-            secrets.prepare(List.of("localhost"), "localhost:9094", NOW);
+            secrets.prepare("localhost:9094", NOW);
             assertThat(Files.readString(secrets.clientConfigFile())).contains("localhost:9094");
         });
     }

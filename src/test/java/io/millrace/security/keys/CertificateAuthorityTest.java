@@ -49,6 +49,34 @@ class CertificateAuthorityTest {
         assertThat(openssl.run("pkey -in node.pem -check -noout")).contains("Key is valid");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "rsa:2048",
+                "ed25519",
+                "ec -pkeyopt ec_paramgen_curve:P-256",
+                "ec -pkeyopt ec_paramgen_curve:P-384"
+            })
+    void repeatsACertificateWithEveryKindOfCa(String kind, @TempDir Path directory) throws Exception {
+        OpenSsl openssl = new OpenSsl(directory);
+        openssl.run("req -x509 -newkey " + kind + " -nodes -keyout own.key -out own.crt -days 9 -subj /CN=own");
+        String pem = Files.readString(directory.resolve("own.crt")) + Files.readString(directory.resolve("own.key"));
+        Instant start = Instant.now();
+
+        Identity first = CertificateAuthority.read("own", pem)
+                .get(0)
+                .issueRepeatably("a", List.of("localhost"), start, Duration.ofDays(1));
+        Identity again = CertificateAuthority.read("own", pem)
+                .get(0)
+                .issueRepeatably("a", List.of("localhost"), start, Duration.ofDays(1));
+
+        assertThat(again).isEqualTo(first);
+        assertThat(Identity.isKeyPair(first.key(), first.certificate().getPublicKey()))
+                .isTrue();
+        Files.writeString(directory.resolve("leaf.pem"), first.certificatesPem());
+        assertThat(openssl.run("verify -CAfile own.crt leaf.pem")).isEqualTo("leaf.pem: OK");
+    }
+
     @Test
     void certificatesServeBothSidesOfAHandshake() throws Exception {
         Instant now = Instant.now();

@@ -11,6 +11,7 @@ import io.millrace.testkit.HttpNode;
 import io.millrace.testkit.ManualClock;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -32,18 +33,20 @@ class CertificateExpiryTest {
         "365, 29, certificate_expiring",
         "90, 29, ''",
         "90, 17, certificate_expiring",
-        "90, -1, certificate_expired"
+        "90, -1, certificate_expired",
+        "950, 955, certificate_not_yet_valid"
     })
     void raisesAlertUntilTheCertificateIsRenewed(int lifetimeDays, int remainingDays, String kind) {
-        AtomicReference<List<Identity>> identities =
-                new AtomicReference<>(List.of(issue(900, 900), issue(remainingDays, lifetimeDays)));
+        AtomicReference<List<X509Certificate>> identities = new AtomicReference<>(List.of(
+                issue(900, 900).certificate(),
+                issue(remainingDays, lifetimeDays).certificate()));
         CertificateExpiry expiry =
                 new CertificateExpiry(Map.of("HTTP", identities::get), new ManualClock(now.toEpochMilli()));
 
         List<LocalAlert> alerts = expiry.current();
 
         assertThat(alerts).extracting(LocalAlert::kind).isEqualTo(kind.isEmpty() ? List.of() : List.of(kind));
-        identities.set(List.of(issue(lifetimeDays, lifetimeDays)));
+        identities.set(List.of(issue(lifetimeDays, lifetimeDays).certificate()));
         assertThat(expiry.current()).isEmpty();
     }
 

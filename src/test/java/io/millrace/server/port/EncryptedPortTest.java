@@ -16,8 +16,11 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class EncryptedPortTest {
     private final ManualClock clock = new ManualClock(1_700_000_000_000L);
@@ -33,8 +36,15 @@ class EncryptedPortTest {
     }
 
     private EncryptedPort open() throws IOException {
+        return open(config);
+    }
+
+    private EncryptedPort open(BrokerConfig startup) throws IOException {
         return new EncryptedPort(
-                "listener", config, now -> TlsSettings.of(now.of(now.listeners().get(0)), true), clock);
+                "listener",
+                startup,
+                now -> TlsSettings.of(now.of(now.listeners().get(0)), true),
+                clock);
     }
 
     @Test
@@ -46,11 +56,43 @@ class EncryptedPortTest {
             clock.advanceMs(Duration.ofDays(30).toMillis());
             port.reloadIfChanged(config);
 
-            X509Certificate presented = port.identities().get(0).certificate();
+            X509Certificate presented = port.certificates().get(0);
             presented.verify(secrets.authority().certificate().getPublicKey());
             assertThat(presented.getNotAfter().toInstant())
                     .isAfter(Instant.ofEpochMilli(clock.nowMs()).plus(Duration.ofDays(365)));
             assertThat(presented.getSubjectAlternativeNames()).contains(List.of(2, "mr1.example"));
+        }
+    }
+
+    @Test
+    void aRestartKeepsTheCertificateUnlessTheNamesChange() throws Exception {
+        secrets.createShared(secrets, "mr1.example:9092", Instant.ofEpochMilli(clock.nowMs()));
+        X509Certificate first = open().certificates().get(0);
+        clock.advanceMs(Duration.ofDays(400).toMillis());
+
+        assertThat(open().certificates().get(0)).isEqualTo(first);
+
+        X509Certificate renamed = open(config.with("advertised.listeners", "SASL_SSL://mr2.example:9092"))
+                .certificates()
+                .get(0);
+        assertThat(renamed.getPublicKey()).isNotEqualTo(first.getPublicKey());
+        assertThat(renamed.getSerialNumber()).isNotEqualTo(first.getSerialNumber());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-7301, certificate_expired, expired on", "30, certificate_not_yet_valid, is not valid until"})
+    void namesACaThatClientsReject(int createdDays, String alert, String defect) throws Exception {
+        secrets.createShared(
+                secrets, "mr1.example:9092", Instant.ofEpochMilli(clock.nowMs()).plus(Duration.ofDays(createdDays)));
+
+        try (LogCapture log = new LogCapture(EncryptedPort.class)) {
+            CertificateExpiry expiry = new CertificateExpiry(Map.of("HTTP", open()::certificates), clock);
+
+            assertThat(log.messages()).singleElement().asString().contains(defect);
+            assertThat(expiry.current()).singleElement().satisfies(raised -> {
+                assertThat(raised.kind()).isEqualTo(alert);
+                assertThat(raised.message()).contains("CA certificate", defect);
+            });
         }
     }
 

@@ -50,6 +50,13 @@ class SecureListenerSetupTest {
                 .hasMessageContaining("'" + typed + "' for --listen");
     }
 
+    @ParameterizedTest
+    @CsvSource({"127.0.0.1, false", "localhost, false", "0.0.0.0, false", "127.1, true"})
+    void warnsOfANameThatOnlyThisMachineCanReach(String host, boolean warns) throws ConfigException {
+        // The resolver takes 127.1 as a name of 127.0.0.1, without a hosts file.
+        assertThat(SecureListenerSetup.of(host).loopbackWarning().isPresent()).isEqualTo(warns);
+    }
+
     @Test
     void keepsTheLoginAndFollowsTheAddress() throws Exception {
         SecureListenerSetup.of("127.0.0.1:9092").prepare(config(), clock);
