@@ -80,6 +80,8 @@ class FirstMinuteIT {
                     .contains("Created topic orders");
             assertThat(curl("-u", "admin:" + password)).contains("orders").endsWith(" 200");
             assertThat(curl()).endsWith(" 401");
+            assertThat(curl("-u", "admin:" + password, "-H", "Host: broker.example"))
+                    .endsWith(" 200");
             String created = millrace("user", "create", "ann", "--json", "--command-config", login.toString());
             Matcher generated = Pattern.compile("\"password\":\"([^\"]+)").matcher(created);
             assertThat(generated.find()).isTrue();

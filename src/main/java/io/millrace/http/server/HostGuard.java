@@ -12,7 +12,8 @@ import java.util.regex.Pattern;
 
 /**
  * Protects a broker on a loopback address from DNS rebinding, in which another site points its own name at that address
- * so that its pages count as same-origin. An IP address in the Host header cannot be such a name. Immutable.
+ * so that its pages count as same-origin. An IP address in the Host header cannot be such a name. With TLS, the browser
+ * rejects such a name itself, because the certificate lacks it. Immutable.
  */
 final class HostGuard {
     private static final Pattern ADDRESS = Pattern.compile("[0-9.]+|\\[[0-9a-fA-F:.]+]|[0-9a-fA-F]*:[0-9a-fA-F:.]+");
@@ -31,7 +32,10 @@ final class HostGuard {
     /** Returns why a request's host is rejected, or empty if it is allowed. */
     Optional<Problem> rejection(HttpServerRequest request) {
         HostAndPort authority = request.authority();
-        if (!strict || authority == null || isServed(authority.host().toLowerCase(Locale.ROOT))) {
+        if (!strict
+                || request.isSSL()
+                || authority == null
+                || isServed(authority.host().toLowerCase(Locale.ROOT))) {
             return Optional.empty();
         }
         return Optional.of(new Problem(

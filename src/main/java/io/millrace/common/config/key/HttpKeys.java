@@ -33,7 +33,7 @@ final class HttpKeys {
                         LIST,
                         "",
                         any(),
-                        "The host names that the HTTP server accepts while it is bound to a loopback address, in"
+                        "The host names that the HTTP server accepts on a loopback address without TLS, in"
                                 + " addition to localhost and IP addresses. Add the name of a reverse proxy here. This check"
                                 + " protects against DNS rebinding attacks."),
                 broker(
