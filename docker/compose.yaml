@@ -1,7 +1,7 @@
 # A single broker: docker compose -f docker/compose.yaml up
 #
-# Clients on this host connect to 127.0.0.1:9092, and other containers in this network to millrace:9093. For remote
-# clients, set the host name to advertise: MILLRACE_HOST=broker.example.org docker compose ... up
+# Clients on this host connect to 127.0.0.1:9092, and other containers in this network to millrace:9093. To accept remote
+# clients without authentication: MILLRACE_HOST=broker.example.org MILLRACE_BIND=0.0.0.0 docker compose ... up
 services:
   millrace:
     build:
@@ -14,7 +14,7 @@ services:
       MILLRACE_ADVERTISED_LISTENERS: PLAINTEXT://${MILLRACE_HOST:-127.0.0.1}:9092
       MILLRACE_HTTP_HOST: 0.0.0.0
     ports:
-      - "9092:9092"
+      - "${MILLRACE_BIND:-127.0.0.1}:9092:9092"
       - "127.0.0.1:8080:8080" # HTTP is unauthenticated, so it is published only on localhost.
     volumes:
       - data:/var/lib/millrace

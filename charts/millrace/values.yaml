@@ -118,7 +118,7 @@ serviceMonitor:
   enabled: false
   labels: {}
   interval: 30s
-  # A secret with the username and password of a user that has DESCRIBE on the cluster. If empty, /metrics needs no authentication.
+  # A secret with the username and password of a user that has DESCRIBE on the cluster. Required with auth.enabled.
   basicAuthSecret: ""
 prometheusRule:
   enabled: false

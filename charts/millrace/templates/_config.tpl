@@ -33,8 +33,8 @@
     {{- $_ := set $configs "authorizer.class.name" "org.apache.kafka.metadata.authorizer.StandardAuthorizer" }}
     {{- $_ := set $configs "super.users" (prepend (.Values.auth.superUsers | default list) "User:admin" | join ";") }}
   {{- end }}
-  {{- if and .Values.serviceMonitor.enabled (not .Values.serviceMonitor.basicAuthSecret) }}
-    {{- $_ := set $configs "http.metrics.open" true }}
+  {{- if and .Values.serviceMonitor.enabled (not .Values.serviceMonitor.basicAuthSecret) (ne (toString (get (.Values.config | default dict) "http.metrics.open")) "true") }}
+    {{- fail "Prometheus cannot log in. Set serviceMonitor.basicAuthSecret, or set http.metrics.open: true in config to show the names of topics and groups to everyone." }}
   {{- end }}
 {{- end }}
 {{- range $key, $value := .Values.config }}

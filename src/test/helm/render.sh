@@ -53,7 +53,7 @@ contains "$names" 'IP Address:192.0.2.7' 'IP Address:0:0:0:0:0:0:0:1' DNS:localh
 lacks "$names" DNS:192.0.2.7
 
 step 'Alert rules'
-rules=$(quietly render --set serviceMonitor.enabled=true,prometheusRule.enabled=true --show-only templates/prometheusrule.yaml)
+rules=$(quietly render --set serviceMonitor.enabled=true,serviceMonitor.basicAuthSecret=prometheus,prometheusRule.enabled=true --show-only templates/prometheusrule.yaml)
 equal 'the list of alerts' "$(grep -o 'alert: .*' <<<"$rules")" "$(grep -o 'alert: .*' conf/alerts.yml)"
 equal 'the number of selectors for this release' "$(grep -o '{namespace="test",service="millrace-headless"[,}]' <<<"$rules" | wc -l)" \
   "$(grep expr: conf/alerts.yml | sed 's/"[^"]*"//g' | grep -oE '[a-z]+_[a-z_]+|up\{' | wc -l)"
@@ -71,5 +71,6 @@ rejected 'escape its dots' render --set config.log.retention.hours=1
 rejected 'Use tls, auth and external' render --set config.listeners=PLAINTEXT://:9092
 rejected 'Put the number in quotes' with_values 'config: {log.retention.bytes: 9223372036854775807}'
 rejected 'its own name' render --set external.enabled=true,external.host=kafka.example.com
-rejected NoSuchAlert render --set 'serviceMonitor.enabled=true,prometheusRule.enabled=true,prometheusRule.disabledAlerts={NoSuchAlert}'
+rejected basicAuthSecret render --set serviceMonitor.enabled=true
+rejected NoSuchAlert render --set 'serviceMonitor.enabled=true,serviceMonitor.basicAuthSecret=prometheus,prometheusRule.enabled=true,prometheusRule.disabledAlerts={NoSuchAlert}'
 step 'The chart renders correctly'

@@ -6,6 +6,7 @@ serviceMonitor: {enabled: true}
 prometheusRule: {enabled: true}
 persistence: {size: 1Gi}
 config:
+  http.metrics.open: true
   log.retention.ms: 604800000
 extraSecrets: [ann]
 extraEnv:

@@ -108,7 +108,9 @@ before_reboot() {
   uid=$(id -u millrace)
   apt purge millrace
   expect_gone
-  [[ ! -e /var/lib/millrace && ! -e /etc/millrace ]] || fail 'the purge left the data or the config.'
+  [[ -e /var/lib/millrace/meta.properties && ! -e /etc/millrace ]] || fail 'the purge deleted the data, or left the config.'
+  rm -r /var/lib/millrace
+  deluser --quiet millrace
 
   step 'Install the previous release'
   apt install ./older.deb

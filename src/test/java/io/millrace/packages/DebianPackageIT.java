@@ -74,7 +74,11 @@ class DebianPackageIT {
             assertThat(debian.path("/var/lib/millrace/orders-0")).isDirectory();
 
             assertThat(debian.findChanged("*millrace*")).contains(SETTINGS, JAR, "/var/lib/millrace");
-            assertThat(debian.run("dpkg", "--purge", "millrace")).doesNotContain("not empty");
+            assertThat(debian.run("dpkg", "--purge", "millrace"))
+                    .contains("was kept")
+                    .doesNotContain("not empty");
+            assertThat(debian.path("/var/lib/millrace/orders-0")).isDirectory();
+            debian.run("sh", "-c", "rm -r /var/lib/millrace; deluser millrace");
             assertThat(debian.findChanged("*millrace*")).isEmpty();
             assertThat(debian.path("/etc/passwd")).content().doesNotContain("millrace");
         }
