@@ -83,6 +83,7 @@
     <asm.version>9.9.1</asm.version>
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.12.10</nullaway.version>
+    <antrun.version>3.1.0</antrun.version>
     <assembly.version>3.7.1</assembly.version>
     <palantir.version>2.103.0</palantir.version>
   </properties>
@@ -696,6 +697,20 @@
                   </includes>
                 </filter>
                 <filter>
+                  <!-- Unlike the code that it describes, this POM is not under an open source license. -->
+                  <artifact>com.hazelcast:hazelcast</artifact>
+                  <excludes>
+                    <exclude>META-INF/maven/com.hazelcast/hazelcast-tpc-engine/pom.xml</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <!-- Nothing looks up Bouncy Castle's security providers by name. -->
+                  <artifact>org.bouncycastle:bcprov-jdk18on</artifact>
+                  <excludes>
+                    <exclude>META-INF/services/java.security.Provider</exclude>
+                  </excludes>
+                </filter>
+                <filter>
                   <artifact>*:*</artifact>
                   <excludes>
                     <exclude>META-INF/*.SF</exclude>
@@ -949,6 +964,31 @@
             </executions>
           </plugin>
           <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <version>${antrun.version}</version>
+            <executions>
+              <execution>
+                <id>debian-changelog</id>
+                <phase>process-classes</phase>
+                <goals><goal>run</goal></goals>
+                <configuration>
+                  <target>
+                    <property file="src/package/debian/control/control" prefix="control"/>
+                    <copy file="src/package/debian/changelog" todir="${project.build.directory}" overwrite="true">
+                      <filterchain>
+                        <expandproperties/>
+                        <replacestring from="@VERSION@" to="${project.version}"/>
+                        <replacestring from="-rc" to="~rc"/>
+                      </filterchain>
+                    </copy>
+                    <gzip src="${project.build.directory}/changelog" destfile="${project.build.directory}/changelog.gz"/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <!-- Writes Debian packages without Debian's tools. -->
             <groupId>org.vafer</groupId>
             <artifactId>jdeb</artifactId>
@@ -962,7 +1002,6 @@
                   <controlDir>src/package/debian/control</controlDir>
                   <attach>false</attach>
                   <changesEnabled>false</changesEnabled>
-                  <compression>none</compression> <!-- A jar is compressed. -->
                   <dataSet>
                     <data>
                       <src>${project.build.directory}/millrace.jar</src>
@@ -1051,6 +1090,11 @@
                       <type>file</type>
                     </data>
                     <data>
+                      <src>${project.build.directory}/changelog.gz</src>
+                      <dst>/usr/share/doc/millrace/changelog.gz</dst>
+                      <type>file</type>
+                    </data>
+                    <data>
                       <src>src/package/debian/copyright</src>
                       <type>file</type>
                       <mapper>
@@ -1086,7 +1130,7 @@
                 </goals>
                 <configuration>
                   <includeScope>runtime</includeScope>
-                  <includes>**/*LICENSE*,**/*NOTICE*,THIRD-PARTY.txt,**/COPYING*,**/license/**,**/licenses/**</includes>
+                  <includes>**/*LICENSE*,**/*NOTICE*,THIRD-PARTY.txt,attribution.txt,**/COPYING*,**/license/**,**/licenses/**</includes>
                   <excludes>**/*.class</excludes>
                   <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
                   <!-- The plugin's markers of unpacked libraries outlive a deleted output directory. -->
@@ -1121,7 +1165,7 @@
             <version>2.9.3</version>
             <executions>
               <execution>
-                <phase>prepare-package</phase>
+                <phase>process-classes</phase> <!-- Before the execution "sbom" below completes it. -->
                 <goals>
                   <goal>makeBom</goal>
                 </goals>
@@ -1133,6 +1177,26 @@
                   <outputName>millrace.cdx</outputName>
                   <outputDirectory>${millrace.notices.directory}</outputDirectory>
                   <skipAttach>true</skipAttach>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <version>${antrun.version}</version>
+            <executions>
+              <execution>
+                <id>sbom</id>
+                <phase>prepare-package</phase>
+                <goals><goal>run</goal></goals>
+                <configuration>
+                  <target>
+                    <java sourcefile="${project.basedir}/src/main/sbom/EmbeddedLibraries.java" classpathref="maven.runtime.classpath"
+                          fork="true" failonerror="true">
+                      <arg value="${millrace.notices.directory}"/>
+                    </java>
+                  </target>
                 </configuration>
               </execution>
             </executions>

@@ -3,6 +3,7 @@ package io.millrace.packages;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.millrace.testkit.FatJarNode;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,7 +23,7 @@ class LegalFilesIT {
     private static final Pattern POM = Pattern.compile("META-INF/maven/([^/]+)/([^/]+)/pom\\.properties");
     /** A library in the generated list whose license requires its copyright notice. */
     private static final Pattern NEEDS_NOTICE =
-            Pattern.compile("(?m)^ *\\([^)]*(?:BSD|MIT|Go License).*\\(([\\w.-]+):([\\w.-]+):\\S+ - ");
+            Pattern.compile("(?m)^ *\\([^)]*(?:BSD|MIT|Go License|Bouncy Castle).*\\(([\\w.-]+):([\\w.-]+):\\S+ - ");
 
     @Test
     void containsItsOwnLicenseAndNoListOfALibraryInItsPlace() throws IOException {
@@ -65,6 +66,47 @@ class LegalFilesIT {
 
             assertThat(withoutLicenseFile).contains("com.github.luben:zstd-jni");
             assertThat(text(jar, NOTICES + "SUPPLEMENT.txt")).contains(withoutLicenseFile);
+        }
+    }
+
+    @Test
+    void theSbomHasWhatHazelcastEmbedsInTheVersionsThatItNames() throws IOException {
+        try (ZipFile jar = open()) {
+            String list = names(jar).stream()
+                    .filter(name -> name.matches(NOTICES + "hazelcast-.*/THIRD-PARTY\\.txt"))
+                    .findFirst()
+                    .orElseThrow();
+            // Hazelcast lists titles instead of artifact names.
+            List<String> versions = Pattern.compile("(?m)^  \\S.*:(\\d[\\d.]*)$")
+                    .matcher(text(jar, list))
+                    .results()
+                    .map(library -> library.group(1))
+                    .toList();
+
+            List<String> embedded = new ObjectMapper()
+                    .readTree(text(jar, NOTICES + "millrace.cdx.json"))
+                    .get("components")
+                    .valueStream()
+                    .filter(component -> component.path("description").asText().equals("Embedded in Hazelcast"))
+                    .filter(component -> !component.get("group").asText().equals("com.hazelcast"))
+                    .filter(component -> component.has("version"))
+                    .map(component -> component.get("version").asText())
+                    .toList();
+
+            assertThat(embedded).isNotEmpty().containsExactlyInAnyOrderElementsOf(versions);
+            assertThat(text(jar, NOTICES + "SUPPLEMENT.txt")).contains("minimal-json", "EclipseSource");
+        }
+    }
+
+    @Test
+    void hasNoPomUnderTheCommunityLicenseAndRegistersNoSecurityProvider() throws IOException {
+        try (ZipFile jar = open()) {
+            for (String name : names(jar)) {
+                if (name.startsWith("META-INF/maven/com.hazelcast/")) {
+                    assertThat(text(jar, name)).as(name).doesNotContain("Community License");
+                }
+            }
+            assertThat(names(jar)).doesNotContain("META-INF/services/java.security.Provider");
         }
     }
 
