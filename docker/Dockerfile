@@ -36,3 +36,14 @@ STOPSIGNAL SIGTERM
 HEALTHCHECK --interval=10s --timeout=5s --start-period=5s --retries=3 CMD ["/opt/millrace/bin/healthcheck"]
 ENTRYPOINT ["/opt/millrace/bin/entrypoint"]
 CMD ["start"]
+# Labels are inherited, so the version needs a default. The release workflow passes all three arguments.
+ARG VERSION=dev
+ARG REVISION
+ARG SOURCE
+LABEL org.opencontainers.image.title="Millrace" \
+      org.opencontainers.image.description="A Kafka-compatible log broker" \
+      org.opencontainers.image.licenses="Apache-2.0" \
+      org.opencontainers.image.ref.name="millrace" \
+      org.opencontainers.image.version="$VERSION" \
+      org.opencontainers.image.revision="$REVISION" \
+      org.opencontainers.image.source="$SOURCE"

@@ -26,11 +26,11 @@ jobs:
           apt-get install -y --no-install-recommends git ca-certificates curl bzip2
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
           curl -fsSL https://micro.mamba.pm/api/micromamba/linux-64/latest | tar -xj -C /usr/local bin/micromamba
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # The number of commits selects the long tests.
           persist-credentials: false
-      - uses: actions/setup-java@v4
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
@@ -43,10 +43,10 @@ jobs:
     needs: test
     runs-on: ubuntu-24.04
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v4
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 17
@@ -59,7 +59,7 @@ jobs:
           bin/release --url "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" --key "$key" --out release
       - name: Check that the tag names the version
         run: ls "release/millrace-${GITHUB_REF_NAME#v}.jar"
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: release
           path: release
@@ -74,14 +74,15 @@ jobs:
           - { runner: ubuntu-24.04-arm, architecture: arm64 }
     runs-on: ${{ matrix.runner }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - run: |
-          docker build -f docker/Dockerfile -t "millrace:${GITHUB_REF_NAME#v}" .
+          docker build -f docker/Dockerfile -t "millrace:${GITHUB_REF_NAME#v}" --build-arg "VERSION=${GITHUB_REF_NAME#v}" \
+            --build-arg "REVISION=$GITHUB_SHA" --build-arg "SOURCE=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" .
           docker run --rm "millrace:${GITHUB_REF_NAME#v}" --version
           docker save "millrace:${GITHUB_REF_NAME#v}" | gzip >image.tar.gz
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: image-${{ matrix.architecture }}
           path: image.tar.gz
