@@ -11,6 +11,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -124,6 +125,14 @@ class DevClusterIT {
         }
     }
 
+    @Test
+    void theDemoKillsALeaderAndCountsTheRecords(@TempDir Path otherHome) throws Exception {
+        try (ChildProcess demo = run(otherHome, FreePorts.row(PORTS), "--demo")) {
+            assertThat(demo.awaitExit(READY_PATIENCE)).as(demo.story()).isZero();
+            assertThat(demo.stdout()).containsSubsequence("SIGKILL", "Read 100,000 records", "none lost");
+        }
+    }
+
     private static int partitions(Admin admin, String topic) throws Exception {
         return Objects.requireNonNull(admin.describeTopics(List.of(topic))
                         .allTopicNames()
@@ -138,13 +147,14 @@ class DevClusterIT {
         cluster.awaitLine(line -> line.contains("cluster of 3 nodes ready"), READY_PATIENCE);
     }
 
-    private static ChildProcess run(Path home, int port) throws Exception {
-        return FatJarNode.run(
-                home,
+    private static ChildProcess run(Path home, int port, String... options) throws Exception {
+        List<String> arguments = new ArrayList<>(List.of(
                 "dev-cluster",
                 "--data=" + home.resolve("nodes"),
                 "--port=" + port,
                 "--http-port=" + (port + 3),
-                "--cluster-port=" + (port + 6));
+                "--cluster-port=" + (port + 6)));
+        arguments.addAll(List.of(options));
+        return FatJarNode.run(home, arguments.toArray(String[]::new));
     }
 }

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -44,6 +45,8 @@ public final class DevClusterCommand implements Callable<Integer> {
     private volatile boolean stopping;
     /** Whether a broker exited before it was ready. The others would wait for it forever. */
     private volatile boolean incomplete;
+    /** Whether the demo was requested and has not passed yet. */
+    private volatile boolean demoPending;
 
     @Option(names = "--brokers", paramLabel = "count", description = "Number of brokers. Default: ${DEFAULT-VALUE}.")
     private int nodes = 3;
@@ -79,6 +82,12 @@ public final class DevClusterCommand implements Callable<Integer> {
                     "HTTP port of the first broker. The other brokers use the next ports. Default: ${DEFAULT-VALUE}.")
     private int httpPort = 8080;
 
+    @Option(
+            names = "--demo",
+            description = "Produce records to a new topic, kill its leader, check that every record can be read, and"
+                    + " stop the cluster.")
+    private boolean demo;
+
     public DevClusterCommand(Console console, Clock clock) {
         this.console = console;
         this.clock = clock;
@@ -90,7 +99,11 @@ public final class DevClusterCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    public Integer call() throws IOException, InterruptedException, ExecutionException {
+        if (demo && nodes < FailoverDemo.BROKERS) {
+            throw CommandFailure.usage("--demo needs at least " + FailoverDemo.BROKERS + " brokers. Omit --brokers.");
+        }
+        demoPending = demo;
         Files.createDirectories(data);
         if (!Files.exists(caFile())) {
             PrivateFiles.write(
@@ -123,6 +136,11 @@ public final class DevClusterCommand implements Callable<Integer> {
         if (processes.stream().allMatch(Process::isAlive)) {
             console.printlnAndFlush(
                     "Millrace cluster of " + DisplayFormat.count(nodes, "node") + " ready: " + bootstrap);
+        }
+        if (demo && !stopping) {
+            new FailoverDemo(console, bootstrap, "demo-" + clock.nowMs()).run(processes);
+            demoPending = false;
+            return ExitCode.OK; // The shutdown hook stops the brokers.
         }
         for (Process process : processes) {
             process.waitFor();
@@ -173,7 +191,9 @@ public final class DevClusterCommand implements Callable<Integer> {
         try (BufferedReader lines =
                 new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                console.printErr("broker " + node + "| " + line.replace("\t", "    "));
+                if (!demo || !counted || line.contains("ERROR")) { // The logs of a failover would bury its result.
+                    console.printErr("broker " + node + "| " + line.replace("\t", "    "));
+                }
                 if (!counted && line.contains(" ready in ")) {
                     counted = true;
                     ready.countDown();
@@ -192,7 +212,7 @@ public final class DevClusterCommand implements Callable<Integer> {
     }
 
     private void stop(List<Process> processes, List<Thread> relays) {
-        int exitCode = incomplete ? ExitCode.FAILED : ExitCode.OK;
+        int exitCode = incomplete || demoPending ? ExitCode.FAILED : ExitCode.OK;
         stopping = true;
         processes.forEach(process -> process.toHandle().destroy()); // Process.destroy would close the output streams.
         for (Process process : processes) {
