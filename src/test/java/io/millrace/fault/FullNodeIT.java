@@ -27,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** The disk of the node that orders the metadata is full, to the last byte. */
 @Tag("fault")
 @Tag("root")
-@Tag("long")
 @ExpectedErrors("No space left on device")
 class FullNodeIT {
     private static final int PARTITIONS = 6;

@@ -7,6 +7,7 @@ import io.millrace.testkit.Await;
 import io.millrace.testkit.ClientSession;
 import io.millrace.testkit.CommittedReader;
 import io.millrace.testkit.FatJarCluster;
+import io.millrace.testkit.Rounds;
 import io.millrace.testkit.Seeds;
 import java.io.IOException;
 import java.net.Socket;
@@ -39,10 +40,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Clients retry on random brokers while leaders are killed and responses are lost, and again after the topic has grown. */
 @Tag("fault")
-@Tag("long")
 class IdempotentHttpIT {
     private static final String TOPIC = "orders";
-    private static final int REQUESTS = 10_000;
+    private static final int REQUESTS = Rounds.of("millrace.it.http.requests", 2_000, 10_000);
     private static final int CLIENTS = 32;
 
     private final HttpClient http = HttpClient.newHttpClient();
@@ -54,7 +54,7 @@ class IdempotentHttpIT {
     private volatile int limit;
 
     @Test
-    @Timeout(value = 12, unit = TimeUnit.MINUTES) // It needs minutes of CPU time, and shares the machine.
+    @Timeout(value = 12, unit = TimeUnit.MINUTES) // The long form needs minutes of CPU time.
     void everyRequestIsStoredExactlyOnce(@TempDir Path home) throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(CLIENTS);
         try (FatJarCluster brokers = new FatJarCluster(home, 3, Map.of())) {
@@ -76,10 +76,10 @@ class IdempotentHttpIT {
                         .partitions()
                         .get(0)
                         .leaderId();
-                limit = kill * 3_000;
-                awaitResponses(limit - 1_500, clients);
+                limit = kill * REQUESTS * 3 / 10;
+                awaitResponses(limit - REQUESTS * 3 / 20, clients);
                 brokers.node(leader).process().kill();
-                awaitResponses(limit - 1_000, clients);
+                awaitResponses(limit - REQUESTS / 10, clients);
                 brokers.start(leader);
                 brokers.awaitInSync(TOPIC);
             }

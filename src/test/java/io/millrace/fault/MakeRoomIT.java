@@ -22,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Somebody makes room on a disk that is full to the last byte. */
 @Tag("fault")
 @Tag("root")
-@Tag("long")
 class MakeRoomIT {
     private static final int RECORDS = 400;
     private static final long MOST_OF_THEM_BYTES = 15L << 20;

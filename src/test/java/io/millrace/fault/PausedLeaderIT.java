@@ -31,7 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A leader resumes after it was replaced, and cannot catch up because the other brokers are paused in turn. */
 @Tag("fault")
-@Tag("long")
 class PausedLeaderIT {
     private static final String TOPIC = "orders";
     private static final long NO_OFFSET = -1;

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Three brokers with the default transport, behind firewalls that silently drop traffic on the replication port. */
 @Tag("fault")
 @Tag("root")
-@Tag("long")
 class ReplicationFallbackIT {
     private static final String TOPIC = "watched";
     private static final int PORT = 5702;

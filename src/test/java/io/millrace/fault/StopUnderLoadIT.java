@@ -69,6 +69,7 @@ class StopUnderLoadIT {
                     assertThat(node.logDir().resolve(".kafka_cleanshutdown")).exists();
                     assertThat(said(node)).doesNotContain("ERROR", "not closed cleanly", "Exception");
                     node.start();
+                    assertThat(node.logDir().resolve(".kafka_cleanshutdown")).doesNotExist();
                     assertThat(said(node)).doesNotContain("recover", "truncat", "WARN");
                 }
                 assertThat(keyed.failure()).isEmpty();

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
  * stores come to the same as if nobody had killed its instances and its broker.
  */
 @Tag("slow")
-@Tag("long")
 class StreamsGroupIT {
     private static final int ROUNDS = 4;
     private static final int ROUND = 60;

@@ -41,7 +41,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Three nodes' metadata over real Hazelcast instances in one process: what is committed stays, whoever is killed. */
 @Timeout(value = 4, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("slow")
-@Tag("long")
 class HazelcastClusterStoreIT {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Map<Integer, ClusterProcess> processes = new TreeMap<>();

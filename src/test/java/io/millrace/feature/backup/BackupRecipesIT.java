@@ -32,7 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** The manual's recipes for a cluster: two large machines and a cordoned third broker, and their backup while one is down. */
 @Tag("slow")
 @Tag("fault")
-@Tag("long")
 class BackupRecipesIT {
     private static final String CORDON = "cordoned.log.dirs";
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);

@@ -31,7 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two clusters of a node each, in this process: one takes over from the other, and gives back. */
 @Tag("slow")
-@Tag("long")
 class MirrorOfMillraceTest {
     private final Path dir;
 

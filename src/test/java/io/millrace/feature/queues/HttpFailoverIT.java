@@ -22,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A queue and a group's stream lose no record when the coordinator of both, which also leads a partition, is killed. */
 @Tag("fault")
-@Tag("long")
 class HttpFailoverIT {
     private static final String TOPIC = "/api/v1/topics/orders/";
     private static final int RECORDS = 60;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A copy whose broker is killed continues on another one. */
-@Tag("long")
+@Tag("fault")
 class CopyFailoverIT {
     /** More than one window of a lane. */
     private static final int RECORDS = 40_000;

@@ -50,7 +50,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster whose disks are gone comes back from its object store. */
 @Tag("slow")
-@Tag("long")
 @RequiresFeature({"queues", "schemas"})
 class RestoreIT {
     private static final Duration QUIET = Duration.ofSeconds(4);

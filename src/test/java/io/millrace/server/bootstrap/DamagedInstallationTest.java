@@ -18,7 +18,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A share of the {@link DamageTrial}s: a {@link Damage#sample} of the single damages, and some seeds of {@link DamageSearch}. */
 @Tag("slow")
-@Tag("long")
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 class DamagedInstallationTest {
     private final List<String> violations = new ArrayList<>();

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Damages the log directory of one stopped broker of three in one way at a time, and starts it. Once it leads, it must serve every record. Only a broker that cannot open the log may
  * need an operator, who replaces its disk. The brokers share their metadata in memory, so the metadata log is not among the files.
  */
-@Tag("long")
+@Tag("slow")
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 class DamagedReplicaTest {
     private static final int DAMAGED = 3;

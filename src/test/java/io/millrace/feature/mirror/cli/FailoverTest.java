@@ -21,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A failover always takes effect, and neither it nor the status reports an unknown loss as none. */
 @Tag("slow")
-@Tag("long")
 class FailoverTest {
     private final Path dir;
 

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Records that only the source has after a cut-over are reported, however they got there. */
 @Tag("slow")
-@Tag("long")
 class LeftBehindTest {
     private final Path dir;
 
