@@ -69,7 +69,7 @@ print_page() {
   cat <<END
 # Release check
 
-The long tests of version $version. Each step runs once. After a fix, only the steps that it can affect are repeated, so the commits can differ.
+The long tests of version $version and its release candidates. Each step runs once. After a fix, only the steps that it can affect are repeated, so the commits can differ.
 [release-check.tsv](release-check.tsv) has the result of each step, and [Tests](tests.md#release-check) shows how to run them.
 
 | What was tested | How much | Result | Commit |

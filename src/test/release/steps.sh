@@ -63,17 +63,23 @@ for file in $(git grep -l 'FuzzTest extends FuzzTarget' -- src/test/java); do
   parser "$(dirname "src/main/${file#src/test/}")"
 done
 
-row 'The same random requests to Kafka and Millrace, KafkaJS, and the test suites of Kafka, librdkafka and sarama' \
-  '# sequences' 'request sequences' '# passed' 'tests passed' \
-  '# failed as expected' '[expected failures](tests.md#third-party-suites-and-clients)'
+row 'The same [random requests](differential.md) to Kafka and Millrace' '# sequences' 'request sequences'
 step differential '^Seeds from' "scripts/differential-test --for 30m $classes"
-step kafka ' passed, ' scripts/kafka-test
-step librdkafka ' passed, ' scripts/librdkafka-test fixed-ports
-step librdkafka-cluster ' passed, ' 'scripts/librdkafka-test --nodes 3 --protocol consumer' fixed-ports
-step sarama ' passed, ' scripts/clients-test fixed-ports
-step kafkajs . scripts/kafkajs-test fixed-ports
 
-row 'Flink, Spark, and third-party clients of schemas, views, tables and the HTTP API'
+# Each suite has its own row, because a sum would count librdkafka's tests twice.
+suite=('# passed' 'tests passed' '# failed as expected' '[expected failures](tests.md#third-party-suites-and-clients)'
+  '# skipped' skipped '# more are left out' 'left out')
+row "A selection of Kafka's test classes" "${suite[@]}"
+step kafka ' passed, ' scripts/kafka-test
+row "The tests of librdkafka, on one broker" "${suite[@]}"
+step librdkafka ' passed, ' scripts/librdkafka-test fixed-ports
+row 'The same tests on three brokers, with the consumer protocol' "${suite[@]}"
+step librdkafka-cluster ' passed, ' 'scripts/librdkafka-test --nodes 3 --protocol consumer' fixed-ports
+row 'The functional tests of sarama' "${suite[@]}"
+step sarama ' passed, ' scripts/clients-test fixed-ports
+
+row 'KafkaJS, Flink, Spark, and third-party clients of schemas, views, tables and the HTTP API'
+step kafkajs . scripts/kafkajs-test fixed-ports
 step flink '^passed' scripts/flink-test
 step spark '^passed' scripts/spark-test
 step schema-clients . scripts/schemas-test fixed-ports
