@@ -123,9 +123,21 @@ public final class CommandRunner {
     public int run(String... args) {
         LogLevel defaultLevel = commandName(args).equals(Optional.of("start")) ? LogLevel.INFO : LogLevel.WARN;
         LogSettings.apply(logLevelOption(args).or(this::logLevelFromEnv).orElse(defaultLevel));
-        int exitCode = commandLine(args).execute(args);
+        int exitCode = commandLine(args).execute(escapeOperands(args));
         console.flush();
         return exitCode;
+    }
+
+    /** Picocli would replace {@code @name} with the contents of that file even after {@code --}, such as in {@code curl -d @body}. */
+    private static String[] escapeOperands(String... args) {
+        String[] escaped = args.clone();
+        int delimiter = List.of(args).indexOf("--");
+        for (int index = delimiter + 1; delimiter >= 0 && index < args.length; index++) {
+            if (args[index].startsWith("@") && args[index].length() > 1) {
+                escaped[index] = "@" + args[index];
+            }
+        }
+        return escaped;
     }
 
     CommandLine commandLine(String... args) {
