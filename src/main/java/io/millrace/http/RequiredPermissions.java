@@ -55,7 +55,8 @@ public interface RequiredPermissions {
         return on(operation, ResourceKind.TRANSACTIONAL_ID, "id");
     }
 
-    private static RequiredPermissions on(Operation operation, ResourceKind kind, String parameter) {
+    /** Requires an operation on the resource that a path parameter names. */
+    static RequiredPermissions on(Operation operation, ResourceKind kind, String parameter) {
         return (path, query) -> List.of(new RoutePermission(operation, kind, ApiRequest.parameter(path, parameter)));
     }
 

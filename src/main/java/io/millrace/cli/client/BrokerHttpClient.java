@@ -322,6 +322,23 @@ public final class BrokerHttpClient {
         }
     }
 
+    /** Sends the many requests of a long-running command over shared connections. The caller handles outages. Thread-safe. */
+    public final class Session {
+        private final HttpClient connections = client();
+
+        /** Like {@link BrokerHttpClient#send}. */
+        public Response send(String method, String path, String body, Duration limit) throws InterruptedException {
+            try {
+                return decode(connections.send(
+                        withTimeout(limit).request(method, path, body), HttpResponse.BodyHandlers.ofString()));
+            } catch (IOException failed) {
+                throw CommandFailure.failed(describe(failed, Optional.empty()), failed);
+            } catch (IllegalArgumentException unusable) {
+                throw invalidAddress();
+            }
+        }
+    }
+
     private CommandFailure notABrokerError() {
         return CommandFailure.failed(
                 "The server at " + displayAddress + " is not a Millrace broker: its response is not JSON.");
@@ -408,16 +425,21 @@ public final class BrokerHttpClient {
 
     private Response send(String method, String path, String body, boolean changes) throws InterruptedException {
         try {
-            HttpResponse<String> response = exchange(method, path, body, changes);
-            if (requiresHttps(response)) {
-                throw CommandFailure.failed("The port at " + displayAddress + " requires HTTPS. Use --http https://"
-                        + displayAddress.replaceFirst(".*//", "") + ". " + TRUSTSTORE_HINT);
-            }
+            return decode(exchange(method, path, body, changes));
+        } catch (IllegalArgumentException e) {
+            throw invalidAddress();
+        }
+    }
+
+    private Response decode(HttpResponse<String> response) {
+        if (requiresHttps(response)) {
+            throw CommandFailure.failed("The port at " + displayAddress + " requires HTTPS. Use --http https://"
+                    + displayAddress.replaceFirst(".*//", "") + ". " + TRUSTSTORE_HINT);
+        }
+        try {
             return new Response(response.statusCode(), Json.decodeValue(response.body()));
         } catch (DecodeException e) {
             throw notABrokerError();
-        } catch (IllegalArgumentException e) {
-            throw invalidAddress();
         }
     }
 }

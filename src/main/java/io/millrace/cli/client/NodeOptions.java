@@ -2,6 +2,7 @@ package io.millrace.cli.client;
 
 import io.millrace.common.text.Redaction;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,7 @@ public final class NodeOptions implements ConnectionOptions {
     @SuppressWarnings("UnusedVariable") // ProfileSelection reads it from the parse result.
     private Optional<String> profileName = Optional.empty();
 
+    private List<String> profileAddresses = List.of();
     private @Nullable BrokerHttpClient httpClient;
     private WaitPolicy waitPolicy = WaitPolicy.READ_ONLY;
     private OutageWarnings warnings = new OutageWarnings(Optional.empty());
@@ -46,6 +48,7 @@ public final class NodeOptions implements ConnectionOptions {
 
     @Override
     public String use(Profile profile) {
+        profileAddresses = address.isEmpty() ? profile.httpAddresses() : List.of();
         String used = address.orElseGet(profile::requireHttp);
         address = Optional.of(used);
         configFile = Optional.of(profile.file());
@@ -66,13 +69,23 @@ public final class NodeOptions implements ConnectionOptions {
     public BrokerHttpClient httpClient() {
         BrokerHttpClient known = httpClient;
         if (known == null) {
-            known = new BrokerHttpClient(
-                    address.orElse(DEFAULT_ADDRESS),
-                    configFile.map(ClientSettings::load).orElse(Map.of()),
-                    warnings,
-                    waitPolicy);
+            known = newClient(address.orElse(DEFAULT_ADDRESS));
             httpClient = known;
         }
         return known;
+    }
+
+    /** Returns a client for each address of the profile, or of a list in {@code --http}. A password can contain commas. */
+    public List<BrokerHttpClient> httpClients() {
+        String given = address.orElse(DEFAULT_ADDRESS);
+        List<String> addresses = profileAddresses.isEmpty()
+                ? List.of(given.split(given.contains("@") ? ",(?=\\s*https?://)" : ",", -1))
+                : profileAddresses;
+        return addresses.stream().map(String::strip).map(this::newClient).toList();
+    }
+
+    private BrokerHttpClient newClient(String target) {
+        return new BrokerHttpClient(
+                target, configFile.map(ClientSettings::load).orElse(Map.of()), warnings, waitPolicy);
     }
 }

@@ -65,7 +65,7 @@ public record Profile(String name, Path file, Map<String, String> settings) {
         return httpAddresses().stream().anyMatch(own -> origin(own).equals(origin(address)));
     }
 
-    private List<String> httpAddresses() {
+    List<String> httpAddresses() {
         return http().map(list -> List.of(list.split("\\s*,\\s*(?=https?://)", -1)))
                 .orElse(List.of());
     }

@@ -27,6 +27,7 @@ public final class ProfileSelection {
             "list",
             "describe",
             "show",
+            "failed",
             "status",
             "get",
             "health",

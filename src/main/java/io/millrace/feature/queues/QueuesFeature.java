@@ -10,6 +10,7 @@ import io.millrace.feature.Feature;
 import io.millrace.feature.FeatureContext;
 import io.millrace.feature.queues.cli.DeadLetterCommand;
 import io.millrace.feature.queues.cli.GroupDeadLetterCommand;
+import io.millrace.feature.queues.cli.QueueCommand;
 import io.millrace.feature.queues.restore.ShareStateCorrection;
 import io.millrace.metadata.InternalTopics;
 
@@ -17,7 +18,8 @@ import io.millrace.metadata.InternalTopics;
 public final class QueuesFeature implements Feature {
     @Override
     public void addCommands(CommandTable commands, CommandContext context) {
-        commands.addAfter("group", "dead-letter", () -> DeadLetterCommand.withSubcommands(context.console()));
+        commands.addAfter("group", "queue", () -> QueueCommand.withSubcommands(context.console()));
+        commands.addAfter("queue", "dead-letter", () -> DeadLetterCommand.withSubcommands(context.console()));
     }
 
     @Override

@@ -15,7 +15,10 @@ import io.millrace.feature.BrokerServices;
 import io.millrace.feature.CoordinatorLifecycle;
 import io.millrace.feature.FeatureContext;
 import io.millrace.feature.HttpContext;
+import io.millrace.feature.QueueRegistry;
 import io.millrace.feature.queues.coordinator.ShareEventCodec;
+import io.millrace.feature.queues.http.admin.QueueAdminResource;
+import io.millrace.feature.queues.http.admin.QueueService;
 import io.millrace.feature.queues.http.dlq.DeadLetterRoutes;
 import io.millrace.feature.queues.http.dlq.UnresolvedDeadLetters;
 import io.millrace.feature.queues.http.queue.QueueCountsResource;
@@ -151,9 +154,12 @@ final class QueuesWiring implements BrokerFeature {
                                 http.memory()));
         new QueueResource(broker.vertx(), broker.clock(), http, routed, codec, shares::configOf).addTo(routes);
         LeaderCounts leaders = new LeaderCounts(http.services().peers(), cluster);
-        new QueueCountsResource(
-                        broker.clock(), cluster, leaders, http.services().logViews())
-                .addTo(routes);
+        QueueCountsResource counts = new QueueCountsResource(
+                broker.clock(), cluster, leaders, http.services().logViews());
+        counts.addTo(routes);
+        QueueService queues = new QueueService(broker.vertx(), broker.clock(), http, counts);
+        context.extensions().provide(QueueRegistry.class, queues);
+        new QueueAdminResource(queues).addTo(routes);
         new ShareGroupResource(
                         shares,
                         started().offsets(),

@@ -6,6 +6,7 @@ import io.millrace.feature.BrokerFeature;
 import io.millrace.feature.DeclaredResources;
 import io.millrace.feature.FeatureContext;
 import io.millrace.feature.HttpContext;
+import io.millrace.feature.QueueRegistry;
 import io.millrace.feature.SubjectRegistry;
 import io.millrace.feature.resources.file.Declaration;
 import io.millrace.feature.resources.file.LocalFile;
@@ -72,14 +73,16 @@ final class ResourcesWiring implements BrokerFeature {
                 new ResourceWorker(broker.vertx(), broker.scheduler().executor(1));
         broker.steps().done("declared resources", thread::stop);
         Optional<SubjectRegistry> registry = context.extensions().find(SubjectRegistry.class);
+        Optional<QueueRegistry> queues = context.extensions().find(QueueRegistry.class);
         Planner planner = new Planner(
                 http.services(),
                 thread,
                 () -> new Controller(broker.config(), new SecureRandom(), broker.heap()),
                 registry,
+                queues,
                 context.extensions().find(ViewValidator.class).orElse(ViewValidator.UNAVAILABLE),
                 http.dependents());
-        new ApplyResource(http, broker.clock(), thread, planner, registry).addTo(routes);
+        new ApplyResource(http, broker.clock(), thread, planner, registry, queues).addTo(routes);
         startup = declaration.map(declared -> new StartupApply(
                 broker,
                 http.services(),

@@ -1,4 +1,4 @@
-/** The {@code dead-letter} commands. */
+/** The {@code queue} and {@code dead-letter} commands. */
 @NullMarked
 package io.millrace.feature.queues.cli;
 

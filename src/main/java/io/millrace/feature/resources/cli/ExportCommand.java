@@ -23,7 +23,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "export",
         description = {
-            "Print the cluster's topics, configs, users, ACLs, quotas and schemas as a YAML file for 'apply'.",
+            "Print the cluster's topics, queues, configs, users, ACLs, quotas and schemas as a YAML file for 'apply'.",
             "Passwords and other secrets are omitted.",
             "  millrace export > resources.yaml"
         })

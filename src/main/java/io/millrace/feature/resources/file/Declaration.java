@@ -1,6 +1,7 @@
 package io.millrace.feature.resources.file;
 
 import io.millrace.common.Secret;
+import io.millrace.feature.QueueRegistry;
 import io.millrace.feature.SubjectRegistry.Definition;
 import io.millrace.security.access.AclEntry;
 import io.millrace.security.quota.QuotaEntity;
@@ -15,6 +16,7 @@ import java.util.Optional;
  */
 public record Declaration(
         Optional<List<Topic>> topics,
+        Optional<List<Queue>> queues,
         Optional<Configs> broker,
         Optional<Map<String, Configs>> groups,
         Optional<List<User>> users,
@@ -42,6 +44,17 @@ public record Declaration(
             Optional<Integer> partitions,
             Optional<Integer> replicationFactor,
             Map<String, String> configs) {}
+
+    /** A queue, whose topic and share group have its name. The counts are those of a {@link Topic}. */
+    public record Queue(
+            int line,
+            QueueRegistry.Settings settings,
+            Optional<Integer> partitions,
+            Optional<Integer> replicationFactor) {
+        public String name() {
+            return settings.name();
+        }
+    }
 
     /** A user. Without a password, the user is neither created nor pruned. */
     public record User(int line, String name, Optional<Secret> password) {}

@@ -1,6 +1,8 @@
 package io.millrace.feature.resources.file;
 
 import io.millrace.common.Secret;
+import io.millrace.common.text.Durations;
+import io.millrace.feature.QueueRegistry;
 import io.millrace.feature.resources.file.Declaration.Configs;
 import io.millrace.feature.resources.file.Declaration.Topic;
 import io.millrace.feature.resources.file.Declaration.User;
@@ -14,6 +16,7 @@ import io.millrace.feature.resources.yaml.YamlNode.Scalar;
 import io.millrace.feature.resources.yaml.YamlReader;
 import io.millrace.metadata.TopicNames;
 import io.millrace.metadata.controller.Controller;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -51,12 +54,15 @@ final class DeclarationReader {
 
     private Declaration declaration(YamlNode document) {
         Fields file = new Fields(
-                document, "the file", List.of("topics", "configs", "users", "acls", "quotas", "schemas", "registry"));
+                document,
+                "the file",
+                List.of("topics", "queues", "configs", "users", "acls", "quotas", "schemas", "registry"));
         Optional<Fields> configs = section(file, "configs")
                 .map(node -> new Fields(node, "the configs section", List.of("broker", "groups")));
         SchemaReader schemas = new SchemaReader(values);
         return new Declaration(
                 section(file, "topics").map(node -> each(named(node, "topics", "name"), this::topic)),
+                section(file, "queues").map(node -> each(named(node, "queues", "name"), this::queue)),
                 configs.flatMap(fields -> section(fields, "broker"))
                         .flatMap(node -> attempt(node, this::brokerConfigs)),
                 configs.flatMap(fields -> section(fields, "groups")).map(this::groups),
@@ -138,24 +144,55 @@ final class DeclarationReader {
 
     private Topic topic(YamlNode node) {
         Fields fields = new Fields(node, "a topic", List.of("name", "partitions", "replicationFactor", "configs"));
-        YamlNode nameNode = fields.require("name");
-        String name = nameNode.name("The topic name");
+        String name = topicName(fields.require("name"), "The topic name");
+        requireUnique(node, "Topic " + name);
+        return new Topic(
+                node.line(),
+                name,
+                partitions(fields),
+                replicationFactor(fields),
+                fields.find("configs")
+                        .map(configs -> values.configs(configs, ConfigScope.TOPIC))
+                        .orElse(Map.of()));
+    }
+
+    private Declaration.Queue queue(YamlNode node) {
+        Fields fields =
+                new Fields(node, "a queue", List.of("name", "attempts", "backoff", "partitions", "replicationFactor"));
+        String name = topicName(fields.require("name"), "The queue name");
+        requireUnique(node, "Queue " + name);
+        QueueRegistry.Settings settings = new QueueRegistry.Settings(
+                name,
+                fields.find("attempts").map(count -> count.positive("attempts", Short.MAX_VALUE)),
+                fields.find("backoff").map(DeclarationReader::backoffMs));
+        return new Declaration.Queue(node.line(), settings, partitions(fields), replicationFactor(fields));
+    }
+
+    private static long backoffMs(YamlNode node) {
+        return Durations.parse(node.text("backoff"))
+                .map(Duration::toMillis)
+                .filter(ms -> ms >= 0 && ms <= QueueRegistry.Settings.MAX_BACKOFF_MS)
+                .orElseThrow(() -> node.error("backoff must be a duration between 0s and 24h, such as 10s."));
+    }
+
+    private static Optional<Integer> partitions(Fields fields) {
+        return fields.find("partitions")
+                .map(count -> count.positive("partitions", Controller.MAX_PARTITIONS_PER_COMMAND));
+    }
+
+    private static Optional<Integer> replicationFactor(Fields fields) {
+        return fields.find("replicationFactor").map(count -> count.positive("replicationFactor", Short.MAX_VALUE));
+    }
+
+    private static String topicName(YamlNode nameNode, String what) {
+        String name = nameNode.name(what);
         TopicNames.validationError(name).ifPresent(why -> {
             throw nameNode.error(why);
         });
         if (Unmanaged.isInternal(name)) {
             throw nameNode.error("Topic " + name + " is internal and cannot be declared. The brokers create it.");
         }
-        requireUnique(node, "Topic " + name);
-        return new Topic(
-                node.line(),
-                name,
-                fields.find("partitions")
-                        .map(count -> count.positive("partitions", Controller.MAX_PARTITIONS_PER_COMMAND)),
-                fields.find("replicationFactor").map(count -> count.positive("replicationFactor", Short.MAX_VALUE)),
-                fields.find("configs")
-                        .map(configs -> values.configs(configs, ConfigScope.TOPIC))
-                        .orElse(Map.of()));
+        return name;
     }
 
     private Configs brokerConfigs(YamlNode node) {

@@ -6,6 +6,7 @@ import static io.millrace.http.RequiredPermissions.onCluster;
 import io.millrace.common.Clock;
 import io.millrace.common.Secret;
 import io.millrace.feature.HttpContext;
+import io.millrace.feature.QueueRegistry;
 import io.millrace.feature.SubjectRegistry;
 import io.millrace.feature.resources.file.Declaration;
 import io.millrace.feature.resources.file.ResourceFile;
@@ -56,24 +57,31 @@ public final class ApplyResource {
     private final Planner planner;
     private final Applier applier;
     private final Optional<SubjectRegistry> registry;
+    private final Optional<QueueRegistry> queues;
 
     private record Submission(ResourceFile file, boolean prune, Set<String> confirmed) {}
 
     public ApplyResource(
-            HttpContext http, Clock clock, ResourceWorker worker, Planner planner, Optional<SubjectRegistry> registry) {
+            HttpContext http,
+            Clock clock,
+            ResourceWorker worker,
+            Planner planner,
+            Optional<SubjectRegistry> registry,
+            Optional<QueueRegistry> queues) {
         this.http = http;
         this.clock = clock;
         this.worker = worker;
         this.planner = planner;
         this.applier = new Applier(http.services(), worker);
         this.registry = registry;
+        this.queues = queues;
     }
 
     public void addTo(RouteTable.Builder routes) {
         routes.get(
                         PATH,
                         onCluster(Operation.DESCRIBE).and(onCluster(Operation.DESCRIBE_CONFIGS)),
-                        "Exports topics, configs, users, ACLs, quotas and schemas as a resource file, without passwords")
+                        "Exports topics, queues, configs, users, ACLs, quotas and schemas as a resource file, without passwords")
                 .returns(ResourceExport.class)
                 .handleRaw(this::export);
         routes.post(
@@ -89,7 +97,7 @@ public final class ApplyResource {
     private Future<ApiReply> export(ApiRequest request) {
         return onWorker(() -> {
             Exporter.Export export = Exporter.export(
-                    http.services().cluster().image(), request.permissions().access(), registry, worker);
+                    http.services().cluster().image(), request.permissions().access(), registry, queues, worker);
             return new ResourceExport(export.text(), export.omissions());
         });
     }

@@ -67,7 +67,7 @@ final class ConfigPlanner {
                         diff -> startup.withDynamic(diff.after(), overridesOfBroker(startup.nodeId())))
                 .orElse(brokerBefore);
         List<Change> resets = new ArrayList<>();
-        for (Topic topic : draft.file().topics().orElse(List.of())) {
+        for (Topic topic : draft.topics().values()) {
             planTopic(topic, brokerAfter, resets);
         }
         broker.ifPresent(diff -> draft.add(change(
@@ -78,7 +78,7 @@ final class ConfigPlanner {
                         new AlterConfig.BrokerTarget(ClusterImage.CLUSTER_DEFAULT))
                 .withWarnings(inheritedLosses(brokerAfter))));
         resets.forEach(draft::add);
-        draft.file().groups().ifPresent(this::planGroups);
+        planGroups(draft.groups());
     }
 
     /** A secret cannot be described, so only a caller who may replace it can learn whether a guess is right. */
@@ -128,7 +128,7 @@ final class ConfigPlanner {
         Map<String, Map<String, String>> current =
                 draft.image().dynamicConfigs().groups();
         Map<String, Configs> groups = new LinkedHashMap<>(declared);
-        if (draft.request().prune()) {
+        if (draft.request().prune() && draft.file().groups().isPresent()) {
             new TreeSet<>(current.keySet())
                     .stream()
                             .filter(id ->

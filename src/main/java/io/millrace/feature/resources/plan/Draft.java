@@ -8,7 +8,11 @@ import io.millrace.security.access.Access;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** A plan under construction, with the request and the metadata that it is based on. Confined to the planner. */
@@ -18,10 +22,34 @@ final class Draft {
     private final List<Change> changes = new ArrayList<>();
     private final List<PlanError> errors = new ArrayList<>();
     private final List<String> notices = new ArrayList<>();
+    private final Map<String, Declaration.Topic> topics = new LinkedHashMap<>();
+    private final Map<String, Declaration.Configs> groups = new LinkedHashMap<>();
+    private final Set<String> spared = new HashSet<>();
 
     Draft(PlanRequest request, ClusterImage image) {
         this.request = request;
         this.image = image;
+        request.declaration().topics().orElse(List.of()).forEach(topic -> topics.put(topic.name(), topic));
+        request.declaration().groups().ifPresent(groups::putAll);
+    }
+
+    /** Returns the declared topics by name, to which {@link QueuePlanner} adds those of queues. */
+    Map<String, Declaration.Topic> topics() {
+        return topics;
+    }
+
+    /** Like {@link #topics}, for group configs. */
+    Map<String, Declaration.Configs> groups() {
+        return groups;
+    }
+
+    /** Exempts a topic from pruning, because it belongs to a queue. */
+    void spare(String topic) {
+        spared.add(topic);
+    }
+
+    boolean isSpared(String topic) {
+        return spared.contains(topic);
     }
 
     PlanRequest request() {

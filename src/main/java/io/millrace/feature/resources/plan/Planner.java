@@ -2,6 +2,7 @@ package io.millrace.feature.resources.plan;
 
 import io.millrace.common.Outcome;
 import io.millrace.feature.BrokerServices;
+import io.millrace.feature.QueueRegistry;
 import io.millrace.feature.SubjectRegistry;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.Problems;
@@ -28,6 +29,7 @@ public final class Planner {
     private final ResourceWorker worker;
     private final Supplier<Controller> controllers;
     private final Optional<SubjectRegistry> registry;
+    private final Optional<QueueRegistry> queues;
     private final ViewChecks views;
     private final TopicDependents dependents;
     private final PasswordChecks passwords = new PasswordChecks();
@@ -37,12 +39,14 @@ public final class Planner {
      *
      * @param controllers creates a controller for one preview, because the broker's belongs to another thread
      * @param registry empty if this build has no schema registry
+     * @param queues empty if this build has no queues
      */
     public Planner(
             BrokerServices services,
             ResourceWorker worker,
             Supplier<Controller> controllers,
             Optional<SubjectRegistry> registry,
+            Optional<QueueRegistry> queues,
             ViewValidator views,
             TopicDependents dependents) {
         this.dependents = dependents;
@@ -50,6 +54,7 @@ public final class Planner {
         this.worker = worker;
         this.controllers = controllers;
         this.registry = registry;
+        this.queues = queues;
         this.views = new ViewChecks(views, worker);
     }
 
@@ -64,10 +69,20 @@ public final class Planner {
         Draft draft = new Draft(request, state.image());
         draft.file().warnings().forEach(draft::notice);
         UserPlanner users = new UserPlanner(draft, passwords, services, worker);
+        Optional<QueuePlanner> queuePlanner =
+                queues.map(found -> new QueuePlanner(draft, found, worker, permissions(draft)));
+        queuePlanner.ifPresentOrElse(
+                QueuePlanner::expand,
+                () -> draft.file()
+                        .queues()
+                        .orElse(List.of())
+                        .forEach(queue -> draft.error(new PlanError(
+                                QueuePlanner.target(queue.name()), queue.line(), "This build has no queues."))));
         new TopicPlanner(draft).createAndGrow();
         new ConfigPlanner(draft, services.config()).plan();
         SchemaPlanner.plan(draft, registry, worker);
         QuotaPlanner.plan(draft);
+        queuePlanner.ifPresent(QueuePlanner::plan);
         noteDependents(draft, TopicPruner.plan(draft));
         Optional<Change> ownUser = users.planOthers();
         new AclPlanner(draft, services.access()).plan();
@@ -75,14 +90,18 @@ public final class Planner {
         return preview(draft.toPlan(), state, request.isOverdue());
     }
 
+    private CallerPermissions permissions(Draft draft) {
+        return draft.request().isUnrestricted()
+                ? CallerPermissions.INTERNAL
+                : CallerPermissions.of(draft.request().caller(), services.access());
+    }
+
     /** Views are omitted, because the plan deletes them explicitly. */
     private void noteDependents(Draft draft, List<TopicRegistration> deleted) {
         if (deleted.isEmpty()) {
             return;
         }
-        CallerPermissions caller = draft.request().isUnrestricted()
-                ? CallerPermissions.INTERNAL
-                : CallerPermissions.of(draft.request().caller(), services.access());
+        CallerPermissions caller = permissions(draft);
         worker.await(() -> dependents.of(deleted, caller)).stream()
                 .filter(dependent -> dependent.kind() != TopicDependent.Kind.VIEW)
                 .map(TopicDependent::planLine)

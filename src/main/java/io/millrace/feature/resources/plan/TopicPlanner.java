@@ -12,7 +12,6 @@ import io.millrace.metadata.controller.CreateTopic;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,11 +23,11 @@ final class TopicPlanner {
     private static final List<String> TOPIC_REFERENCES = List.of("view.of", "schedule.target");
 
     private final Draft draft;
-    private final Map<String, Topic> declared = new LinkedHashMap<>();
+    private final Map<String, Topic> declared;
 
     TopicPlanner(Draft draft) {
         this.draft = draft;
-        draft.file().topics().orElse(List.of()).forEach(topic -> declared.put(topic.name(), topic));
+        this.declared = draft.topics();
     }
 
     static Target target(String topic) {

@@ -61,6 +61,7 @@ final class TopicPruner {
         draft.image()
                 .topicsAndViews()
                 .filter(topic -> !listed.contains(topic.name())
+                        && !draft.isSpared(topic.name())
                         && !Unmanaged.isInternal(topic.name())
                         && draft.canSeeTopic(topic.name())
                         && draft.image().mirrors().sourceOf(topic.id()).isEmpty())

@@ -3,6 +3,7 @@ package io.millrace.feature.resources.runtime;
 import static io.millrace.feature.resources.yaml.PlainScalars.quote;
 
 import io.millrace.common.text.OneLine;
+import io.millrace.feature.QueueRegistry;
 import io.millrace.feature.SubjectRegistry;
 import io.millrace.feature.SubjectRegistry.Definition;
 import io.millrace.feature.SubjectRegistry.Reference;
@@ -52,6 +53,7 @@ public final class Exporter {
 
     private final ClusterImage image;
     private final Access access;
+    private final Map<String, ExportedQueue> queues = new TreeMap<>();
     private final StringBuilder out = new StringBuilder();
     private final Set<String> omissions = new LinkedHashSet<>();
 
@@ -69,9 +71,15 @@ public final class Exporter {
 
     /** The caller must be allowed to describe the cluster and its configs. */
     public static Export export(
-            ClusterImage image, Access access, Optional<SubjectRegistry> registry, ResourceWorker worker) {
+            ClusterImage image,
+            Access access,
+            Optional<SubjectRegistry> registry,
+            Optional<QueueRegistry> queues,
+            ResourceWorker worker) {
         Exporter exporter = new Exporter(image, access);
+        queues.ifPresent(exporter::findQueues);
         exporter.topics();
+        exporter.queues();
         exporter.configs();
         exporter.users();
         exporter.acls();
@@ -100,11 +108,32 @@ public final class Exporter {
         return allowed;
     }
 
+    private void findQueues(QueueRegistry registry) {
+        image.dynamicConfigs()
+                .groups()
+                .forEach((name, stored) -> image.topic(name)
+                        .flatMap(topic -> ExportedQueue.of(topic, stored, registry))
+                        .filter(queue -> allows(Operation.DESCRIBE, ResourceKind.TOPIC, name)
+                                && allows(Operation.DESCRIBE_CONFIGS, ResourceKind.TOPIC, name)
+                                && allows(Operation.DESCRIBE_CONFIGS, ResourceKind.GROUP, name))
+                        .ifPresent(queue -> queues.put(name, queue)));
+    }
+
+    /** Without queues the section is omitted, so that the previous release can still read the file. */
+    private void queues() {
+        if (!queues.isEmpty()) {
+            section("queues", queues.values(), queue -> item(2, queue.lines()));
+        }
+    }
+
     private void topics() {
         List<TopicRegistration> topics = image.topicsAndViews()
                 .filter(topic -> !Unmanaged.isInternal(topic.name())
                         && allows(Operation.DESCRIBE, ResourceKind.TOPIC, topic.name())
                         && allows(Operation.DESCRIBE_CONFIGS, ResourceKind.TOPIC, topic.name()))
+                .filter(topic -> Optional.ofNullable(queues.get(topic.name()))
+                        .filter(ExportedQueue::coversTopic)
+                        .isEmpty())
                 .map(topic -> image.views().shownTo(topic, name -> allows(Operation.READ, ResourceKind.TOPIC, name)))
                 .sorted(Comparator.comparing(TopicRegistration::name))
                 .toList();
@@ -136,6 +165,8 @@ public final class Exporter {
         }
         Map<String, Map<String, String>> groups = new TreeMap<>(configs.groups());
         groups.keySet().removeIf(id -> !allows(Operation.DESCRIBE_CONFIGS, ResourceKind.GROUP, id));
+        queues.forEach((name, queue) -> groups.computeIfPresent(name, (id, stored) -> queue.otherConfigs(stored)));
+        groups.values().removeIf(Map::isEmpty);
         line(2, groups.isEmpty() ? "groups: {}" : "groups:");
         groups.forEach((id, overrides) -> overrides(4, quote(id), ConfigScope.GROUP, overrides));
     }

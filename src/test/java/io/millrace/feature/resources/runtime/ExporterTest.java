@@ -39,7 +39,11 @@ class ExporterTest {
     private List<String> omissionsAfter(MetadataChange change) {
         ClusterState state = ClusterState.empty(1).apply(List.of(change));
         return Exporter.export(
-                        state.image(), Access.ALLOW_ALL, Optional.empty(), new ResourceWorker(vertx, Runnable::run))
+                        state.image(),
+                        Access.ALLOW_ALL,
+                        Optional.empty(),
+                        Optional.empty(),
+                        new ResourceWorker(vertx, Runnable::run))
                 .omissions();
     }
 }

@@ -9,7 +9,6 @@ import io.millrace.feature.queues.coordinator.ShareCounts;
 import io.millrace.feature.queues.coordinator.ShareKey;
 import io.millrace.feature.queues.partition.LeaderCounts;
 import io.millrace.feature.queues.partition.LeaderCounts.Report;
-import io.millrace.http.ApiRequest;
 import io.millrace.http.AsyncLoop;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
@@ -18,6 +17,7 @@ import io.millrace.http.RequiredPermissions;
 import io.millrace.http.RouteTable;
 import io.millrace.http.json.Doc;
 import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.security.access.Operation;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -36,7 +36,8 @@ public record QueueCountsResource(Clock clock, ClusterView cluster, LeaderCounts
     private static final String AGE =
             ", in milliseconds. It is 0 without such a job, and null if it is only in tiered storage";
 
-    record JobCounts(
+    /** The number of jobs in each state. */
+    public record JobCounts(
             @Doc("Jobs that wait for a worker") long waiting,
 
             @Doc("Jobs that a worker has received and not acknowledged")
@@ -61,11 +62,13 @@ public record QueueCountsResource(Clock clock, ClusterView cluster, LeaderCounts
         }
     }
 
-    record PartitionJobCounts(
+    /** The counts of one partition. */
+    public record PartitionJobCounts(
             @Doc("The partition") int partition,
             @JsonUnwrapped JobCounts counts) {}
 
-    record QueueCounts(
+    /** The counts of a queue in one topic. */
+    public record QueueCounts(
             @Doc("The topic") String topic,
             @Doc("The name of the queue") String queue,
 
@@ -98,12 +101,16 @@ public record QueueCountsResource(Clock clock, ClusterView cluster, LeaderCounts
                         {"topic":"orders","queue":"billing","started":true,"waiting":120,"locked":16,"delayed":7,"done":5400,
                         "failed":2,"oldest_job_age_ms":64000,"oldest_waiting_age_ms":900,"limits":[],
                         "partitions":[{"partition":0,"waiting":120,"locked":16,"delayed":7,"done":5400,"failed":2}]}""")
-                .handle(QueueCounts.class, this::describe);
+                .handle(QueueCounts.class, request -> describe(QueueId.of(request, cluster)));
+    }
+
+    /** Counts the jobs of a share group, which must not be an internal one. */
+    public Future<QueueCounts> count(String groupId, TopicRegistration topic) {
+        return describe(QueueId.of(groupId, topic));
     }
 
     /** The logs are read after the counts, so that they have every job that the counts include. */
-    private Future<QueueCounts> describe(ApiRequest request) {
-        QueueId queue = QueueId.of(request, cluster);
+    private Future<QueueCounts> describe(QueueId queue) {
         Map<Integer, Report> reports = new HashMap<>();
         return AsyncLoop.inBatches(
                         queue.partitions(),

@@ -1,0 +1,122 @@
+package io.millrace.feature.queues.cli;
+
+import io.millrace.cli.client.BrokerHttpClient;
+import io.millrace.cli.client.NodeOptions;
+import io.millrace.cli.terminal.CommandFailure;
+import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
+import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.JsonOption;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Returns failed jobs to their queue. It redrives exactly the jobs of its plan, so one that fails again meanwhile stays failed. */
+@Command(
+        name = "redrive",
+        description =
+                "Return failed jobs to their queue, with all their attempts. With --all, it prompts for confirmation.")
+final class QueueRedriveCommand implements Callable<Integer> {
+    /** Longer than the broker searches a DLQ for one request. */
+    static final Duration SCAN_TIMEOUT = Duration.ofMinutes(1);
+
+    private static final int MAX_PER_REQUEST = 500;
+    private static final int MAX_PER_RUN = 1_000_000;
+
+    private final Console console;
+
+    @Mixin
+    private JsonOption json = new JsonOption();
+
+    @Mixin
+    private NodeOptions http = new NodeOptions();
+
+    @Mixin
+    private QueueChange change = new QueueChange();
+
+    @Mixin
+    private QueueSelection queue = new QueueSelection();
+
+    @Parameters(
+            index = "1..*",
+            arity = "0..*",
+            paramLabel = "id",
+            description = "IDs of the jobs, as printed by 'queue failed'.")
+    private List<String> ids = List.of();
+
+    @Option(names = "--all", description = "Select all failed jobs.")
+    private boolean all;
+
+    private final List<String> failures = new ArrayList<>();
+
+    /** @param redriven in a dry run, the jobs that would be */
+    record Result(boolean dryRun, long redriven, List<String> failures) {}
+
+    QueueRedriveCommand(Console console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException, IOException {
+        if (ids.isEmpty() != all) {
+            throw CommandFailure.usage("Specify either the IDs of failed jobs or --all.");
+        }
+        BrokerHttpClient broker = http.httpClient().withTimeout(SCAN_TIMEOUT);
+        String path = queue.path(broker);
+        List<String> chosen = all ? findAll(broker, path) : findChosen(broker, path);
+        String plan = "Redrive " + DisplayFormat.count(chosen.size(), "failed job") + " to queue " + queue.name() + ".";
+        if (change.isDryRun()) {
+            return report(new Result(true, chosen.size(), failures), plan + " Nothing was changed.");
+        }
+        if (all && !chosen.isEmpty()) {
+            change.confirm(console, List.of(plan));
+        }
+        long redriven = 0;
+        for (int from = 0; from < chosen.size(); from += MAX_PER_REQUEST) {
+            JsonArray batch = new JsonArray(chosen.subList(from, Math.min(chosen.size(), from + MAX_PER_REQUEST)));
+            JsonObject result = broker.post(path + "/redrive", JsonObject.of("ids", batch));
+            redriven += result.getLong("redriven");
+            result.getJsonArray("failures").forEach(failure -> failures.add(String.valueOf(failure)));
+            if (!result.getBoolean("complete")) {
+                failures.add("The broker ran out of time. Repeat the command for the remaining jobs.");
+            }
+        }
+        return report(new Result(false, redriven, failures), "Redrove " + DisplayFormat.count(redriven, "job") + ".");
+    }
+
+    private List<String> findAll(BrokerHttpClient broker, String path) throws InterruptedException {
+        List<String> found = new ArrayList<>();
+        QueueSelection.forEachFailed(broker, path, "0:0", MAX_PER_RUN, job -> found.add(job.getString("id")))
+                .ifPresent(next -> failures.add(
+                        "One run covers " + DisplayFormat.count(MAX_PER_RUN, "job") + ". Repeat it for the rest."));
+        return found;
+    }
+
+    private List<String> findChosen(BrokerHttpClient broker, String path) throws InterruptedException {
+        Set<String> failed = new HashSet<>();
+        for (String id : ids) {
+            QueueSelection.forEachFailed(broker, path, id, 1, job -> failed.add(job.getString("id")));
+            if (!failed.contains(id)) {
+                failures.add(id + " is not a failed job of queue " + queue.name()
+                        + ". It may have been redriven or discarded.");
+            }
+        }
+        return ids.stream().distinct().filter(failed::contains).toList();
+    }
+
+    private int report(Result result, String text) {
+        json.print(console, result, done -> console.printlnAndFlush(text));
+        failures.forEach(console::printErr);
+        return failures.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
+    }
+}

@@ -1,0 +1,104 @@
+package io.millrace.feature.queues.cli;
+
+import io.millrace.cli.client.NodeOptions;
+import io.millrace.cli.terminal.CommandFailure;
+import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.JsonOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Runs a command for each job of a queue, until it is stopped. */
+@Command(
+        name = "work",
+        showEndOfOptionsDelimiterInUsageHelp = true,
+        description = {
+            "Run a command for each job, with the job's value on its standard input. Exit code 0 completes the job. Any other releases it for a retry, with the end of the error output as the reason.",
+            "The command gets JOB_ID and JOB_ATTEMPT in its environment. To survive the loss of a broker, list several in --http, separated by commas.",
+            "  millrace queue work emails --concurrency 8 -- ./send.sh"
+        })
+final class QueueWorkCommand implements Callable<Integer> {
+    private static final int MAX_CONCURRENCY = 256;
+
+    private final Console console;
+
+    @Mixin
+    private JsonOption json = new JsonOption();
+
+    @Mixin
+    private NodeOptions http = new NodeOptions();
+
+    @Mixin
+    private QueueSelection queue = new QueueSelection();
+
+    @Parameters(
+            index = "1..*",
+            arity = "1..*",
+            paramLabel = "command",
+            description = "The program and its arguments. No shell interprets them.")
+    private List<String> command = List.of();
+
+    @Option(
+            names = "--concurrency",
+            paramLabel = "n",
+            defaultValue = "1",
+            description = "Number of jobs to run at a time. Default: ${DEFAULT-VALUE}.")
+    private int concurrency;
+
+    @Option(
+            names = "--stop-timeout",
+            paramLabel = "duration",
+            defaultValue = "20s",
+            description =
+                    "How long running jobs may continue after SIGTERM. They are then terminated and released. Default: ${DEFAULT-VALUE}.")
+    private Duration stopTimeout = Duration.ZERO;
+
+    QueueWorkCommand(Console console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() {
+        if (concurrency < 1 || concurrency > MAX_CONCURRENCY) {
+            throw CommandFailure.usage("--concurrency must be between 1 and " + MAX_CONCURRENCY + ".");
+        }
+        Executables.problem(command.get(0), System.getenv("PATH")).ifPresent(problem -> {
+            throw CommandFailure.usage("Cannot run " + command.get(0) + ": " + problem);
+        });
+        Worker worker =
+                new Worker(console, json, new WorkerConnection(console, http.httpClients()), command, stopTimeout);
+        CountDownLatch ended = new CountDownLatch(1);
+        Thread hook = new Thread(() -> stopOnSignal(worker, ended), "stop");
+        Runtime.getRuntime().addShutdownHook(hook);
+        try {
+            worker.run(queue, concurrency);
+        } finally {
+            ended.countDown();
+        }
+        return ExitCode.OK;
+    }
+
+    /** After a signal, the JVM would exit with 143 or 130 although the worker has stopped cleanly. */
+    private void stopOnSignal(Worker worker, CountDownLatch ended) {
+        if (ended.getCount() == 0) {
+            return;
+        }
+        console.printErr("Stopping after the running jobs.");
+        worker.stop();
+        try {
+            ended.await();
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            return;
+        }
+        console.flush();
+        worker.failure().ifPresent(failure -> console.printErr("millrace: " + failure.getMessage()));
+        Runtime.getRuntime().halt(worker.failure().isEmpty() ? ExitCode.OK : ExitCode.FAILED);
+    }
+}

@@ -1,0 +1,73 @@
+package io.millrace.feature.queues.http.admin;
+
+import io.millrace.common.config.GroupOverrides;
+import io.millrace.common.config.group.ShareConfig;
+import io.millrace.common.config.topic.HoldSettings;
+import io.millrace.feature.QueueRegistry.Settings;
+import io.millrace.feature.queues.dlq.AutomaticDlq;
+import io.millrace.feature.queues.service.GroupDefaults;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.service.ConfigService;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The topic and group configs that make up a queue. Immutable. */
+record QueueConfigs(ConfigService service) {
+    static final String DESCRIPTION_KEY = "description";
+    private static final String MAX_BACKOFF_KEY = "share.retry.backoff.max.ms";
+
+    /** A backoff can double four times before it reaches its maximum. */
+    private static final int BACKOFF_GROWTH = 16;
+
+    /** With the append time, a delay does not depend on the clock of the producer. */
+    static Map<String, String> ofTopic(String name) {
+        return new TreeMap<>(Map.of(
+                HoldSettings.GROUPS_KEY,
+                name,
+                DESCRIPTION_KEY,
+                description(name),
+                "message.timestamp.type",
+                "LogAppendTime"));
+    }
+
+    private static String description(String name) {
+        return "Jobs of queue " + name;
+    }
+
+    /** The description is what permits deleting the topic with its queue. A topic that has lost it is kept. */
+    static boolean isOwnTopic(TopicRegistration topic) {
+        return description(topic.name()).equals(topic.overrides().get(DESCRIPTION_KEY));
+    }
+
+    static List<String> holders(TopicRegistration topic) {
+        return HoldSettings.groupsIn(topic.overrides().getOrDefault(HoldSettings.GROUPS_KEY, ""));
+    }
+
+    static Map<String, String> storedIn(ClusterImage image, String name) {
+        return image.dynamicConfigs().groups().getOrDefault(name, Map.of());
+    }
+
+    ShareConfig effective(Map<String, String> stored) {
+        return GroupOverrides.of(service.effective(), stored).share();
+    }
+
+    String automaticDlq(String name) {
+        return AutomaticDlq.topicOf(name, effective(Map.of()).deadLetters());
+    }
+
+    Map<String, String> ofGroup(Settings settings, Map<String, String> current) {
+        ShareConfig before = effective(current);
+        Map<String, String> configs = new TreeMap<>(current);
+        configs.putAll(GroupDefaults.QUEUE.missingFrom(current, settings.name(), before.deadLetters()));
+        configs.putIfAbsent("share.auto.offset.reset", "earliest");
+        configs.putAll(settings.asConfigs());
+        settings.backoffMs()
+                .filter(backoffMs -> backoffMs != before.backoffMs())
+                .map(backoffMs -> Math.min(Settings.MAX_BACKOFF_MS, backoffMs * BACKOFF_GROWTH))
+                .filter(maxMs -> maxMs > before.backoffMaxMs())
+                .ifPresent(maxMs -> configs.put(MAX_BACKOFF_KEY, maxMs.toString()));
+        return configs;
+    }
+}

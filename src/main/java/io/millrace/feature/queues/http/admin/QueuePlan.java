@@ -1,0 +1,16 @@
+package io.millrace.feature.queues.http.admin;
+
+import io.millrace.http.json.Doc;
+import java.util.List;
+
+/** What the creation or deletion of a queue does. Immutable. */
+public record QueuePlan(
+        boolean dryRun,
+        String name,
+
+        @Doc("The changes as sentences. Empty if the queue already is as requested")
+        List<String> changes,
+
+        @Doc("What already exists, and affects the queue") List<String> notes,
+        @Doc("The topics that are deleted") List<String> deletedTopics,
+        @Doc("Whether the changes affect an existing queue") boolean needsConfirmation) {}
