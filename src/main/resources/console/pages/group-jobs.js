@@ -55,7 +55,7 @@ export function GroupJobs({ name, topic, points }) {
       <dl class="figures">
         <${Figure} name="Waiting" note=${`${perSecond(rates.added.at(-1))} added`}>${count(jobs.waiting)}<//>
         <${Figure} name="Locked" note="held by workers">${count(jobs.locked)}<//>
-        <${Figure} name="Delayed" note="waiting for a retry">${count(jobs.delayed)}<//>
+        <${Figure} name="Delayed" note="not due yet">${count(jobs.delayed)}<//>
         <${Figure} name="Done" note=${perSecond(rates.done.at(-1))}>${count(jobs.done)}<//>
         <${Figure} name="Failed" tone=${jobs.failed ? 'warn' : ''} note=${perSecond(rates.failed.at(-1))}>${count(jobs.failed)}<//>
         <${Figure} name="Oldest job" note="not yet done or failed">${unfinished(jobs) ? orUnknown(duration, jobs.oldest_job_age_ms) : '–'}<//>

@@ -16,6 +16,7 @@ import MirrorsPage from './mirrors.js';
 import OverviewPage from './overview.js';
 import PartitionPage from './partition.js';
 import PartitionsPage from './partitions.js';
+import QueuesPage from './queues.js';
 import SchedulePage from './schedule.js';
 import SchedulesPage from './schedules.js';
 import SubjectPage from './subject.js';
@@ -48,6 +49,7 @@ export const NAVIGATION_GROUPS = [
   { heading: 'Applications', entries: [
     { name: 'clients', label: 'Clients', href: '/console/clients', key: 'i', icon: 'clients', ofCluster: true },
     { name: 'groups', label: 'Groups', href: '/console/groups', key: 'g', icon: 'groups' },
+    { name: 'queues', label: 'Queues', href: '/console/queues', key: 'w', icon: 'queues' },
     { name: 'dead-letters', label: 'Dead-letter queues', href: '/console/dead-letters', key: 'd', icon: 'dlq', ofCluster: true },
     { name: 'transactions', label: 'Transactions', href: '/console/transactions', key: 'x', icon: 'transactions' },
   ] },
@@ -80,6 +82,7 @@ const PAGES = [
   { pattern: '/console/partitions/:topic/:partition', section: 'partitions', page: PartitionPage, crumb: ({ topic, partition }) => `${topic}-${partition}` },
   { pattern: '/console/groups', section: 'groups', page: GroupsPage },
   { pattern: '/console/groups/:group', section: 'groups', page: GroupPage, crumb: ({ group }) => group },
+  { pattern: '/console/queues', section: 'queues', page: QueuesPage },
   { pattern: '/console/dead-letters', section: 'dead-letters', page: DeadLettersPage },
   { pattern: '/console/dead-letters/:topic', section: 'dead-letters', page: DeadLetterPage, crumb: ({ topic }) => topic },
   { pattern: '/console/schedules', section: 'schedules', page: SchedulesPage },

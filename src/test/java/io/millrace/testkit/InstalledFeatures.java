@@ -15,6 +15,8 @@ public final class InstalledFeatures {
             "schemas",
             "/console/dead-letters",
             "queues",
+            "/console/queues",
+            "queues",
             "/console/schedules",
             "schedules",
             "/console/tables",

@@ -64,6 +64,28 @@ class QueuePagesIT {
     }
 
     @Test
+    void createsAndDeletesAQueue() {
+        browser.open("/console/queues");
+        browser.press("Create queue");
+        browser.type("input[name=name]", "invoices");
+        browser.type("input[name=backoff]", "10");
+        browser.await(".plan", "share.retry.backoff.ms=10000");
+        browser.click("dialog button[type=submit]:enabled");
+        browser.await("a", "invoices");
+        assertThat(browser.obstacles()).isEmpty();
+        browser.screenshot("queues");
+
+        browser.open("/console/queues?search=invoices");
+        browser.press("Delete");
+        browser.await(".plan", "Delete topic invoices");
+        browser.type("input[name=confirm]", "invoices");
+        browser.click("dialog button[type=submit]:enabled");
+
+        Await.until(
+                "the queue is deleted", () -> http.get("/admin/queues/invoices").status() == 404);
+    }
+
+    @Test
     void namesTheKeysThatFillTheLookAhead() throws Exception {
         http.createTopic("transfers", 1);
         OrderedWorkers.configure(node.bootstrap(), "tellers", Map.of());
