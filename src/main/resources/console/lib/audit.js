@@ -9,9 +9,26 @@ const DEEDS = [
   [/elections$|ElectLeaders/, 'elected leaders', 'for'],
   [/reset$|OffsetCommit|AlterGroupOffsets/, 'set the committed offsets of'],
   [/partitions$/i, 'added partitions to'],
-  [/drain$/, 'started or canceled draining'],
-  [/mutes$/, 'muted or unmuted an alert'],
-  [/redrive$/, 'started a redrive from'],
+  [/^POST .*drain$/, 'started draining'],
+  [/^DELETE .*drain$/, 'stopped draining'],
+  [/^POST .*mutes$/, 'muted'],
+  [/^DELETE .*mutes$/, 'unmuted'],
+  [/alerts\/test$/, 'sent a test alert'],
+  [/queues\/.*redrive$/, 'redrove failed jobs of'],
+  [/^POST .*redrive$/, 'started a redrive from'],
+  [/^DELETE .*redrive$/, 'canceled the redrive from'],
+  [/dead-letters$/, 'moved records to the DLQ of'],
+  [/shares\/release$/, 'released the records of'],
+  [/deleted-topics\/.*restore$/, 'restored'],
+  [/deleted-topics\//, 'purged deleted'],
+  [/^DELETE .*schedules\//, 'canceled scheduled records in'],
+  [/^DELETE .*tables\//, 'dropped the table of'],
+  [/tables\/.*retry$/, 'retried the table of'],
+  [/^POST .*subjects\/.*versions$/, 'registered a schema for'],
+  [/^DELETE .*subjects\//, 'deleted schemas of'],
+  [/\/(config|mode)(\/\{subject\})?$/, 'changed the schema registry settings', 'of'],
+  [/verify$/, 'verified'],
+  [/promote$/, 'promoted topics of'],
   [/discard$/, 'discarded DLQ records in'],
   [/abort$/, 'aborted a transaction of'],
   [/send$/, 'forwarded records from'],
@@ -58,7 +75,7 @@ export function eventOf(raw) {
   if (kind === 3001) return { ...event, did: ACCOUNTS[activity] ?? activity, on: who(raw.user), type: 'user', detail: unmapped.detail ?? '' };
   if (kind === 3005) return { ...event, did: RIGHTS[activity] ?? activity, on: who(raw.user), type: 'user', detail: (raw.privileges ?? []).join(', ') };
   if (kind === 6002) return { ...event, who: `broker ${unmapped.node}`, did: ACTIVITIES[activity] ?? activity };
-  const known = DEEDS.find(([way]) => way.test(api));
+  const known = activity !== 'Read' && DEEDS.find(([way]) => way.test(api));
   const before = valuesOf(unmapped.before);
   const changes = /configs$|quotas$/i.test(api) ? [...valuesOf(unmapped.detail)].map(([name, after]) => ({ name, before: before.get(name), after })) : [];
   return {

@@ -83,7 +83,11 @@ public final class HttpAudit {
     /** Returns why a modifying request cannot proceed now, or empty if it can. */
     public Optional<Problem> checkAuditable(Route route, Map<String, String> path, Map<String, String> query) {
         return auditLog.blockingError()
-                .filter(reason -> auditedRequest(route, path, query).kind().isChange())
+                .filter(reason -> {
+                    // Like a produce request, the registration of a serializer is still accepted.
+                    AuditedHttpRequest request = AuditedHttpRequest.of(route, path, query);
+                    return request.kind().isChange() && !request.isRegistration();
+                })
                 .map(reason -> new Problem(ProblemCode.READ_ONLY, reason));
     }
 
@@ -107,18 +111,25 @@ public final class HttpAudit {
 
     private void recordEvents(
             AuditedCaller auditedCaller, Route route, ApiRequest request, Buffer reply, AuditOutcome auditOutcome) {
-        AuditedHttpRequest auditedHttpRequest = auditedRequest(route, request.path(), request.query());
+        AuditedHttpRequest auditedHttpRequest = AuditedHttpRequest.of(route, request.path(), request.query());
         if (!auditLog.isAudited(auditedHttpRequest.kind()) && !auditOutcome.isDenied()) {
             return;
         }
         try {
-            boolean speaks = auditedHttpRequest.kind().isChange();
-            JsonObject body = speaks ? json(request.body()) : new JsonObject();
-            JsonObject answer = speaks ? json(reply) : new JsonObject();
-            List<AuditAction> people = AccessAuditEvents.of(auditedHttpRequest, body, answer, auditOutcome);
+            boolean isChange = auditedHttpRequest.kind().isChange();
+            JsonObject body = isChange ? json(request.body()) : new JsonObject();
+            JsonObject answer = isChange ? json(reply) : new JsonObject();
+            List<AuditAction> people =
+                    isChange ? AccessAuditEvents.of(auditedHttpRequest, body, answer, auditOutcome) : List.of();
             String requestId = request.header("x-request-id");
             (people.isEmpty() ? RouteAuditEvents.of(auditedHttpRequest, body, answer, auditOutcome) : people)
-                    .forEach(auditAction -> auditLog.record(auditedCaller, auditAction, requestId));
+                    .forEach(auditAction -> {
+                        if (auditedHttpRequest.isRegistration()) {
+                            auditLog.recordRoutine(auditedCaller, auditAction, requestId);
+                        } else {
+                            auditLog.record(auditedCaller, auditAction, requestId);
+                        }
+                    });
         } catch (RuntimeException bug) { // The client still gets its response.
             log.error("Failed to record an audit event for {}", auditedHttpRequest.name(), bug);
         }
@@ -168,17 +179,6 @@ public final class HttpAudit {
                     auditedCaller,
                     RouteAuditEvents.of(auditedHttpRequest, new JsonObject(), new JsonObject(), AuditOutcome.SUCCESS));
         }
-    }
-
-    private static AuditedHttpRequest auditedRequest(Route route, Map<String, String> path, Map<String, String> query) {
-        boolean tries = query.containsKey("dry_run") && !"false".equals(query.get("dry_run"));
-        return new AuditedHttpRequest(
-                route.method().name(),
-                route.path(),
-                path,
-                query,
-                route.isMutating() && !route.readOnly() && !tries,
-                route.needs().of(path, query));
     }
 
     private static AuditOutcome outcomeOf(int status) {

@@ -13,26 +13,62 @@ import io.millrace.security.audit.ConfigChangeFormatter;
 import io.millrace.security.delegation.ApiTokenSecret;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Builds audit events for requests to any route. Stateless. */
 final class RouteAuditEvents {
-    /** The only change whose target is named only in the body. */
     private static final String NEW_TOPIC = "POST /admin/topics";
 
     private static final String QUOTAS = "PATCH /admin/quotas";
     private static final String TOKENS = "/admin/tokens";
 
+    /** The parameters and body fields that describe a change. They hold no secrets, record data or filters. */
+    private static final String[] DETAILS = {
+        "subject",
+        "version",
+        "topic",
+        "topics",
+        "partition",
+        "partitions",
+        "offset",
+        "offsets",
+        "to",
+        "by",
+        "timestamp",
+        "id",
+        "ids",
+        "all",
+        "max",
+        "as",
+        "target",
+        "count",
+        "brokers",
+        "replicas",
+        "reduce_replicas",
+        "kind",
+        "hours",
+        "purge",
+        "permanent",
+        "allow_missing",
+        "accept_data_loss",
+        "mode",
+        "compatibility",
+        "paused",
+        "now"
+    };
+
     private RouteAuditEvents() {}
 
     /**
-     * Builds one event for each resource that a request targeted.
+     * Builds one event for each object that a request changed, or for each resource that any other request targeted.
      *
      * @param reply empty if the request was rejected
      */
@@ -43,21 +79,66 @@ final class RouteAuditEvents {
         }
         if (auditedHttpRequest.name().equals(NEW_TOPIC)) {
             AuditedApi api = new AuditedApi(
-                    auditedHttpRequest.kind(), Activity.CREATED, NEW_TOPIC, Operation.CREATE, ResourceKind.TOPIC);
+                    auditedHttpRequest.kind(),
+                    activity(auditedHttpRequest, auditedHttpRequest.kind()),
+                    NEW_TOPIC,
+                    Operation.CREATE,
+                    ResourceKind.TOPIC);
             return List.of(new AuditAction(api, Objects.toString(body.getValue("topic_name"), ""), auditOutcome));
         }
         if (auditedHttpRequest.route().startsWith(TOKENS)) {
             return List.of(token(auditedHttpRequest, reply.isEmpty() ? body : reply, auditOutcome));
         }
-        String detail = detail(auditedHttpRequest, body);
-        return auditedHttpRequest.permissions().stream()
-                .map(routePermission -> new AuditAction(
-                        api(auditedHttpRequest, routePermission),
-                        name(auditedHttpRequest, routePermission),
-                        detail,
-                        before(auditedHttpRequest, reply),
-                        auditOutcome))
+        List<RoutePermission> permissions = auditedHttpRequest.permissions();
+        if (auditedHttpRequest.kind().isChange() && !auditOutcome.isDenied() && permissions.size() > 1) {
+            // The first permission is on the object. The jobs of a queue belong to its group.
+            permissions = List.of(permissions.stream()
+                    .filter(each -> each.kind() == ResourceKind.GROUP)
+                    .findFirst()
+                    .orElse(permissions.get(0)));
+        }
+        return permissions.stream()
+                .flatMap(permission -> targets(auditedHttpRequest, permission, body, reply).stream()
+                        .map(target -> new AuditAction(
+                                new AuditedApi(
+                                        auditedHttpRequest.kind(),
+                                        activity(auditedHttpRequest, auditedHttpRequest.kind()),
+                                        auditedHttpRequest.name(),
+                                        permission.operation(),
+                                        permission.kind(),
+                                        target.type()),
+                                target.name(),
+                                target.detail(),
+                                before(auditedHttpRequest, reply),
+                                auditOutcome)))
                 .toList();
+    }
+
+    private record Target(String type, String name, String detail) {}
+
+    private static List<Target> targets(
+            AuditedHttpRequest request, RoutePermission permission, JsonObject body, JsonObject reply) {
+        if (permission.kind() != ResourceKind.CLUSTER) {
+            return List.of(new Target(
+                    AuditedApi.displayName(permission.kind()),
+                    permission.name(),
+                    detail(request, permission.name(), body, reply)));
+        }
+        // As over the Kafka protocol, a reassignment or an election has an event for each topic.
+        Map<String, String> byTopic = partitions(body, "partitions")
+                .collect(Collectors.groupingBy(
+                        partition -> String.valueOf(partition.getValue("topic")),
+                        LinkedHashMap::new,
+                        Collectors.mapping(RouteAuditEvents::partition, Collectors.joining(", "))));
+        if (!byTopic.isEmpty()) {
+            String kind = plainFields(body, "kind");
+            return byTopic.entrySet().stream()
+                    .map(topic -> new Target("topic", topic.getKey(), join(kind, topic.getValue())))
+                    .toList();
+        }
+        Map.Entry<String, String> subject = request.subject(body);
+        return List.of(
+                new Target(subject.getKey(), subject.getValue(), detail(request, subject.getValue(), body, reply)));
     }
 
     /** Records the ID and the limits of an API token, and never its secret. */
@@ -123,27 +204,6 @@ final class RouteAuditEvents {
                 .collect(Collectors.joining(", "));
     }
 
-    private static AuditedApi api(AuditedHttpRequest auditedHttpRequest, RoutePermission routePermission) {
-        AuditKind kind = auditedHttpRequest.kind();
-        Activity activity = activity(auditedHttpRequest, kind);
-        return routePermission.kind() == ResourceKind.CLUSTER
-                ? new AuditedApi(
-                        kind,
-                        activity,
-                        auditedHttpRequest.name(),
-                        routePermission.operation(),
-                        routePermission.kind(),
-                        auditedHttpRequest.subject().getKey())
-                : new AuditedApi(
-                        kind, activity, auditedHttpRequest.name(), routePermission.operation(), routePermission.kind());
-    }
-
-    private static String name(AuditedHttpRequest auditedHttpRequest, RoutePermission routePermission) {
-        return routePermission.kind() == ResourceKind.CLUSTER
-                ? auditedHttpRequest.subject().getValue()
-                : routePermission.name();
-    }
-
     private static Activity activity(AuditedHttpRequest auditedHttpRequest, AuditKind kind) {
         if (!auditedHttpRequest.mutating() || kind == AuditKind.CONSUME) {
             return Activity.READ;
@@ -157,25 +217,41 @@ final class RouteAuditEvents {
         return creates ? Activity.CREATED : Activity.UPDATED;
     }
 
-    /** Returns the non-secret parts of a body that add information to the path. */
-    private static String detail(AuditedHttpRequest auditedHttpRequest, JsonObject body) {
+    /** Returns the non-secret parts of a request that add information to the name of its target. */
+    private static String detail(
+            AuditedHttpRequest auditedHttpRequest, String name, JsonObject body, JsonObject reply) {
         if (body.getValue("configs") instanceof JsonObject configs) {
             return configs.getMap().entrySet().stream()
                     .map(change -> setting(auditedHttpRequest.path(), change.getKey(), change.getValue()))
                     .collect(Collectors.joining(", "));
         }
-        if (auditedHttpRequest.path().containsKey("subject")) {
-            return "subject=" + auditedHttpRequest.path().get("subject");
-        }
-        if (body.getValue("partitions") instanceof JsonArray partitions) {
-            return partitions.stream()
-                    .filter(JsonObject.class::isInstance)
-                    .map(JsonObject.class::cast)
-                    .filter(partition -> partition.containsKey("topic"))
-                    .map(RouteAuditEvents::partition)
-                    .collect(Collectors.joining(", "));
-        }
-        return plainFields(body, "topic", "count", "target", "topics", "brokers", "replicas", "reduce_replicas");
+        Map<String, Object> fields =
+                new TreeMap<>(auditedHttpRequest.kind().isChange() ? auditedHttpRequest.query() : Map.of());
+        fields.replaceAll((field, value) -> "".equals(value) && !field.equals("subject") ? "true" : value);
+        body.forEach(field -> fields.put(field.getKey(), field.getValue()));
+        auditedHttpRequest.path().forEach((field, value) -> {
+            if (!value.equals(name) || field.equals("subject")) {
+                fields.put(field, value);
+            }
+        });
+        fields.remove("subject", "");
+        // The response of a reset has the offsets that were committed.
+        return join(
+                plainFields(new JsonObject(fields), DETAILS),
+                partitions(reply, "offsets").map(RouteAuditEvents::partition).collect(Collectors.joining(", ")));
+    }
+
+    private static String join(String first, String second) {
+        return first.isEmpty() || second.isEmpty() ? first + second : first + ", " + second;
+    }
+
+    private static Stream<JsonObject> partitions(JsonObject from, String field) {
+        return from.getValue(field) instanceof JsonArray list
+                ? list.stream()
+                        .filter(JsonObject.class::isInstance)
+                        .map(JsonObject.class::cast)
+                        .filter(partition -> partition.containsKey("topic"))
+                : Stream.empty();
     }
 
     private static String plainFields(JsonObject body, String... fields) {
@@ -192,10 +268,12 @@ final class RouteAuditEvents {
                 : value instanceof String || value instanceof Number || value instanceof Boolean;
     }
 
-    /** Formats a target assignment, such as {@code orders-0=[1, 2]}. */
+    /** Formats a partition with its new replicas or offset, such as {@code orders-0=[1, 2]}. */
     private static String partition(JsonObject partition) {
         String name = partition.getValue("topic") + "-" + partition.getValue("partition");
-        return partition.getValue("replicas") instanceof JsonArray replicas ? name + "=" + replicas.getList() : name;
+        return partition.getValue("replicas") instanceof JsonArray replicas
+                ? name + "=" + replicas.getList()
+                : partition.getValue("offset") instanceof Number offset ? name + "=" + offset : name;
     }
 
     private static String setting(Map<String, String> path, String key, @Nullable Object value) {

@@ -1,7 +1,7 @@
 package io.millrace.security.audit;
 
 /**
- * An action that a caller performed or attempted. Immutable. Equal actions are aggregated.
+ * An action that a caller performed or attempted. Immutable. Equal actions can be aggregated.
  *
  * @param name the target's name; truncated if it is too long to be valid
  * @param detail a description of the change; never contains secrets or record data

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The entry point of the audit log: receives all auditable actions and decides which become events. Thread-safe because
- * its components are. An action already recorded within the last minute costs one map lookup.
+ * its components are. A routine action already recorded within the last minute costs one map lookup.
  */
 public final class AuditLog implements MetricsSource {
     /** The instance for a broker with auditing disabled. */
@@ -114,8 +114,24 @@ public final class AuditLog implements MetricsSource {
                         complaint + " Changes are rejected until it is writable again (audit.required=true).");
     }
 
-    /** Records an action. {@code requestId} may be empty. */
+    /**
+     * Records an action. Each successful change is an event of its own, because an aggregate would hide the order of a grant, a
+     * revocation and the same grant again. {@code requestId} may be empty.
+     */
     public void record(AuditedCaller who, AuditAction auditAction, String requestId) {
+        record(
+                who,
+                auditAction,
+                requestId,
+                !auditAction.api().kind().isChange() || !auditAction.outcome().equals(AuditOutcome.SUCCESS));
+    }
+
+    /** Records an action that clients repeat routinely, and aggregates it even if it is a change. */
+    public void recordRoutine(AuditedCaller who, AuditAction auditAction, String requestId) {
+        record(who, auditAction, requestId, true);
+    }
+
+    private void record(AuditedCaller who, AuditAction auditAction, String requestId, boolean aggregates) {
         boolean refused = auditAction.outcome().isDenied();
         if (!isEnabled()
                 || (!refused
@@ -125,6 +141,10 @@ public final class AuditLog implements MetricsSource {
         }
         long nowMs = clock.monotonicMs();
         long timeMs = clock.nowMs();
+        if (!aggregates) {
+            emit(who, auditAction, requestId, Occurrences.once(timeMs));
+            return;
+        }
         AuditAggregator.Key repeated = new AuditAggregator.Key(who, auditAction);
         if (auditAggregator.tryAggregate(repeated, timeMs)) {
             return;

@@ -19,7 +19,8 @@ public record AuditedApi(
         this(kind, activity, name, operation, resourceKind, displayName(resourceKind));
     }
 
-    private static String displayName(ResourceKind kind) {
+    /** Returns the target that stands for a resource type. */
+    public static String displayName(ResourceKind kind) {
         return switch (kind) {
             case TOPIC -> "topic";
             case GROUP -> "group";

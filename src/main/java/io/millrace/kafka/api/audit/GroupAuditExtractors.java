@@ -70,19 +70,29 @@ final class GroupAuditExtractors {
                 ApiKeys.OFFSET_DELETE,
                 DELETE,
                 OffsetDeleteRequestData::groupId,
-                OffsetDeleteResponseData::errorCode);
+                (OffsetDeleteResponseData answer) -> answer.errorCode() != 0
+                        ? answer.errorCode()
+                        : firstError(
+                                answer.topics(),
+                                topic -> firstError(topic.partitions(), partition -> partition.errorCode())));
         addChange(
                 audit,
                 ApiKeys.ALTER_SHARE_GROUP_OFFSETS,
                 READ,
                 AlterShareGroupOffsetsRequestData::groupId,
-                AlterShareGroupOffsetsResponseData::errorCode);
+                (AlterShareGroupOffsetsResponseData answer) -> answer.errorCode() != 0
+                        ? answer.errorCode()
+                        : firstError(
+                                answer.responses(),
+                                topic -> firstError(topic.partitions(), partition -> partition.errorCode())));
         addChange(
                 audit,
                 ApiKeys.DELETE_SHARE_GROUP_OFFSETS,
                 DELETE,
                 DeleteShareGroupOffsetsRequestData::groupId,
-                DeleteShareGroupOffsetsResponseData::errorCode);
+                (DeleteShareGroupOffsetsResponseData answer) -> answer.errorCode() != 0
+                        ? answer.errorCode()
+                        : firstError(answer.responses(), topic -> topic.errorCode()));
         addMembers(audit);
     }
 

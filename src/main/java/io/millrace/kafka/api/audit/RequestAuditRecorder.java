@@ -10,6 +10,7 @@ import io.millrace.security.audit.AuditedCaller;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -56,10 +57,14 @@ final class RequestAuditRecorder {
         AuditOutcome auditOutcome = error == Errors.NONE
                 ? AuditOutcome.SUCCESS
                 : refused ? AuditOutcome.denied(error.name()) : AuditOutcome.failed(error.name());
-        auditLog.record(
-                caller(),
-                new AuditAction(api, name == null ? "" : name, detail, auditOutcome),
-                Integer.toString(context.correlationId()));
+        AuditAction action = new AuditAction(api, name == null ? "" : name, detail, auditOutcome);
+        String requestId = Integer.toString(context.correlationId());
+        // A reset cannot be told from the commits of a consumer that assigns its own partitions.
+        if (api.name().equals(ApiKeys.OFFSET_COMMIT.name)) {
+            auditLog.recordRoutine(caller(), action, requestId);
+        } else {
+            auditLog.record(caller(), action, requestId);
+        }
     }
 
     /** Records a resource only if access was denied. */
