@@ -1,6 +1,7 @@
 package io.millrace.feature.schemas.coordinator;
 
 import io.millrace.common.memory.HeapAccount;
+import io.millrace.common.text.Whitespace;
 import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.feature.schemas.coordinator.RegistryResult.ErrorCode;
 import io.millrace.feature.schemas.coordinator.RegistryResult.Rejected;
@@ -74,7 +75,7 @@ final class Registration {
 
     static String readOnlyMessage(SubjectName subject, RegistryMode mode) {
         return (subject.isContext() ? "The registry" : "Subject " + subject) + " is in " + mode
-                + " mode. To allow changes, set another mode with PUT /mode.";
+                + " mode. To allow changes, set the mode to READWRITE.";
     }
 
     /** Runs the checks that apply to new schemas but not to imported ones. */
@@ -85,6 +86,10 @@ final class Registration {
                     "Subject " + command.subject() + " was modified after the compatibility check.");
         }
         int next = nextVersion(versions);
+        Optional<String> badName = Whitespace.validationError(command.subject().name());
+        if (next == 1 && badName.isPresent()) {
+            return reject(ErrorCode.INVALID_SUBJECT, badName.get());
+        }
         return matchesRequested(command.version(), next)
                 ? Optional.empty()
                 : reject(

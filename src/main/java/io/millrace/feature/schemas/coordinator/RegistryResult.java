@@ -34,6 +34,7 @@ public sealed interface RegistryResult<T> {
         NO_MODE,
         INCOMPATIBLE,
         INVALID_SCHEMA,
+        INVALID_SUBJECT,
         NOT_PERMITTED,
         REFERENCED,
         ID_DOES_NOT_MATCH,

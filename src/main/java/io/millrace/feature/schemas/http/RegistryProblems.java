@@ -29,6 +29,7 @@ final class RegistryProblems {
             case NO_MODE -> ProblemCode.NO_MODE;
             case INCOMPATIBLE -> ProblemCode.INCOMPATIBLE_SCHEMA;
             case INVALID_SCHEMA -> ProblemCode.INVALID_SCHEMA;
+            case INVALID_SUBJECT -> ProblemCode.INVALID_SUBJECT;
             case NOT_PERMITTED -> ProblemCode.NOT_PERMITTED;
             case REFERENCED -> ProblemCode.REFERENCED;
             case ID_DOES_NOT_MATCH -> ProblemCode.ID_DOES_NOT_MATCH;

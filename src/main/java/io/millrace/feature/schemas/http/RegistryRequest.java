@@ -9,12 +9,16 @@ import io.millrace.http.JsonSyntaxError;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.Json;
+import io.vertx.core.json.JsonObject;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +27,20 @@ import org.jspecify.annotations.Nullable;
  */
 final class RegistryRequest {
     private static final int LATEST = -1;
+
+    /** The fields of the registry's requests and responses. */
+    private static final Set<String> BODY_FIELDS = Set.of(
+            "schema",
+            "schemaType",
+            "references",
+            "metadata",
+            "ruleSet",
+            "subject",
+            "version",
+            "id",
+            "guid",
+            "ts",
+            "deleted");
 
     private RegistryRequest() {}
 
@@ -155,6 +173,18 @@ final class RegistryRequest {
                 : content(body);
     }
 
+    /** Such a text is a valid JSON Schema, which has no rules and so accepts every record. */
+    private static boolean isSavedBody(String text) {
+        try {
+            return text.contains("\"schema\"")
+                    && Json.decodeValue(text) instanceof JsonObject object
+                    && object.containsKey("schema")
+                    && BODY_FIELDS.containsAll(object.fieldNames());
+        } catch (DecodeException notJson) {
+            return false;
+        }
+    }
+
     /** The schema in a body. */
     static SchemaContent content(Map<String, @Nullable Object> body) {
         if (!(body.get("schema") instanceof String text)) {
@@ -162,6 +192,10 @@ final class RegistryRequest {
         }
         if (text.isBlank()) {
             throw invalid("The schema is empty: the field 'schema' contains only whitespace.");
+        }
+        if (body.get("id") == null && isSavedBody(text)) { // An import keeps what its source has.
+            throw invalid(
+                    "This is a request or response body of the registry, not a schema. Use only the value of its field 'schema', which 'jq -r .schema' extracts.");
         }
         try {
             return new SchemaContent(

@@ -101,4 +101,16 @@ class SchemaCommandTest {
         assertThat(run("{}", "register", "bad-value", "-", "--reference", "x")).isEqualTo(ExitCode.USAGE);
         assertThat(run("", "show")).isEqualTo(ExitCode.USAGE);
     }
+
+    @Test
+    void rejectsASavedRequestBodyAndASubjectWithOuterSpaces() {
+        String body = "{\"schemaType\":\"AVRO\",\"schema\":\"\\\"string\\\"\"}";
+        for (String type : List.of("json", "avro")) {
+            assertThat(run(body, "register", "saved-value", "-", "--type", type))
+                    .isNotEqualTo(ExitCode.OK);
+            assertThat(failure).contains("not a schema", "jq -r .schema");
+        }
+        assertThat(run(SCHEMA, "register", "spaced-value ", "-")).isNotEqualTo(ExitCode.OK);
+        assertThat(failure).contains("whitespace");
+    }
 }
