@@ -22,7 +22,7 @@ export function Findings({ label, alerts, here = false }) {
     const step = !here && nextStep(alert);
     return html`<li key=${alertId(alert) + Boolean(alert.pending)} class="${alert.severity} ${alert.pending ? 'pending' : ''}">
       <${Icon} name=${alert.severity === 'notice' ? 'bell' : 'warning'} />
-      <span class="what">${alert.message}<${HotKeys} keys=${alert.keys} />${alert.links?.map(({ href, label }) => html` <${Link} class="related" href=${href}>${label}<//>`)}${alert.effects?.map(({ message }) => html`<span class="effect">${message}</span>`)}</span>
+      <span class="what">${alert.message}${alert.muted && html` <span class="quiet">Notifications are muted.</span>`}<${HotKeys} keys=${alert.keys} />${alert.links?.map(({ href, label }) => html` <${Link} class="related" href=${href}>${label}<//>`)}${alert.effects?.map(({ message }) => html`<span class="effect">${message}</span>`)}</span>
       <${Since} alert=${alert} />
       ${step && html`<${Link} class="button" href=${step.href}>${step.label}<//>`}
     </li>`;

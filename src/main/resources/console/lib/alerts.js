@@ -64,8 +64,11 @@ const weight = ({ name }) => WEIGHT[name] ?? 2;
 /** Sorts by severity, then by weight, then oldest first. */
 export const byUrgency = (one, other) => RANK[one.severity] - RANK[other.severity] || weight(one) - weight(other) || (one.since ?? Infinity) - (other.since ?? Infinity);
 
-/** All unmuted problems, including recent ones that are not alerts yet, most urgent first. */
-export const findings = ({ alerts, pending }) => [...loud(alerts), ...loud(pending)].sort(byUrgency);
+/** All problems, including muted ones and recent ones that are not alerts yet, most urgent first. */
+export const findings = ({ alerts, pending }) => [...alerts, ...pending].sort(byUrgency);
+
+/** Whether the latest request has shown that nothing is wrong. A mute stops notifications, and solves no problem. */
+export const isAllClear = ({ value, error }) => !error && findings(value).length === 0 && value.unresponsive_brokers.length === 0;
 
 /** The identity of an alert. */
 export const alertId = ({ name, group, broker, path = '', link = '', topic = '' }) => [name, group ?? broker ?? '', path, link, topic].join(' ');
@@ -82,6 +85,7 @@ export function mergeOutage(alerts) {
     ...cause,
     severity: related[0].severity,
     pending: related.every(({ pending }) => pending),
+    muted: related.every(({ muted }) => muted),
     unavailable_brokers: [...new Set(related.flatMap(({ unavailable_brokers: brokers, broker }) => brokers ?? [broker]))],
     effects: related.filter((alert) => alert !== cause),
   };

@@ -2,18 +2,17 @@ import { useState } from '../vendor/preact-hooks.js';
 import { html } from '../lib/html.js';
 import { get, post, remove } from '../lib/api.js';
 import { useLoad } from '../lib/load.js';
-import { listed } from '../lib/rules.js';
-import { alertId, byUrgency, loud, useAlerts } from '../lib/alerts.js';
+import { alertId, byUrgency, isAllClear, loud, useAlerts } from '../lib/alerts.js';
 import { usePhone } from '../lib/phone.js';
 import { Link } from '../lib/router.js';
-import { duration, plural } from '../lib/format.js';
+import { duration, plural, time } from '../lib/format.js';
 import { Icon } from '../components/Icon.js';
 import { Menu } from '../components/Menu.js';
 import { Page } from '../components/Page.js';
 import { Table } from '../components/Table.js';
 import { toast } from '../components/Toasts.js';
 import { Badge, ChangeButton, PageHead } from '../components/parts.js';
-import { Empty, Loaded } from '../components/states.js';
+import { Empty, Loaded, Problem } from '../components/states.js';
 import { DeliveryDialog } from './alert-delivery.js';
 import { Findings, HotKeys, Since } from '../components/Findings.js';
 import { nextStep } from './next-steps.js';
@@ -45,7 +44,7 @@ const columns = (change, phone) => [
 ];
 
 /** Sends a test notification to each receiver and shows the result. */
-function SendTest({ receivers }) {
+function SendTest({ receivers, onSent }) {
   const send = async () => {
     try {
       for (const { receiver, problem } of (await post('/admin/alerts/test')).results) {
@@ -54,8 +53,17 @@ function SendTest({ receivers }) {
     } catch (error) {
       toast(error.message, { bad: true });
     }
+    onSent();
   };
   return html`<${ChangeButton} needs=${{ cluster: 'ALTER' }} reason=${receivers?.length === 0 ? 'No webhook or SMTP server is configured.' : ''} onClick=${send}>Send test<//>`;
+}
+
+/** The result of the latest delivery to a receiver. */
+function Delivery({ status: { receiver, state, problem, time_ms: at } }) {
+  if (state === 'failing') return html`<${Problem} error=${{ message: `Notifications do not reach ${receiver}: ${problem}${at ? ` (last attempt: ${time(at)})` : ''}` }} />`;
+  return html`<p class="note">${state === 'delivered'
+    ? `The latest notification was delivered to ${receiver} (${time(at)}).`
+    : `It is unknown whether notifications reach ${receiver}. Choose Send test to find out.`}</p>`;
 }
 
 /** The active and muted alerts for the cluster, its disks and its groups. */
@@ -63,10 +71,10 @@ export default function AlertsPage() {
   const load = useAlerts();
   const phone = usePhone();
   const [delivery, setDelivery] = useState(false);
-  const receivers = useLoad((signal) => get('/admin/alerts/receivers', {}, signal), []);
+  const receivers = useLoad((signal) => get('/admin/alerts/receivers', {}, signal), [], { everyMs: 5_000 });
   const alerts = load.value?.alerts ?? [];
   const standing = loud(alerts);
-  const pending = loud(load.value?.pending);
+  const pending = load.value?.pending ?? [];
   const muted = alerts.filter((alert) => alert.muted);
   const change = async (ask, words) => {
     try {
@@ -79,17 +87,16 @@ export default function AlertsPage() {
   };
   const table = (label, rows) => html`<${Table} airy label=${label} columns=${columns(change, phone)} rows=${[...rows].sort(byUrgency)} rowKey=${alertId} />`;
   return html`<${Page}>
-    <${PageHead} title="Alerts" about=${load.value ? (standing.length ? plural(standing.length, 'alert') : pending.length ? 'No alerts yet' : 'No active alerts') : ' '}>
-      <${SendTest} receivers=${receivers.value?.receivers} />
+    <${PageHead} title="Alerts" about=${load.value ? (alerts.length ? `${plural(alerts.length, 'alert')}${muted.length ? `, ${muted.length} muted` : ''}` : pending.length ? 'No alerts yet' : 'No active alerts') : ' '}>
+      <${SendTest} receivers=${receivers.value?.receivers} onSent=${receivers.reload} />
       <${ChangeButton} needs=${{ cluster: 'ALTER_CONFIGS' }} onClick=${() => setDelivery(true)}><${Icon} name="send" />Notifications<//>
     <//>
-    ${receivers.value && html`<p class="note">${receivers.value.receivers.length
-      ? `Notifications are sent to ${listed(receivers.value.receivers)}.`
-      : 'Notifications are not configured. Add a webhook or an SMTP server to receive alerts outside the console.'}</p>`}
+    ${receivers.value?.statuses.map((status) => html`<${Delivery} key=${status.receiver} status=${status} />`)}
+    ${receivers.value?.statuses.length === 0 && html`<p class="note">Notifications are not configured. Add a webhook or an SMTP server to receive alerts outside the console.</p>`}
     <${Loaded} from=${load} what="Loading alerts">${() => html`
       ${pending.length > 0 && html`<p class="quiet">These problems began recently. They become alerts if they persist.</p><${Findings} label="Pending alerts" alerts=${[...pending].sort(byUrgency)} />`}
       ${standing.length === 0
-        ? pending.length === 0 && html`<${Empty} icon="check" title="The cluster is healthy">No partition, broker, disk or group needs attention. The thresholds are set by the <code>alert.*</code> and <code>group.alert.*</code> broker configs.<//>`
+        ? isAllClear(load) && html`<${Empty} icon="check" title="The cluster is healthy">No partition, broker, disk or group needs attention. The thresholds are set by the <code>alert.*</code> and <code>group.alert.*</code> broker configs.<//>`
         : table('Alerts', standing)}
       ${muted.length > 0 && html`<h2>Muted</h2>${table('Muted alerts', muted)}`}`}<//>
     ${delivery && html`<${DeliveryDialog} receivers=${receivers.value?.receivers} onDone=${receivers.reload} onClose=${() => setDelivery(false)} />`}

@@ -16,7 +16,7 @@ const NAMED = 5;
 const useThose = (id, state) => useLoad((signal) => get('/admin/partitions', { broker: id, state, page_size: NAMED }, signal), [id, state], { everyMs: 5_000 }).value;
 
 /** A broker that is down or cut off: for how long, the affected partitions, and the recovery options. */
-export function Trouble({ broker: { id, endpoints } }) {
+export function Trouble({ broker: { id, endpoints, state: registered } }) {
   const { alerts = [], pending = [] } = useAlerts().value ?? {};
   const since = [...alerts, ...pending].find(({ name, broker }) => name === 'broker_not_active' && broker === id)?.since;
   const [way, setWay] = useState('start');
@@ -26,7 +26,7 @@ export function Trouble({ broker: { id, endpoints } }) {
   return html`<${Panel} title=${`Broker ${id} ${since ? `has been ${state} since ${time(since)} (${duration(Date.now() - since)})` : `is ${state}`}`}>
     <div class="inside trouble">
       ${links.length > 0 && html`<section><h3>Broken links</h3>${links.map(({ broker, message }) => html`<p key=${broker}>${message}</p>`)}</section>`}
-      <section><h3>Impact</h3><${Hanging} id=${id} /></section>
+      <section><h3>Impact</h3><${Impact} id=${id} fenced=${registered === 'FENCED'} /></section>
       <section><h3>Recovery</h3>
         <div class="choice" role="group" aria-label="Recovery options">
           ${[['start', 'Restart'], ['replace', 'Replace a lost disk'], ['remove', 'Remove permanently']].map(([name, label]) => html`<button type="button" key=${name} aria-pressed=${name === way ? 'true' : 'false'} onClick=${() => setWay(name)}>${label}</button>`)}
@@ -45,8 +45,7 @@ export function Trouble({ broker: { id, endpoints } }) {
 function OnlyThere({ id }) {
   const offline = useThose(id, 'leaderless');
   if (!offline?.total) return null;
-  return html`<p><strong>First, recover the offline partitions</strong> whose records were only on this disk: ${offline.partitions.map((each, index) => html`${index > 0 && ', '}${partitionLink(each)}`)}${
-    offline.total > NAMED && html` and <${Link} href="/console/partitions?state=leaderless">${offline.total - NAMED} more<//>`}.
+  return html`<p><strong>First, recover the offline partitions</strong> whose records were only on this disk: <${Named} list=${offline} state="leaderless" />.
     Their records are lost, except for those in tiered storage. On each partition's page, recreate it empty on another broker or elect an out-of-sync replica. It then accepts writes immediately.
     Until you do this, a broker that has the only replica of a partition does not start with an empty disk.</p><p><strong>Then</strong> replace the broker.</p>`;
 }
@@ -81,16 +80,22 @@ export const Demoted = ({ broker: { id, demotion } }) => html`<${Panel} title=${
 
 const Command = ({ text }) => html`<div class="command"><code>${text}</code><${CopyButton} text=${text} what="The command" /></div>`;
 
-function Hanging({ id }) {
+/** The first partitions of a list, and a link to the others. */
+const Named = ({ list: { partitions, total }, state }) => html`${partitions.map((each, index) => html`${index > 0 && ', '}${partitionLink(each)}`)}${
+  total > NAMED && html` and <${Link} href="/console/partitions?state=${state}">${total - NAMED} more<//>`}`;
+
+function Impact({ id, fenced }) {
   const offline = useThose(id, 'leaderless');
+  const rejecting = useThose(id, 'under_min_isr');
   const behind = useThose(id, 'under_replicated');
   if (useNoQuorum()) return html`<p>Unknown: without a quorum, leaders and ISRs are not updated.</p>`;
-  if (!offline || !behind) return html`<p class="quiet">Loading …</p>`;
-  const copies = behind.total - offline.partitions.filter((each) => each.under_replicated).length;
-  if (!offline.total && !copies) return html`<p>No partitions are affected.</p>`;
+  if (!fenced) return html`<p>Unknown: leaders and ISRs are updated when the controller has fenced the broker.</p>`;
+  if (!offline || !rejecting || !behind) return html`<p class="quiet">Loading …</p>`;
+  if (!offline.total && !behind.total) return html`<p>No partitions are affected.</p>`;
   return html`<ul class="sentences">
-    ${offline.total > 0 && html`<li><strong class="denies">${plural(offline.total, 'partition is', 'partitions are')} offline</strong> and unavailable to producers and consumers:${' '}
-      ${offline.partitions.map((each, index) => html`${index > 0 && ', '}${partitionLink(each)}`)}${offline.total > NAMED && html` and <${Link} href="/console/partitions?state=leaderless">${offline.total - NAMED} more<//>`}.</li>`}
-    ${copies > 0 && html`<li><${Link} href="/console/partitions?state=under_replicated">${plural(copies, 'partition is', 'partitions are')}<//> under-replicated. Clients can continue, but another broker failure could interrupt them.</li>`}
+    ${offline.total > 0 && html`<li><strong class="denies">${plural(offline.total, 'partition is', 'partitions are')} offline</strong> and unavailable to producers and consumers: <${Named} list=${offline} state="leaderless" />.</li>`}
+    ${rejecting.total > 0 && html`<li><strong class="denies">${plural(rejecting.total, 'partition rejects', 'partitions reject')} acks=all writes</strong>, because the ISR is smaller than min.insync.replicas: <${Named} list=${rejecting} state="under_min_isr" />.</li>`}
+    ${behind.total > 0 && html`<li><${Link} href="/console/partitions?state=under_replicated">${plural(behind.total, 'partition is', 'partitions are')}<//> under-replicated.
+      ${!offline.total && !rejecting.total && ' Clients can continue, but another broker failure could interrupt them.'}</li>`}
   </ul>`;
 }

@@ -36,6 +36,7 @@ export default function BrokerPage({ params: { broker: id } }) {
         ? html`<${ChangeButton} needs=${{ cluster: 'ALTER' }} onClick=${() => setDialog('stay')}>Stop draining<//>`
         : html`<${ChangeButton} needs=${{ cluster: 'ALTER' }} class="danger" onClick=${() => setDialog('drain')} reason=${alone}>Drain<//>`}
     <//>
+    ${broker.draining && broker.replicas === 0 && html`<p class="note">The drain has finished, and the broker has no replicas. To remove it from the cluster, stop it and run <code>millrace broker remove ${id}</code>.</p>`}
     ${broker.demotion && html`<${Demoted} broker=${broker} />`}
     ${away ? html`<${Trouble} broker=${broker} />` : html`<${Unready} broker=${broker} />`}
     <dl class="figures">

@@ -24,7 +24,9 @@ export function BrokerState({ broker, silent }) {
   return html`<span class="bar">
     <${Badge} tone=${broker.state === 'ACTIVE' && !silent ? 'good' : 'bad'}>${silent && broker.state === 'ACTIVE' ? 'unresponsive' : STATES[broker.state] ?? broker.state.toLowerCase()}<//>
     ${broker.demotion && html`<${Badge} tone="warn" title=${broker.demotion}>demoted<//>`}
-    ${broker.draining && html`<${Badge} tone="warn" title="Its replicas are being reassigned to other brokers">draining<//>`}
+    ${broker.draining && (broker.replicas > 0
+      ? html`<${Badge} tone="warn" title="Its replicas are being reassigned to other brokers">draining<//>`
+      : html`<${Badge} tone="accent" title="It has no replicas left, and gets no new ones">drained<//>`)}
     ${broker.cordoned && html`<${Badge} tone="warn" title="All its log directories are cordoned, so it gets no new replicas">cordoned<//>`}
     ${broker.controller && html`<${Badge} tone="accent" title="Elects leaders and assigns replicas">controller<//>`}
   </span>`;

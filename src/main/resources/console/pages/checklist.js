@@ -12,7 +12,7 @@ const withCommands = (text) => text.split(/(?<=^| )'([^']+)'/).map((part, index)
 
 function Check({ check: { name, summary, complete, findings, muted } }) {
   const title = name[0].toUpperCase() + name.slice(1);
-  const [tone, label] = findings.length ? ['warn', plural(findings.length, 'finding')] : complete ? ['good', 'no findings'] : ['', 'not fully checked'];
+  const [tone, label] = findings.length ? ['warn', plural(findings.length, 'finding')] : !complete ? ['', 'not fully checked'] : muted.length ? ['', 'findings muted'] : ['good', 'no findings'];
   return html`<section>
     <h2>${title} <${Badge} tone=${tone}>${label}<//></h2>
     <p class="quiet">${summary}${muted.length > 0 && ` Muted: ${muted.join(', ')}.`}</p>
@@ -29,7 +29,7 @@ export default function ChecklistPage() {
   const load = useLoad((signal) => get('/admin/checklist', {}, signal), []);
   const count = load.value?.checks.flatMap(({ findings }) => findings).length;
   return html`<${Page}>
-    <${PageHead} title="Production check" about=${load.value ? (count ? plural(count, 'finding') : 'No findings') : ' '}>
+    <${PageHead} title="Production check" about=${load.value ? (count ? plural(count, 'finding') : load.value.checks.every(({ complete }) => complete) ? 'No findings' : 'No findings, but not fully checked') : ' '}>
       <button type="button" class="button" onClick=${load.reload}>Check again</button>
     <//>
     <${Loaded} from=${load} what="Checking the cluster">${({ checks }) => checks.map((check) => html`<${Check} key=${check.name} check=${check} />`)}<//>

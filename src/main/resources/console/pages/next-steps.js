@@ -3,7 +3,7 @@ import { brokerHref, groupHref, partitionHref } from './links.js';
 
 const PARTITIONS = {
   offline_partitions: ['Elect a leader', '/console/partitions?state=leaderless'],
-  under_min_isr: ['View partitions', '/console/partitions?state=under_replicated'],
+  under_min_isr: ['View partitions', '/console/partitions?state=under_min_isr'],
   under_replicated: ['View partitions', '/console/partitions?state=under_replicated'],
 };
 

@@ -1,7 +1,6 @@
 // The Overview's panels of unhealthy groups and of the busiest topics.
 import { html } from '../lib/html.js';
 import { get } from '../lib/api.js';
-import { healthOf } from '../lib/health.js';
 import { useLoad } from '../lib/load.js';
 import { Link } from '../lib/router.js';
 import { bytesPerSecond, count, orUnknown } from '../lib/format.js';
@@ -27,21 +26,15 @@ const TOPIC_COLUMNS = [
   { key: 'out', title: 'Bytes out', number: true, width: '96px', cell: (topic) => orUnknown(bytesPerSecond, topic.bytes_out_per_s) },
 ];
 
-/** Loads the worst groups. `rows` omits those whose alert is muted. */
-export function useUnhealthyGroups(alerts = []) {
-  const muted = alerts.filter((alert) => alert.muted && alert.group);
-  const size = ROWS + muted.length;
-  const load = useLoad((signal) => get('/admin/groups', { unhealthy: true, page_size: size }, signal), [size], { everyMs: EVERY_MS });
-  const isMuted = (group) => muted.some((alert) => alert.group === group.group_id && alert.name === healthOf(group).alert);
-  return { ...load, rows: (load.value?.groups ?? []).filter((group) => !isMuted(group)).slice(0, ROWS) };
-}
+/** Loads the worst groups. */
+export const useUnhealthyGroups = () => useLoad((signal) => get('/admin/groups', { unhealthy: true, page_size: ROWS }, signal), [], { everyMs: EVERY_MS });
 
 export function UnhealthyGroups({ groups }) {
   const total = groups.value?.total;
   return html`<${Panel} title="Unhealthy groups" actions=${total > 0 && html`<${Link} href="/console/groups?unhealthy=true">View all ${count(total)}<//>`}>
-    <${Loaded} from=${groups} what="Loading groups">${({ unresponsive_brokers: unresponsive }) => html`<${Incomplete} unresponsive=${unresponsive} what="Groups" />${groups.rows.length
-      ? html`<${Table} bare label="Unhealthy groups" columns=${GROUP_COLUMNS} rows=${groups.rows} rowKey=${({ group_id: id }) => id} />`
-      : !unresponsive.length && html`<p class="inside quiet">${total ? 'The alerts of all unhealthy groups are muted.' : 'No group is known to be falling behind, stalled, stopped or losing records.'}</p>`}`}<//>
+    <${Loaded} from=${groups} what="Loading groups">${({ groups: rows, unresponsive_brokers: unresponsive }) => html`<${Incomplete} unresponsive=${unresponsive} what="Groups" />${rows.length
+      ? html`<${Table} bare label="Unhealthy groups" columns=${GROUP_COLUMNS} rows=${rows} rowKey=${({ group_id: id }) => id} />`
+      : !unresponsive.length && html`<p class="inside quiet">No group is known to be falling behind, stalled, stopped or losing records.</p>`}`}<//>
   <//>`;
 }
 

@@ -1,7 +1,7 @@
 import { useEffect } from '../vendor/preact-hooks.js';
 import { html } from '../lib/html.js';
 import { get } from '../lib/api.js';
-import { findings, useAlerts } from '../lib/alerts.js';
+import { findings, isAllClear, useAlerts } from '../lib/alerts.js';
 import { isHealthAlert } from '../lib/health.js';
 import { useLoad } from '../lib/load.js';
 import { useCluster, useRefusal } from '../lib/live.js';
@@ -29,13 +29,13 @@ export default function OverviewPage() {
   }, [refusal]);
   const disks = useLoad((signal) => get('/admin/disks', REPORTED, signal), [], { everyMs: 15_000 });
   const alerts = useAlerts();
-  const groups = useUnhealthyGroups(alerts.value?.alerts);
+  const groups = useUnhealthyGroups();
   if (refusal) return html`<${Page} />`;
   if (!cluster) return html`<${Page}><${PageHead} title="Overview" /><${ClusterUnseen} what="Loading cluster status" /><//>`;
   const { brokers, counts } = cluster;
   return html`<${Page}>
     <${PageHead} title="Overview" about=${`${plural(brokers.length, 'broker')}, ${plural(counts.topics, 'topic')}, ${plural(counts.partitions, 'partition')}`} />
-    <${Loaded} from=${alerts} what="Loading alerts">${(found) => html`<${Standing} found=${found} cluster=${cluster} unhealthy=${groups.rows.length > 0} />`}<//>
+    <${Loaded} from=${alerts} what="Loading alerts">${() => html`<${Standing} alerts=${alerts} cluster=${cluster} groups=${groups} />`}<//>
     <div class="columns"><${UnhealthyGroups} groups=${groups} /><${BusiestTopics} /></div>
     <${Panel} title="Brokers" actions=${html`<${ReportAge} of=${disks.value?.disks} />`}><${Table} bare label="Brokers" columns=${brokerColumns(disks.value)} rows=${brokers} rowKey=${({ id }) => id} /><//>
     <${Now} cluster=${cluster} />
@@ -43,14 +43,18 @@ export default function OverviewPage() {
 }
 
 /** The list of current problems, or one green line if there are none. Unhealthy groups have their own panel. */
-function Standing({ found, cluster, unhealthy }) {
+function Standing({ alerts, cluster, groups }) {
+  const found = alerts.value;
+  const unhealthy = groups.value?.total > 0;
   const wrong = findings(found).filter((alert) => !unhealthy || !isHealthAlert(alert));
-  const down = cluster.brokers.some(({ state }) => state === 'UNREACHABLE');
+  const groupsAreWell = !groups.error && groups.value?.total === 0 && groups.value.unresponsive_brokers.length === 0;
+  const healthy = isAllClear(alerts) && groupsAreWell && cluster.brokers.every(({ state }) => state === 'ACTIVE');
   const muted = found.alerts.filter((alert) => alert.muted).length;
   return html`<section class="standing-now" aria-label="Current problems">
     ${wrong.length > 0
       ? html`<${Findings} label="Current problems" alerts=${wrong} />`
-      : !down && !unhealthy && html`<p class="all-well"><${Icon} name="check" /><span><strong>The cluster is healthy.</strong> ${cluster.brokers.length === 1 ? 'The broker is online' : `All ${count(cluster.brokers.length)} brokers are online`}, and no partition, disk or group needs attention.</span></p>`}
+      : healthy && html`<p class="all-well"><${Icon} name="check" /><span><strong>The cluster is healthy.</strong> ${cluster.brokers.length === 1 ? 'The broker is online' : `All ${count(cluster.brokers.length)} brokers are online`}, and no partition, disk or group needs attention.</span></p>`}
+    ${!healthy && !unhealthy && wrong.length === 0 && !groups.loading && html`<p class="quiet">The health of the cluster is unknown, because not every broker and group has reported its state.</p>`}
     ${wrong.some(({ pending }) => pending) && html`<p class="quiet">Problems shown in gray have just started. If a broker restart caused them, they clear automatically.</p>`}
     ${found.notices.length > 0 && html`<${Findings} label="Notices" alerts=${found.notices} />`}
     ${muted > 0 && html`<p class="quiet"><${Link} href="/console/alerts">${plural(muted, 'alert is', 'alerts are')} muted<//></p>`}

@@ -8,6 +8,7 @@ import { bytesPerSecond, count, perSecond, plural } from '../lib/format.js';
 import { Page } from '../components/Page.js';
 import { SearchBox } from '../components/SearchBox.js';
 import { Table, VirtualTable } from '../components/Table.js';
+import { toast } from '../components/Toasts.js';
 import { ChangeButton, Choice, Nodes, PageHead } from '../components/parts.js';
 import { Empty, Failed, Incomplete, Loaded, Loading, Problem } from '../components/states.js';
 import { REPORTED, ReportAge } from '../components/ReportAge.js';
@@ -17,11 +18,13 @@ import { ReassignDialog } from './reassign.js';
 import { PartitionState } from './topic-partitions.js';
 
 const PAGE_SIZE = 100;
+const MAX_PAGE_SIZE = 10_000;
 const HOTTEST = 50;
 
 const STATES = [
   ['all', 'All'],
   ['under_replicated', 'Under-replicated'],
+  ['under_min_isr', 'Below min ISR'],
   ['leaderless', 'Offline'],
   ['reassigning', 'Reassigning'],
   ['not_preferred', 'Non-preferred leader'],
@@ -33,6 +36,7 @@ const id = ({ topic, partition }) => `${topic}-${partition}`;
 const NOTHING = {
   all: ['No partitions', 'Create a topic to add partitions.'],
   under_replicated: ['All replicas are in sync', 'No partitions are under-replicated.'],
+  under_min_isr: ['No partition is below its min ISR', 'Every partition that has a leader has enough in-sync replicas for acks=all writes.'],
   leaderless: ['Every partition has a leader', 'No partitions are offline.'],
   reassigning: ['No reassignments in progress', 'Partitions appear here while they are being reassigned.'],
   not_preferred: ['Every partition has its preferred leader', 'No leader election is needed.'],
@@ -70,6 +74,15 @@ function PartitionList({ state, search }) {
     else next.delete(id(partition));
     return next;
   });
+  const chooseAll = async () => {
+    try {
+      const all = [];
+      for (let page = 1; all.length === (page - 1) * MAX_PAGE_SIZE; page++) all.push(...(await get('/admin/partitions', { state, search, page, page_size: MAX_PAGE_SIZE })).partitions);
+      setChosen((before) => new Map([...before, ...all.map((partition) => [id(partition), partition])]));
+    } catch (error) {
+      toast(error.message, { bad: true });
+    }
+  };
   const columns = [
     { key: 'choose', title: 'Select', hidden: true, width: '40px', cell: (row) => html`<input type="checkbox" aria-label="Select ${id(row)}" checked=${chosen.has(id(row))}
       onChange=${(event) => choose(row, event.currentTarget.checked)} />` },
@@ -90,6 +103,7 @@ function PartitionList({ state, search }) {
     ${pages.error && html`<${Problem} error=${pages.error} />`}
     <div class="bar">
       <span class="quiet">${plural(pages.total, 'partition')} listed${chosen.size > 0 && `, ${count(chosen.size)} selected`}</span>
+      ${pages.total > 0 && html`<button type="button" class="link" onClick=${chooseAll}>Select all</button>`}
       ${chosen.size > 0 && html`<button type="button" class="link" onClick=${() => setChosen(new Map())}>Clear selection</button>`}
       <span class="push bar">
         <${ChangeButton} needs=${{ cluster: 'ALTER' }} reason=${none} onClick=${() => setDialog('elect')}>Elect preferred leaders<//>

@@ -36,6 +36,7 @@ import io.millrace.http.admin.TopicStats;
 import io.millrace.http.admin.TopicUsage;
 import io.millrace.http.alert.AlertAggregator;
 import io.millrace.http.alert.AlertNotifier;
+import io.millrace.http.alert.AlertReceivers;
 import io.millrace.http.alert.AlertResource;
 import io.millrace.http.alert.AlertSource;
 import io.millrace.http.alert.AuthorizerComparison;
@@ -311,10 +312,12 @@ final class AdminRouteWiring {
         aggregator.start(vertx, intervalMs);
         BooleanSupplier isReporter = () -> isServing.getAsBoolean()
                 && diagnostics.quorum().get().isReporter(services.cluster().image(), config.nodeId());
+        AlertReceivers receivers = new AlertReceivers(vertx, services.configs(), allBrokers, clock::nowMs);
         AlertNotifier notifier = new AlertNotifier(
-                vertx, aggregator, services.configs(), services.cluster(), clock, clock::nowMs, isReporter, intervalMs);
+                vertx, aggregator, receivers, services.cluster(), clock, clock::nowMs, isReporter, intervalMs);
         notifier.start();
-        new AlertResource(aggregator, notifier, hotPartitions, mutatingServices.configs(), clock::nowMs).addTo(routes);
+        new AlertResource(aggregator, notifier, receivers, hotPartitions, mutatingServices.configs(), clock::nowMs)
+                .addTo(routes);
         BrokerInspector inspector = new BrokerInspector(
                 vertx,
                 services.configs(),
@@ -323,7 +326,8 @@ final class AdminRouteWiring {
                 UnauthenticatedPorts.unencrypted(config),
                 BuildVersion.text(),
                 clock);
-        new ChecklistResource(services.cluster(), services.configs(), aggregator, inspector, allBrokers, clock)
+        new ChecklistResource(
+                        services.cluster(), services.configs(), aggregator, receivers, inspector, allBrokers, clock)
                 .addTo(routes);
     }
 

@@ -2,6 +2,7 @@ package io.millrace.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.BrowserSession;
 import io.millrace.testkit.ConsoleExtension;
@@ -9,6 +10,8 @@ import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.HttpProbe.Answer;
 import io.millrace.testkit.InstalledFeatures;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -263,10 +266,42 @@ class OperationsPagesIT {
 
         browser.await("[aria-label='Muted alerts'] td", "left-alone");
         browser.open("/");
-        browser.await(".standing-now");
-        browser.until(
-                "an alert that is muted is shown",
-                () -> browser.await("main#page").getText().contains("left-alone") ? null : true);
+        browser.await("[aria-label='Unhealthy groups'] td", "left-alone");
+        assertThat(browser.all(".all-well")).isEmpty();
+    }
+
+    @Test
+    void rejectsAnInvalidWebhookAndShowsAFailingOne() throws Exception {
+        HttpServer webhook = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        webhook.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(500, -1);
+            exchange.close();
+        });
+        webhook.start();
+        String address = "127.0.0.1:" + webhook.getAddress().getPort() + "/hook";
+        try {
+            browser.open("/console/alerts");
+            browser.press("Notifications");
+            browser.type("dialog [name=url]", "localhost/hook");
+            browser.await("dialog", "must start with http://");
+            assertThat(browser.await("dialog button.primary").isEnabled()).isFalse();
+            browser.type("dialog [name=url]", "http://" + address);
+            browser.await("dialog .plan", "will be set");
+            browser.press("Save");
+            browser.await("main", "the webhook at 127.0.0.1");
+            browser.press("Send test");
+
+            assertThat(browser.await("main .problem", "do not reach the webhook")
+                            .getText())
+                    .contains("500");
+        } finally {
+            http.send(
+                    "PATCH",
+                    "/admin/cluster/configs",
+                    "application/json",
+                    "{\"configs\":{\"alert.webhook.url\":null}}");
+            webhook.stop(0);
+        }
     }
 
     @Test

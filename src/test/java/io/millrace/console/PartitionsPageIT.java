@@ -48,6 +48,16 @@ class PartitionsPageIT {
     }
 
     @Test
+    void selectsAllListedPartitions() {
+        browser.open("/console/partitions?search=looked-into");
+
+        browser.press("Select all");
+
+        browser.await(".bar", "2 partitions listed, 2 selected");
+        browser.await("input[aria-label='Select looked-into-1']:checked");
+    }
+
+    @Test
     void saysWhyAPartitionCannotGoWhereNoBrokerIs() {
         browser.open("/console/partitions?search=looked-into");
         browser.click("input[aria-label='Select looked-into-0']");

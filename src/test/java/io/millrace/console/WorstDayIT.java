@@ -2,9 +2,12 @@ package io.millrace.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.testkit.Await;
 import io.millrace.testkit.BrowserSession;
+import io.millrace.testkit.ChildProcess;
 import io.millrace.testkit.FatJarCluster;
 import io.millrace.testkit.HttpProbe;
+import io.millrace.testkit.InProcessCommand;
 import io.millrace.testkit.InstalledFeatures;
 import io.millrace.testkit.TestFiles;
 import java.nio.file.Path;
@@ -64,6 +67,10 @@ class WorstDayIT {
 
             browser.press("Recover broker 3");
             browser.await(".trouble", "1 partition is offline");
+            assertThat(browser.await(".trouble", "1 partition rejects acks=all writes")
+                            .getText())
+                    .contains("strict-0")
+                    .doesNotContain("Clients can continue");
             browser.await(".trouble", "systemctl start millrace");
             browser.screenshot("broker-away");
             browser.press("Replace a lost disk");
@@ -75,6 +82,7 @@ class WorstDayIT {
             assertThat(browser.await("dialog button.primary").isEnabled()).isFalse();
             browser.press("Cancel");
 
+            showsTheOutageWhileItsAlertsAreMuted(browser);
             if (InstalledFeatures.contains("balancer")) {
                 switchBalancer(browser);
             }
@@ -110,7 +118,51 @@ class WorstDayIT {
             cluster.awaitInSync("copied");
             browser.open("/");
             browser.await(".all-well");
+
+            showsAFinishedDrain(browser);
         }
+    }
+
+    private static void showsTheOutageWhileItsAlertsAreMuted(BrowserSession browser) throws Exception {
+        HttpProbe http = new HttpProbe(cluster.node(1).http());
+        http.post("/admin/alerts/mutes", "{\"alert\":\"broker_not_active\",\"subject\":\"3\"}");
+        for (String alert : List.of("offline_partitions", "under_min_isr", "under_replicated")) {
+            http.post("/admin/alerts/mutes", "{\"alert\":\"" + alert + "\"}");
+        }
+
+        browser.open("/");
+        assertThat(browser.await(".findings li", "Notifications are muted").getText())
+                .contains("Broker 3 is down");
+        assertThat(browser.all(".all-well")).isEmpty();
+        browser.open("/console/alerts");
+        assertThat(browser.await("main", "Broker 3 is down").getText()).doesNotContain("The cluster is healthy");
+        browser.open("/console/checklist");
+        assertThat(browser.await("[aria-label='Replicas findings']").getText())
+                .contains("Broker 3 is down", "strict-0");
+        browser.await("section", "Broker 3 was not checked");
+        assertThat(browser.all("main .badge.good")).isEmpty();
+        try (ChildProcess status = InProcessCommand.run(
+                "cluster", "status", "--bootstrap-server", cluster.node(1).bootstrap())) {
+            assertThat(status.awaitExit(Await.PATIENCE)).isZero();
+            assertThat(status.stdout()).contains("(below min.insync.replicas): strict-0");
+        }
+    }
+
+    private static void showsAFinishedDrain(BrowserSession browser) {
+        HttpProbe http = new HttpProbe(cluster.node(1).http());
+        http.delete("/admin/topics/strict?purge=true");
+        Await.untilAsserted("broker 3 has no replicas", () -> {
+            String plan = http.post("/admin/cluster/shrink", "{\"brokers\":[3],\"reduce_replicas\":true}")
+                    .body();
+            assertThat(http.get("/admin/partitions?broker=3").json().getInteger("total"))
+                    .as(plan)
+                    .isZero();
+        });
+        http.post("/admin/brokers/3/drain", "");
+
+        browser.open("/console/brokers/3");
+        browser.await(".page-head .badge", "drained");
+        browser.await("main", "The drain has finished");
     }
 
     private static void switchBalancer(BrowserSession browser) {
@@ -132,6 +184,7 @@ class WorstDayIT {
             return browser.await("main").getText().contains("Elected leaders") ? true : null;
         });
         browser.await("td", "only-there-0");
+        browser.await("td", "Muted alert broker_not_active");
         browser.screenshot("audit");
     }
 

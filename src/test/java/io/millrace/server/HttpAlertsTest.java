@@ -136,14 +136,23 @@ class HttpAlertsTest {
                         .containsEntry("alertname", "unassigned_partitions")
                         .containsEntry("name", "unassigned_partitions");
                 assertThat(muted.getLong("muted_until_ms")).isPositive();
-                Await.until("a muted alert is over for others", () -> posted.size() > 2);
-                assertThat(posted.get(2).getString("status")).isEqualTo("resolved");
+                http.post("/admin/groups/other/reset", "{\"topic\":\"left\",\"to\":\"earliest\"}");
+                Await.until("another alert is notified", () -> posted.size() > 2);
+                assertThat(posted.get(2).getString("text")).contains("other").doesNotContain("gone");
+                http.delete("/admin/groups/other");
+                Await.until("the other alert is resolved", () -> posted.size() > 3);
+                assertThat(posted.get(3).getString("text")).contains("resolved").doesNotContain("gone");
+                assertThat(posted.get(3).getString("status"))
+                        .as("the muted alert is not over")
+                        .isEqualTo("firing");
 
                 assertThat(http.delete("/admin/alerts/mutes?alert=no-owner&subject=gone")
                                 .status())
                         .isEqualTo(422);
                 http.delete("/admin/alerts/mutes?alert=unassigned_partitions&subject=gone");
                 assertThat(http.get("/admin/alerts").body()).doesNotContain("muted");
+                Await.until("the unmuted alert is notified again", () -> posted.size() > 4);
+                assertThat(posted.get(4).getString("text")).contains("1 alert raised", "gone");
 
                 assertThat(http.get("/admin/alerts/receivers").body())
                         .contains("webhook at 127.0.0.1", "mail server 127.0.0.1")
@@ -165,6 +174,57 @@ class HttpAlertsTest {
         } finally {
             webhook.stop(0);
         }
+    }
+
+    @Test
+    void keepsAWorkingWebhookAndReportsAFailingOneOnEveryBroker() throws Exception {
+        HttpServer webhook = webhook();
+        try (ThreeHttpNodes nodes = new ThreeHttpNodes(dir, "alert.after.ms", "3600000")) {
+            HttpProbe http = nodes.http(0);
+            assertThat(http.get("/admin/checklist").body()).contains("no_alert_receiver");
+            String address = "127.0.0.1:" + webhook.getAddress().getPort() + "/secret";
+            assertThat(setConfig(http, "alert.webhook.url", "http://" + address).status())
+                    .isEqualTo(200);
+
+            for (String invalid : List.of(
+                    address,
+                    "localhost/secret",
+                    "ftp://" + address,
+                    "http://127.0.0.1:99999/secret",
+                    "http://127.0.0.1/a secret")) {
+                HttpProbe.Answer rejected = setConfig(http, "alert.webhook.url", invalid);
+                assertThat(rejected.status()).as(invalid).isBetween(400, 499);
+                assertThat(rejected.body()).contains("alert.webhook.url").doesNotContain("secret");
+            }
+            assertThat(setConfig(http, "alert.mail.server", "http://127.0.0.1").body())
+                    .contains("smtp://");
+
+            assertThat(receiverState(http)).isEqualTo("unknown");
+            http.post("/admin/alerts/test", "");
+            Await.until(
+                    "another broker knows of the failure",
+                    () -> receiverState(nodes.http(1)).equals("failing"));
+            http.post("/admin/alerts/mutes", "{\"alert\":\"alert_receiver_failing\"}");
+            assertThat(http.get("/admin/checklist").body()).contains("do not reach the webhook at 127.0.0.1", "500");
+            nodes.http(1).post("/admin/alerts/test", "");
+            assertThat(receiverState(http)).isEqualTo("delivered");
+            assertThat(http.get("/admin/checklist").body()).doesNotContain("alert_receiver");
+        } finally {
+            webhook.stop(0);
+        }
+    }
+
+    private static HttpProbe.Answer setConfig(HttpProbe http, String key, String value) {
+        return http.send(
+                "PATCH",
+                "/admin/cluster/configs",
+                "application/json",
+                JsonObject.of("configs", JsonObject.of(key, value)).encode());
+    }
+
+    private static String receiverState(HttpProbe http) {
+        JsonArray statuses = http.get("/admin/alerts/receivers").json().getJsonArray("statuses");
+        return statuses.isEmpty() ? "" : statuses.getJsonObject(0).getString("state");
     }
 
     @Test

@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
         name = "check",
         description = {
             "Check whether a running cluster is ready for production.",
-            "Checks replicas, security, disks, open files, clocks, configs, backups, upgrades and alerts. Prints the reason"
+            "Checks replicas, security, disks, open files, clocks, configs, backups, upgrades, alerts and their receivers. Prints the reason"
                     + " and the fix for each finding, and exits with 1 if there is any."
         })
 final class ClusterCheckCommand implements Callable<Integer> {

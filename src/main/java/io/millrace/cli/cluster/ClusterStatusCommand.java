@@ -26,6 +26,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.DescribeLogDirsOptions;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
@@ -33,6 +34,9 @@ import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.config.TopicConfig;
+import org.apache.kafka.common.errors.ApiException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -93,7 +97,8 @@ final class ClusterStatusCommand implements Callable<Integer> {
     private record Partitions(
             int count,
             @Nullable List<String> offline,
-            @Nullable List<String> underReplicated) {}
+            @Nullable List<String> underReplicated,
+            @Nullable List<String> underMinIsr) {}
 
     private record LogDir(
             int broker,
@@ -141,7 +146,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
                             quorum.voters().size(),
                             QuorumProbe.reachableVoters(voting, quorum),
                             QuorumProbe.majority(quorum)),
-                    partitions(described, stale),
+                    partitions(admin, described, stale),
                     logDirs(admin, answering, failures));
             json.print(console, status, this::print);
             if (!failures.isEmpty()) {
@@ -280,7 +285,8 @@ final class ClusterStatusCommand implements Callable<Integer> {
                                 voters / 2);
     }
 
-    private static Partitions partitions(Collection<TopicDescription> topics, boolean stale) {
+    private static Partitions partitions(Admin admin, Collection<TopicDescription> topics, boolean stale)
+            throws InterruptedException, ExecutionException {
         List<String> offline = new ArrayList<>();
         List<String> underReplicated = new ArrayList<>();
         int count = 0;
@@ -295,7 +301,44 @@ final class ClusterStatusCommand implements Callable<Integer> {
                 }
             }
         }
-        return stale ? new Partitions(count, null, null) : new Partitions(count, offline, underReplicated);
+        return stale
+                ? new Partitions(count, null, null, null)
+                : new Partitions(count, offline, underReplicated, underMinIsr(admin, topics));
+    }
+
+    /** Returns the partitions that reject acks=all writes, or null if the configs of their topics cannot be described. */
+    private static @Nullable List<String> underMinIsr(Admin admin, Collection<TopicDescription> topics)
+            throws InterruptedException, ExecutionException {
+        Map<ConfigResource, TopicDescription> degraded = new HashMap<>();
+        topics.stream()
+                .filter(topic ->
+                        topic.partitions().stream().anyMatch(partition -> hasIsrBelow(Integer.MAX_VALUE, partition)))
+                .forEach(topic -> degraded.put(new ConfigResource(ConfigResource.Type.TOPIC, topic.name()), topic));
+        Map<ConfigResource, Config> configs;
+        try {
+            configs = admin.describeConfigs(degraded.keySet()).all().get();
+        } catch (ExecutionException failed) {
+            if (failed.getCause() instanceof ApiException) {
+                return null;
+            }
+            throw failed;
+        }
+        List<String> names = new ArrayList<>();
+        degraded.forEach((resource, topic) -> {
+            Config config = Objects.requireNonNull(configs.get(resource));
+            int minIsr = Integer.parseInt(
+                    config.get(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG).value());
+            topic.partitions().stream()
+                    .filter(partition -> hasIsrBelow(minIsr, partition))
+                    .forEach(partition -> names.add(topic.name() + "-" + partition.partition()));
+        });
+        return names.stream().sorted().toList();
+    }
+
+    private static boolean hasIsrBelow(int size, TopicPartitionInfo partition) {
+        return partition.leader() != null
+                && !partition.leader().isEmpty()
+                && partition.isr().size() < Math.min(size, partition.replicas().size());
     }
 
     private void printPartitions(Partitions partitions) {
@@ -311,6 +354,12 @@ final class ClusterStatusCommand implements Callable<Integer> {
                         partitions.underReplicated().size()));
         list("without a leader", partitions.offline());
         list("under-replicated", partitions.underReplicated());
+        String rejecting = "rejecting acks=all writes (below min.insync.replicas)";
+        if (partitions.underMinIsr() == null) {
+            console.println("  " + rejecting + ": unknown, because the topic configs could not be described");
+        } else {
+            list(rejecting, partitions.underMinIsr());
+        }
     }
 
     private void list(String what, List<String> names) {

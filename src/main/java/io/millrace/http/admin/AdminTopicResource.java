@@ -31,6 +31,7 @@ import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.MetadataChange;
+import io.millrace.metadata.MinInsyncReplicas;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicChangeWarnings;
 import io.millrace.metadata.TopicRegistration;
@@ -286,12 +287,13 @@ public final class AdminTopicResource {
                             + " under-replicated. Start the brokers that are down, or query another broker.");
         }
         long broker = request.queryNumber("broker", ANY_BROKER, 0, Integer.MAX_VALUE);
+        MinInsyncReplicas minIsr = configs.minInsyncReplicas();
         List<PartitionEntry> found = new ArrayList<>();
         image.topicsByName().values().stream()
                 .filter(topic -> page.matches(topic.name()))
                 .sorted(ORDINARY_FIRST)
                 .forEach(topic -> topic.partitions().stream()
-                        .filter(partition -> filter.matches(image, partition))
+                        .filter(partition -> filter.matches(partition, minIsr.applyAsInt(topic)))
                         .filter(partition ->
                                 broker == ANY_BROKER || partition.replicas().contains((int) broker))
                         .forEach(partition -> found.add(new PartitionEntry(topic.name(), partition))));

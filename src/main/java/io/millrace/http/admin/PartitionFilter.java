@@ -3,13 +3,13 @@ package io.millrace.http.admin;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
-import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.PartitionRegistration;
 
 /** A filter for partition lists. */
 enum PartitionFilter {
     ALL,
     UNDER_REPLICATED,
+    UNDER_MIN_ISR,
     LEADERLESS,
     REASSIGNING,
     NOT_PREFERRED;
@@ -24,13 +24,15 @@ enum PartitionFilter {
         throw new RequestRejectedException(
                 ProblemCode.BAD_PARAMETER,
                 "Invalid parameter state=" + name
-                        + ". Valid values: all, under_replicated, leaderless, reassigning, not_preferred.");
+                        + ". Valid values: all, under_replicated, under_min_isr, leaderless, reassigning, not_preferred.");
     }
 
-    boolean matches(ClusterImage image, PartitionRegistration partition) {
+    boolean matches(PartitionRegistration partition, int minInsyncReplicas) {
         return switch (this) {
             case ALL -> true;
             case UNDER_REPLICATED -> PartitionState.isUnderReplicated(partition);
+            case UNDER_MIN_ISR ->
+                partition.hasLeader() && partition.isr().size() < partition.effectiveMinIsr(minInsyncReplicas);
             case LEADERLESS -> !partition.hasLeader();
             case REASSIGNING -> partition.reassigning();
             case NOT_PREFERRED ->
@@ -40,6 +42,6 @@ enum PartitionFilter {
 
     /** Whether an empty result would read as good health. */
     boolean isAboutHealth() {
-        return this == UNDER_REPLICATED || this == LEADERLESS;
+        return this == UNDER_REPLICATED || this == UNDER_MIN_ISR || this == LEADERLESS;
     }
 }

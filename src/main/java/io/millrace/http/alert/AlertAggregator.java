@@ -105,7 +105,7 @@ public final class AlertAggregator {
     }
 
     /** An alert or a notice. Immutable. */
-    public record Condition(String name, String message, boolean muted) {}
+    public record Condition(String name, String message, boolean isNotice, boolean muted) {}
 
     /** Returns the alerts, pending alerts and notices that are not about a group. */
     public Future<List<Condition>> conditions(Predicate<String> visibleTopic) {
@@ -114,7 +114,10 @@ public final class AlertAggregator {
                         .flatMap(List::stream)
                         .filter(alert -> !alert.containsKey("group"))
                         .map(alert -> new Condition(
-                                Alerts.kind(alert), alert.getString("message"), alert.containsKey("muted")))
+                                Alerts.kind(alert),
+                                alert.getString("message"),
+                                Alerts.isNotice(alert),
+                                Alerts.isMuted(alert)))
                         .toList());
     }
 

@@ -27,11 +27,13 @@ record AlertNotification(List<JsonObject> raised, List<JsonObject> ongoing, List
         resolved = List.copyOf(resolved);
     }
 
-    /** Returns the difference between {@code now} and the delivered alerts, both keyed by {@link Alerts#key}. */
+    /** Returns the difference between {@code now} and the delivered alerts, both keyed by {@link Alerts#key}. An alert whose mute has ended is raised again. */
     static AlertNotification diff(Map<String, JsonObject> delivered, Map<String, JsonObject> now, long timeMs) {
+        Predicate<String> isRaised = key -> !delivered.containsKey(key)
+                || (Alerts.isMuted(delivered.get(key)) && !Alerts.isMuted(Objects.requireNonNull(now.get(key))));
         return new AlertNotification(
-                select(now, key -> !delivered.containsKey(key)),
-                select(now, delivered::containsKey),
+                select(now, isRaised),
+                select(now, isRaised.negate()),
                 select(delivered, key -> !now.containsKey(key)),
                 timeMs);
     }

@@ -2,22 +2,18 @@ package io.millrace.http.alert;
 
 import io.millrace.common.Backoff;
 import io.millrace.common.Clock;
-import io.millrace.common.config.AlertConfig;
 import io.millrace.common.text.SocketErrorMessages;
 import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.service.ConfigService;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -35,13 +31,11 @@ public final class AlertNotifier {
     private static final Logger log = LoggerFactory.getLogger(AlertNotifier.class);
 
     private static final long MAX_BACKOFF_MS = 300_000;
-    /** Shorter than the timeout of the client that requests the test. */
-    private static final long TEST_TIMEOUT_MS = 15_000;
 
     private final Vertx vertx;
     private final Context context;
     private final AlertAggregator aggregator;
-    private final ConfigService configs;
+    private final AlertReceivers configured;
     private final ClusterView cluster;
     private final Clock clock;
     private final LongSupplier nowMs;
@@ -66,7 +60,7 @@ public final class AlertNotifier {
     public AlertNotifier(
             Vertx vertx,
             AlertAggregator aggregator,
-            ConfigService configs,
+            AlertReceivers configured,
             ClusterView cluster,
             Clock clock,
             LongSupplier nowMs,
@@ -75,7 +69,7 @@ public final class AlertNotifier {
         this.vertx = vertx;
         this.context = vertx.getOrCreateContext();
         this.aggregator = aggregator;
-        this.configs = configs;
+        this.configured = configured;
         this.cluster = cluster;
         this.clock = clock;
         this.nowMs = nowMs;
@@ -97,6 +91,7 @@ public final class AlertNotifier {
     }
 
     public void start() {
+        configured.start();
         context.runOnContext(begin -> vertx.setPeriodic(intervalMs, tick -> check()));
     }
 
@@ -110,11 +105,10 @@ public final class AlertNotifier {
         if (controllerSinceMs < 0) {
             controllerSinceMs = nowMs.getAsLong();
         }
-        AlertConfig config = configs.effective().alerts();
-        List<Object> wanted = List.of(config.webhook(), config.mailServer(), config.mailFrom(), config.mailTo());
+        List<Object> wanted = configured.settings();
         if (!wanted.equals(settings)) {
             settings = wanted;
-            replace(receivers(config));
+            replace(configured.open().stream().map(ReceiverState::new).toList());
         }
         if (receivers.isEmpty() || checking) {
             return;
@@ -124,14 +118,12 @@ public final class AlertNotifier {
             checking = false;
             if (found.succeeded()) {
                 Map<String, JsonObject> standing = new HashMap<>();
-                found.result().alerts().stream()
-                        .filter(alert -> !alert.getBoolean("muted", false))
-                        .forEach(alert -> standing.put(Alerts.key(alert), alert));
+                found.result().alerts().forEach(alert -> standing.put(Alerts.key(alert), alert));
                 Set<Integer> silent = new HashSet<>(cluster.image().brokers().keySet());
                 silent.removeAll(found.result().responded());
                 long now = clock.nowNanos();
-                receivers.forEach(told ->
-                        notifyReceiver(told, lastKnownAlerts.withLastKnown(told.delivered, standing, silent, now)));
+                receivers.forEach(state ->
+                        notifyReceiver(state, lastKnownAlerts.withLastKnown(state.delivered, standing, silent, now)));
             }
         });
     }
@@ -139,20 +131,13 @@ public final class AlertNotifier {
     /** The survivor that reported a lost quorum also reports its return, because the next controller never saw that alert. */
     private boolean mustResolveQuorumLoss() {
         return receivers.stream()
-                .flatMap(told -> told.delivered.values().stream())
+                .flatMap(state -> state.delivered.values().stream())
                 .anyMatch(alert -> Alerts.kind(alert).equals(AlertAggregator.NO_QUORUM));
     }
 
     private void replace(List<ReceiverState> next) {
-        receivers.forEach(told -> told.receiver.close());
+        receivers.forEach(state -> state.receiver.close());
         receivers = next;
-    }
-
-    /** Returns the receivers without their passwords. Empty if no valid address is configured. */
-    List<String> receiverNames() {
-        List<ReceiverState> now = receivers(configs.effective().alerts());
-        now.forEach(told -> told.receiver.close());
-        return now.stream().map(told -> told.receiver.toString()).toList();
     }
 
     /**
@@ -161,7 +146,6 @@ public final class AlertNotifier {
      * @return the error for each receiver, or an empty string on success
      */
     Future<Map<String, String>> sendTest() {
-        List<ReceiverState> now = receivers(configs.effective().alerts());
         JsonObject alert = Alerts.of(
                 AlertNotification.TEST,
                 Alerts.WARNING,
@@ -172,78 +156,56 @@ public final class AlertNotifier {
                 List.of(),
                 nowMs.getAsLong());
         Map<String, String> outcomes = new ConcurrentSkipListMap<>();
-        List<Future<Void>> told = now.stream()
-                .map(each -> each.receiver
-                        .send(news, cluster.image().clusterId())
-                        .timeout(TEST_TIMEOUT_MS, TimeUnit.MILLISECONDS)
-                        .onComplete(done -> each.receiver.close())
+        List<Future<Void>> sent = configured.open().stream()
+                .map(receiver -> receiver.send(news, cluster.image().clusterId())
                         .transform(done -> {
+                            receiver.close();
                             outcomes.put(
-                                    each.receiver.toString(),
+                                    receiver.toString(),
                                     done.succeeded() ? "" : SocketErrorMessages.describe(done.cause()));
                             return Future.<Void>succeededFuture();
                         }))
                 .toList();
-        return Future.join(told).map(all -> outcomes);
+        return Future.join(sent).map(all -> outcomes);
     }
 
-    private List<ReceiverState> receivers(AlertConfig config) {
-        List<ReceiverState> found = new ArrayList<>();
-        if (!config.webhook().isEmpty()) {
-            add(found, "alert.webhook.url", () -> new Webhook(vertx, config));
-        }
-        if (!config.mailServer().isEmpty() && !config.mailTo().isEmpty()) {
-            add(
-                    found,
-                    "alert.mail.server",
-                    () -> new EmailReceiver(vertx, config.mailServer().reveal(), config.mailFrom(), config.mailTo()));
-        }
-        return List.copyOf(found);
-    }
-
-    private interface ReceiverFactory {
-        AlertReceiver make();
-    }
-
-    private static void add(List<ReceiverState> receivers, String key, ReceiverFactory making) {
-        try {
-            receivers.add(new ReceiverState(making.make()));
-        } catch (IllegalArgumentException notAnAddress) {
-            log.warn("{} is not a valid alert receiver: {}", key, notAnAddress.getMessage());
-        }
-    }
-
-    private void notifyReceiver(ReceiverState told, Map<String, JsonObject> standing) {
-        if (told.sending || nowMs.getAsLong() < told.nextMs) {
+    private void notifyReceiver(ReceiverState state, Map<String, JsonObject> standing) {
+        if (state.sending || nowMs.getAsLong() < state.nextMs) {
             return;
         }
-        if (told.delivered.isEmpty()) { // Assume delivery of the alerts that the previous controller had time to send.
+        if (state.delivered.isEmpty()) { // Assume delivery of the alerts that the previous controller had time to send.
             standing.forEach((key, alert) -> {
                 if (alert.getLong("raised_ms") != null
                         && alert.getLong("raised_ms") < controllerSinceMs - 2 * intervalMs) {
-                    told.delivered.put(key, alert);
+                    state.delivered.put(key, alert);
                 }
             });
         }
-        AlertNotification news = AlertNotification.diff(told.delivered, standing, nowMs.getAsLong());
+        // A muted alert is not announced. If it was announced before, it stays firing until it really ends.
+        Map<String, JsonObject> announced = new HashMap<>(standing);
+        announced
+                .entrySet()
+                .removeIf(each -> Alerts.isMuted(each.getValue()) && !state.delivered.containsKey(each.getKey()));
+        AlertNotification news = AlertNotification.diff(state.delivered, announced, nowMs.getAsLong());
         if (news.isEmpty()) {
+            state.delivered = announced;
             return;
         }
-        told.sending = true;
-        told.receiver
+        state.sending = true;
+        state.receiver
                 .send(news, cluster.image().clusterId())
                 .onComplete(done -> context.runOnContext(back -> {
-                    told.sending = false;
+                    state.sending = false;
                     if (done.succeeded()) {
-                        told.delivered = standing;
-                        told.backoffMs = 0;
+                        state.delivered = announced;
+                        state.backoffMs = 0;
                     } else {
-                        told.backoffMs = new Backoff(intervalMs, MAX_BACKOFF_MS).nextMs(told.backoffMs);
-                        told.nextMs = nowMs.getAsLong() + told.backoffMs;
+                        state.backoffMs = new Backoff(intervalMs, MAX_BACKOFF_MS).nextMs(state.backoffMs);
+                        state.nextMs = nowMs.getAsLong() + state.backoffMs;
                         log.warn(
                                 "Failed to send alerts to {}. Retrying in {} s: {}",
-                                told.receiver,
-                                told.backoffMs / 1_000,
+                                state.receiver,
+                                state.backoffMs / 1_000,
                                 SocketErrorMessages.describe(done.cause()));
                     }
                 }));

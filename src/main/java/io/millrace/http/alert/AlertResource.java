@@ -33,11 +33,12 @@ public final class AlertResource {
 
     private final AlertAggregator aggregator;
     private final AlertNotifier notifier;
+    private final AlertReceivers receivers;
     private final HotPartitionAlerts hotPartitions;
     private final ConfigService configs;
     private final LongSupplier nowMs;
 
-    record AlertReceivers(List<String> receivers) {}
+    record AlertReceiverList(List<String> receivers, List<ReceiverStatus> statuses) {}
 
     record AlertTest(
             @Doc("Delivery result for each receiver") List<Result> results) {
@@ -72,11 +73,13 @@ public final class AlertResource {
     public AlertResource(
             AlertAggregator aggregator,
             AlertNotifier notifier,
+            AlertReceivers receivers,
             HotPartitionAlerts hotPartitions,
             ConfigService configs,
             LongSupplier nowMs) {
         this.aggregator = aggregator;
         this.notifier = notifier;
+        this.receivers = receivers;
         this.hotPartitions = hotPartitions;
         this.configs = configs;
         this.nowMs = nowMs;
@@ -91,8 +94,16 @@ public final class AlertResource {
         routes.get(
                         "/admin/alerts/receivers",
                         onCluster(DESCRIBE),
-                        "Lists the alert receivers, without their credentials")
-                .handleSync(AlertReceivers.class, request -> new AlertReceivers(notifier.receiverNames()));
+                        "Lists the alert receivers, without their credentials, and the result of the latest delivery to each")
+                .handle(
+                        AlertReceiverList.class,
+                        request -> receivers
+                                .statuses()
+                                .map(statuses -> new AlertReceiverList(
+                                        statuses.stream()
+                                                .map(ReceiverStatus::receiver)
+                                                .toList(),
+                                        statuses)));
         routes.post(
                         "/admin/alerts/test",
                         onCluster(ALTER),

@@ -51,6 +51,10 @@ final class Alerts {
         return alert.getBoolean(PENDING, false);
     }
 
+    static boolean isMuted(JsonObject alert) {
+        return alert.getBoolean("muted", false);
+    }
+
     static boolean isNotice(JsonObject alert) {
         return NOTICE.equals(alert.getString("severity"));
     }

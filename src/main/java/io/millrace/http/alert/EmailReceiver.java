@@ -1,5 +1,6 @@
 package io.millrace.http.alert;
 
+import io.millrace.common.config.AlertConfig;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.ext.mail.LoginOption;
@@ -27,9 +28,12 @@ final class EmailReceiver implements AlertReceiver {
      * Creates the receiver.
      *
      * @param server a URL such as {@code smtp://user:password@mail.example.org:587}
-     * @throws IllegalArgumentException if the URL names no server
+     * @throws IllegalArgumentException if the URL is invalid, or there is no recipient
      */
     EmailReceiver(Vertx vertx, String server, String from, List<String> to) {
+        if (to.isEmpty()) {
+            throw new IllegalArgumentException("There is no recipient. Set alert.mail.to.");
+        }
         MailConfig config = config(server);
         this.client = MailClient.create(vertx, config);
         this.host = config.getHostname();
@@ -38,11 +42,8 @@ final class EmailReceiver implements AlertReceiver {
     }
 
     private static MailConfig config(String server) {
-        URI address = URI.create(server.contains("://") ? server.strip() : "smtp://" + server.strip());
-        if (address.getHost() == null) {
-            throw new IllegalArgumentException("expected a URL such as smtp://user:password@mail.example.org:587");
-        }
-        boolean tls = "smtps".equals(address.getScheme());
+        URI address = AlertConfig.address(AlertConfig.MAIL_SERVER, server);
+        boolean tls = "smtps".equalsIgnoreCase(address.getScheme());
         MailConfig config = new MailConfig()
                 .setHostname(address.getHost())
                 .setPort(address.getPort() >= 0 ? address.getPort() : tls ? TLS_PORT : SUBMISSION_PORT)

@@ -11,7 +11,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HashMap;
@@ -31,26 +30,14 @@ final class Webhook implements AlertReceiver {
      * @throws IllegalArgumentException if the URL or the truststore is invalid
      */
     Webhook(Vertx vertx, AlertConfig config) {
-        this.address = parse(config.webhook().reveal().strip());
+        this.address =
+                AlertConfig.address(AlertConfig.WEBHOOK_URL, config.webhook().reveal());
         KeySource truststore = KeySource.file(
                 "alert.webhook.truststore", Path.of(config.webhookTruststore()), config.webhookTruststorePassword());
         try {
             this.client = new OutboundHttp(vertx, OutboundHttp.trust(truststore), ProxyRules.ofProcess(), TIMEOUT_MS);
         } catch (UnusableKeysException unusable) {
             throw new IllegalArgumentException(unusable.getMessage(), unusable);
-        }
-    }
-
-    /** The messages omit the URL, which is a secret. */
-    private static URI parse(String text) {
-        try {
-            URI url = new URI(text);
-            if (url.getHost() == null || !String.valueOf(url.getScheme()).matches("(?i)https?")) {
-                throw new IllegalArgumentException("the URL must start with http:// or https:// and include a host");
-            }
-            return url;
-        } catch (URISyntaxException malformed) {
-            throw new IllegalArgumentException("the URL is malformed: " + malformed.getReason(), malformed);
         }
     }
 

@@ -9,6 +9,8 @@ import io.millrace.http.ApiRequest;
 import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
 import io.millrace.http.alert.AlertAggregator;
+import io.millrace.http.alert.AlertReceivers;
+import io.millrace.http.alert.ReceiverStatus;
 import io.millrace.http.cluster.BrokerCall;
 import io.millrace.http.cluster.BrokerCall.None;
 import io.millrace.http.cluster.Gathered;
@@ -33,6 +35,7 @@ public final class ChecklistResource {
     private final ClusterView cluster;
     private final ConfigService configs;
     private final AlertAggregator alerts;
+    private final AlertReceivers receivers;
     private final BrokerInspector inspector;
     private final ScatterGather brokers;
     private final Clock clock;
@@ -41,12 +44,14 @@ public final class ChecklistResource {
             ClusterView cluster,
             ConfigService configs,
             AlertAggregator alerts,
+            AlertReceivers receivers,
             BrokerInspector inspector,
             ScatterGather brokers,
             Clock clock) {
         this.cluster = cluster;
         this.configs = configs;
         this.alerts = alerts;
+        this.receivers = receivers;
         this.inspector = inspector;
         this.brokers = brokers;
         this.clock = clock;
@@ -70,10 +75,12 @@ public final class ChecklistResource {
                     first.results().stream().map(HostChecks.Time::broker).toList();
             return readClocks(responsive);
         });
-        Future<Gathered<BrokerFacts>> facts = brokers.query(FACTS, BrokerCall.NONE);
+        Future<Gathered<BrokerFacts>> facts = brokers.queryAll(FACTS, BrokerCall.NONE);
         Future<List<AlertAggregator.Condition>> conditions = alerts.conditions(request.permissions()::canSeeTopic);
-        return Future.all(clocks, facts, conditions)
-                .map(done -> checklist(request, facts.result(), clocks.result(), conditions.result()));
+        Future<Section> notified = receivers.statuses().map(ChecklistResource::receivers);
+        return Future.all(clocks, facts, conditions, notified)
+                .map(done ->
+                        checklist(request, facts.result(), clocks.result(), notified.result(), conditions.result()));
     }
 
     private Future<Section> readClocks(List<Integer> responsive) {
@@ -86,14 +93,16 @@ public final class ChecklistResource {
             ApiRequest request,
             Gathered<BrokerFacts> responses,
             Section clocks,
+            Section notified,
             List<AlertAggregator.Condition> conditions) {
         ClusterImage image = cluster.image();
         List<BrokerFacts> facts = responses.results();
         boolean showValues = request.permissions().has(RoutePermission.onCluster(DESCRIBE_CONFIGS));
         Section upgrade = ConfigChecks.upgrade(facts);
-        responses
-                .unresponsive()
-                .forEach(broker -> upgrade.add(
+        responses.unresponsive().stream()
+                // A broker that is down has its alert.
+                .filter(broker -> image.reachableBrokers().stream().anyMatch(each -> each.nodeId() == broker))
+                .forEach(broker -> upgrade.addFault(
                         "broker_not_checked",
                         "Broker " + broker
                                 + " did not report its state, so it was not checked. It is unresponsive or still starting.",
@@ -108,16 +117,17 @@ public final class ChecklistResource {
                 ConfigChecks.configs(facts, showValues),
                 HostChecks.backup(facts, replicas.isSingleBroker(), replicas.localTopics(), clock.nowMs()),
                 upgrade,
+                notified,
                 new Section(AlertFixes.OTHER, "The other alerts, except those about applications."));
-        if (!responses.unresponsive().isEmpty()) {
-            sections.forEach(Section::markIncomplete);
-        }
+        responses.unresponsive().forEach(broker -> sections.forEach(section -> section.markUnchecked(broker)));
         for (AlertAggregator.Condition condition : conditions) {
             AlertFixes.Fix fix = AlertFixes.of(condition.name());
             sections.stream()
                     .filter(section -> section.name().equals(fix.check()) && !OMITTED_ALERTS.contains(condition.name()))
                     .forEach(section -> {
-                        if (condition.muted()) {
+                        if (!condition.isNotice()) {
+                            section.addFault(condition.name(), condition.message(), fix.text());
+                        } else if (condition.muted()) {
                             section.addMuted(condition.name());
                         } else {
                             section.add(condition.name(), condition.message(), fix.text());
@@ -127,6 +137,30 @@ public final class ChecklistResource {
         return new Checklist(sections.stream()
                 .map(section -> section.finish(alerts::isMuted))
                 .toList());
+    }
+
+    private static Section receivers(List<ReceiverStatus> statuses) {
+        boolean untested = statuses.stream().anyMatch(ReceiverStatus::isUnknown);
+        Section section = new Section(
+                "receivers",
+                "The latest delivery to each receiver of alerts."
+                        + (untested
+                                ? " One has had none since the brokers started. Send a test from the console's Alerts page."
+                                : ""));
+        if (statuses.isEmpty()) {
+            section.add(
+                    "no_alert_receiver",
+                    "Alerts have no receiver, so a failure causes no notification.",
+                    "Run 'millrace config set --all-brokers alert.webhook.url=URL', or set alert.mail.server and alert.mail.to.");
+        }
+        statuses.stream()
+                .filter(ReceiverStatus::isFailing)
+                .forEach(
+                        status -> section.addFault(
+                                "alert_receiver_failing",
+                                "Alerts do not reach " + status.receiver() + ": " + status.problem(),
+                                "Repair the receiver or correct its address. Then send a test from the console's Alerts page."));
+        return untested ? section.markIncomplete() : section;
     }
 
     private static long replicasOn(int broker, ClusterImage image, ApiRequest request) {

@@ -4,6 +4,7 @@ import io.millrace.common.text.Amounts;
 import io.millrace.http.checklist.Checklist.Finding;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -17,14 +18,15 @@ final class Section {
     private static final int MAX_LISTED_TOPICS = 10;
 
     private final String name;
-    private final String summary;
+    private final StringBuilder summary;
     private final List<Finding> findings = new ArrayList<>();
     private final Set<String> muted = new TreeSet<>();
+    private final Set<String> faults = new HashSet<>();
     private boolean complete = true;
 
     Section(String name, String summary) {
         this.name = name;
-        this.summary = summary;
+        this.summary = new StringBuilder(summary);
     }
 
     String name() {
@@ -33,6 +35,12 @@ final class Section {
 
     void add(String finding, String reason, String fix) {
         findings.add(new Finding(finding, reason, fix));
+    }
+
+    /** Adds a finding that is a failure and not a choice, so that no mute can accept it. */
+    void addFault(String finding, String reason, String fix) {
+        faults.add(finding);
+        add(finding, reason, fix);
     }
 
     /** Adds one finding for all brokers that match, if any do. */
@@ -66,6 +74,11 @@ final class Section {
         return this;
     }
 
+    void markUnchecked(int broker) {
+        summary.append(" Broker ").append(broker).append(" was not checked.");
+        markIncomplete();
+    }
+
     /** Returns "broker 1" or "brokers 1, 3". */
     static String names(Collection<BrokerFacts> brokers) {
         return brokers.stream()
@@ -79,12 +92,15 @@ final class Section {
     }
 
     Checklist.Check finish(Predicate<String> isMuted) {
-        findings.stream().map(Finding::name).filter(isMuted).forEach(muted::add);
+        Predicate<String> isAccepted = isMuted.and(finding -> !faults.contains(finding));
+        findings.stream().map(Finding::name).filter(isAccepted).forEach(muted::add);
         return new Checklist.Check(
                 name,
-                summary,
+                summary.toString(),
                 complete,
-                findings.stream().filter(found -> !isMuted.test(found.name())).toList(),
+                findings.stream()
+                        .filter(found -> !isAccepted.test(found.name()))
+                        .toList(),
                 List.copyOf(muted));
     }
 }

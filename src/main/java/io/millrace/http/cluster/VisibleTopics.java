@@ -17,6 +17,6 @@ public final class VisibleTopics {
                 .topic(name)
                 .orElseThrow(() -> new RequestRejectedException(
                         ProblemCode.TOPIC_NOT_FOUND,
-                        "Topic '" + name + "' does not exist. Use GET /topics to list topics."));
+                        "Topic '" + name + "' does not exist. Check the name against the list of topics."));
     }
 }

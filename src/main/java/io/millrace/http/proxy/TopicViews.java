@@ -35,7 +35,7 @@ public final class TopicViews {
                 .topic(name)
                 .orElseThrow(() -> new RequestRejectedException(
                         ProblemCode.TOPIC_NOT_FOUND,
-                        "Topic '" + name + "' does not exist. Use GET /topics to list topics."));
+                        "Topic '" + name + "' does not exist. Check the name against the list of topics."));
     }
 
     /** The topic whose logs hold the records of the topic or view in the path. */

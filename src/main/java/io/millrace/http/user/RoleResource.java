@@ -196,7 +196,7 @@ final class RoleResource {
         if (now.roles().of(role).isEmpty() && now.forRole(role).isEmpty()) {
             throw new RequestRejectedException(
                     ProblemCode.ROLE_NOT_FOUND,
-                    "Role '" + role + "' does not exist. Use GET /admin/roles to list roles.");
+                    "Role '" + role + "' does not exist. Check the name against the list of roles.");
         }
         return role;
     }

@@ -281,7 +281,7 @@ final class UserResource {
         if (users.users().of(user).isEmpty()) {
             throw new RequestRejectedException(
                     ProblemCode.USER_NOT_FOUND,
-                    "User '" + user + "' does not exist. Use GET /admin/users to list users.");
+                    "User '" + user + "' does not exist. Check the name against the list of users.");
         }
         return user;
     }

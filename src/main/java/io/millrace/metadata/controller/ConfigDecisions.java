@@ -3,6 +3,7 @@ package io.millrace.metadata.controller;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
+import io.millrace.common.config.AlertConfig;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.ConfigDescriptions;
 import io.millrace.common.config.ConfigValue;
@@ -181,6 +182,11 @@ final class ConfigDecisions {
                         Reason.INVALID_REQUEST,
                         operation.key()
                                 + " cannot be updated dynamically. Set it in the broker configuration and restart the broker.");
+            }
+            Optional<String> badAddress =
+                    operation.value().flatMap(value -> AlertConfig.addressError(operation.key(), value));
+            if (badAddress.isPresent()) {
+                return Outcome.refused(Reason.INVALID_CONFIG, badAddress.get());
             }
         }
         Map<String, String> before = image.dynamicConfigs().brokers().getOrDefault(nodeId, Map.of());

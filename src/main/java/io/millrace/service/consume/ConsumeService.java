@@ -54,7 +54,7 @@ public record ConsumeService(ClusterView cluster, GroupService groups, OffsetFin
                 .map(Outcome::done)
                 .orElseGet(() -> Outcome.refused(
                         Reason.UNKNOWN_TOPIC_OR_PARTITION,
-                        "Topic '" + topic + "' does not exist. Use GET /topics to list topics."));
+                        "Topic '" + topic + "' does not exist. Check the name against the list of topics."));
     }
 
     /** Like {@link #admit(Permissions, String)}, for a reader that changes the state of a group. */

@@ -29,6 +29,12 @@ final class Findings {
                         .containsOnly(name));
     }
 
+    /** The site has no receiver for alerts, so it accepts that finding. */
+    static void acceptMissingReceiver(Site site) throws Exception {
+        awaitFindings(site, "no_alert_receiver");
+        site.run("millrace config set --yes --all-brokers alert.muted=no_alert_receiver:");
+    }
+
     static void awaitNoFindings(Site site) {
         Await.untilAsserted(
                 "a clean check", PATIENCE, () -> assertThat(findings(site)).isEmpty());

@@ -1,6 +1,7 @@
 package io.millrace.fault.deploy;
 
 import static io.millrace.fault.deploy.Findings.PATIENCE;
+import static io.millrace.fault.deploy.Findings.acceptMissingReceiver;
 import static io.millrace.fault.deploy.Findings.awaitFindings;
 import static io.millrace.fault.deploy.Findings.awaitNoFindings;
 import static io.millrace.fault.deploy.Findings.findings;
@@ -45,6 +46,7 @@ class ProductionCheckIT {
             site.run(example("cluster init mr1") + "\nmillrace profile use production");
             site.install(1, 2, 3);
             site.poll(1);
+            acceptMissingReceiver(site);
             awaitNoFindings(site);
 
             findsAndFixesUnsafeSettings(site);

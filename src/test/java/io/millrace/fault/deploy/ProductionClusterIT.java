@@ -1,6 +1,7 @@
 package io.millrace.fault.deploy;
 
 import static io.millrace.fault.deploy.Findings.PATIENCE;
+import static io.millrace.fault.deploy.Findings.acceptMissingReceiver;
 import static io.millrace.fault.deploy.Findings.awaitFindings;
 import static io.millrace.fault.deploy.Findings.awaitNoFindings;
 import static io.millrace.fault.deploy.Findings.awaitOnlyFinding;
@@ -35,6 +36,8 @@ class ProductionClusterIT {
             site.run(example("cluster init mr1"));
             site.install(1, 2, 3);
             site.poll(3);
+            site.run("millrace profile use production");
+            acceptMissingReceiver(site);
             awaitNoFindings(site);
             // A single check can meet a slow fsync of the test machine.
             Await.untilAsserted(

@@ -1,6 +1,7 @@
 package io.millrace.fault.deploy;
 
 import static io.millrace.fault.deploy.Findings.PATIENCE;
+import static io.millrace.fault.deploy.Findings.acceptMissingReceiver;
 import static io.millrace.fault.deploy.Findings.awaitFindings;
 import static io.millrace.fault.deploy.Findings.awaitNoFindings;
 import static io.millrace.fault.deploy.Findings.awaitOnlyFinding;
@@ -37,6 +38,7 @@ class SingleMachineIT {
             site.launch(1, "", "--data " + site.data(1), clock.environment());
             site.awaitReady(1);
             site.poll(1);
+            acceptMissingReceiver(site);
             site.run("millrace topic create orders -c retention.ms=-1; seq 100 | millrace produce orders");
 
             awaitOnlyFinding(site, "no_backup");

@@ -10,6 +10,7 @@ import io.millrace.testkit.ConsoleExtension;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.HttpProbe.Answer;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
@@ -215,6 +216,25 @@ class QueuePagesIT {
         browser.await(".ribbon", "Redrive complete");
         browser.await(".state", "No unresolved records");
         browser.await(".page-head", "1 unresolved record");
+    }
+
+    @Test
+    void aGroupThatRejectsAllItsJobsDoesNotLookHealthy() {
+        String queue = "/api/v1/topics/refused/queues/refusers";
+        http.createTopic("refused", 1);
+        http.produceNumbers("refused", 0, 1);
+        String receipt = browser.until("no job is delivered", () -> {
+            JsonArray jobs =
+                    http.post(queue + "/receive?wait_ms=1000", "{}").json().getJsonArray("records");
+            return jobs.isEmpty() ? null : jobs.getJsonObject(0).getString("receipt");
+        });
+
+        http.post(queue + "/reject", JsonObject.of("receipts", List.of(receipt)).encode());
+
+        browser.open("/console/groups?search=refusers");
+        browser.await("td .badge.warn", "failed jobs");
+        browser.press("refusers");
+        browser.await(".page-head .badge.warn", "failed jobs");
     }
 
     @Test

@@ -74,7 +74,7 @@ public final class RecordLookup {
                 .topic(name)
                 .orElseThrow(() -> new RequestRejectedException(
                         ProblemCode.TOPIC_NOT_FOUND,
-                        "Topic '" + name + "' does not exist. Use GET /topics to list topics."));
+                        "Topic '" + name + "' does not exist. Check the name against the list of topics."));
         int partition = request.pathNumber("partition", ProblemCode.PARTITION_NOT_FOUND);
         if (partition < 0 || partition >= topic.partitions().size()) {
             throw new RequestRejectedException(

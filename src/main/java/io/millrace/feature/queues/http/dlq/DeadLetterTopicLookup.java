@@ -59,7 +59,7 @@ final class DeadLetterTopicLookup {
                 .topic(name)
                 .orElseThrow(() -> new RequestRejectedException(
                         ProblemCode.TOPIC_NOT_FOUND,
-                        "Topic '" + name + "' does not exist. Use GET /topics to list topics."));
+                        "Topic '" + name + "' does not exist. Check the name against the list of topics."));
     }
 
     /** Returns whether a topic is the DLQ of a schedule topic, which is written in transactions. */
