@@ -36,7 +36,8 @@ function RedrivePlan({ plan }) {
   return html`
     <p><strong>${all ? '' : 'More than '}${plural(total(plan), 'record')}</strong> will be redriven.</p>
     ${inPlace.map((to) => html`<p key=${to.group}>${plural(total(to), 'record')} will be redelivered in place to group ${to.group}. Nothing is copied, and other groups are not affected.</p>`)}
-    ${copies.map((to) => html`<p key=${to.topic}>${plural(total(to), 'record')} will be copied unchanged to ${to.topic}${to.read_by.length ? `, which is consumed by ${to.read_by.join(', ')}` : ''}.</p>`)}`;
+    ${copies.map((to) => html`<p key=${to.topic}>${plural(total(to), 'record')} will be copied to ${to.topic}${to.read_by.length ? `, which is consumed by ${to.read_by.join(', ')}` : ''}. Every group that reads it gets the copies.</p>`)}
+    ${(plan.failures ?? []).map((failure) => html`<p key=${failure}>${failure}</p>`)}`;
 }
 
 /** Each request is limited to the records that the broker can process in a few seconds, so it is repeated until it is complete. */

@@ -3,6 +3,7 @@ package io.millrace.log;
 import io.millrace.common.ActiveProducer;
 import io.millrace.log.producer.ProducerStateManager;
 import io.millrace.log.producer.RestorePoint;
+import io.millrace.log.producer.SkippedOffsets;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,11 @@ public final class LogProducers {
     /** Returns whether this producer and epoch have an open transaction in this log. */
     public boolean inTransaction(long producerId, short producerEpoch) {
         return state().inTransaction(producerId, producerEpoch);
+    }
+
+    /** Returns the latest markers and aborted records. Any thread. */
+    public SkippedOffsets skippedOffsets() {
+        return state().skipped();
     }
 
     /** Applies to later appends. */

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +28,7 @@ public final class SegmentSwap {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentSwap.class);
 
     private final LogState state;
+    private final AtomicLong swaps = new AtomicLong();
 
     SegmentSwap(LogState state) {
         this.state = state;
@@ -54,6 +56,11 @@ public final class SegmentSwap {
     /** Returns the first offset that has not been compacted, or 0. A truncation moves it back. Any thread. */
     public long firstDirtyOffset() {
         return state.firstDirtyOffset();
+    }
+
+    /** Returns how many outputs have replaced segments since the log was opened. Any thread. */
+    public long swapCount() {
+        return swaps.get();
     }
 
     /** Records the value of {@link #firstDirtyOffset}, capped at the log end. */
@@ -147,6 +154,7 @@ public final class SegmentSwap {
         }
         segment.rename(directory, "");
         segment.markCompactionOutput();
+        swaps.incrementAndGet();
         state.segments().replaceAll(next);
         state.manifest().update();
         for (LogSegment source : sources) {

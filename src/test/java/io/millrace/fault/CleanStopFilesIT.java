@@ -42,6 +42,9 @@ class CleanStopFilesIT {
     /** Not compared, because Kafka deletes it when it opens the log. */
     private static final String MANIFEST = "millrace.segments.deleted";
 
+    /** Not compared for the same reason. */
+    private static final String SKIPPED_OFFSETS = "millrace.skipped.deleted";
+
     /** What is not compared, and why. */
     private static final Map<String, String> DIFFERENT = Map.ofEntries(
             Map.entry(
@@ -161,7 +164,9 @@ class CleanStopFilesIT {
         try (Stream<Path> all = Files.walk(broker.logDir())) {
             for (Path file : all.filter(Files::isRegularFile).toList()) {
                 Path name = broker.logDir().relativize(file);
-                if (!DIFFERENT.containsKey(name.getName(0).toString()) && !file.endsWith(MANIFEST)) {
+                if (!DIFFERENT.containsKey(name.getName(0).toString())
+                        && !file.endsWith(MANIFEST)
+                        && !file.endsWith(SKIPPED_OFFSETS)) {
                     files.put(name.toString(), content(file));
                 }
             }

@@ -86,6 +86,8 @@ public record FrozenLog(
     public static boolean isNeeded(String fileName) {
         return LogFiles.offsetOf(fileName).isPresent()
                 ? fileName.endsWith(LogFiles.RECORDS)
-                : !fileName.startsWith(LogFiles.PRODUCER_SPILL) && !fileName.startsWith(LogFiles.SEGMENT_MANIFEST);
+                : !fileName.startsWith(LogFiles.PRODUCER_SPILL)
+                        && !fileName.startsWith(LogFiles.SEGMENT_MANIFEST)
+                        && !fileName.startsWith(LogFiles.SKIPPED_OFFSETS);
     }
 }

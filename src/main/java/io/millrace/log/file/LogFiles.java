@@ -35,6 +35,9 @@ public final class LogFiles {
      */
     public static final String SEGMENT_MANIFEST = "millrace.segments" + DELETED;
 
+    /** Lists the latest markers and aborted records. It has this suffix for the same reason. */
+    public static final String SKIPPED_OFFSETS = "millrace.skipped" + DELETED;
+
     /** Output of a compaction that has not finished. */
     public static final String CLEANED = ".cleaned";
     /** Output of a finished compaction that is replacing its sources. */

@@ -32,6 +32,10 @@ public final class ProducerSnapshots {
         this.directory = directory;
     }
 
+    Path directory() {
+        return directory;
+    }
+
     Path file(long offset) {
         return ProducerSnapshot.file(directory, offset);
     }

@@ -35,6 +35,7 @@ public final class ProducerStateManager {
     private final ProducerMemory memory;
     private final ProducerTable producers;
     private final UndecidedTransactions undecided = new UndecidedTransactions();
+    private final SkippedOffsets skipped = new SkippedOffsets();
 
     private RestorePoint restorePoint = RestorePoint.NONE;
     private long endOffset;
@@ -106,6 +107,8 @@ public final class ProducerStateManager {
                 completed = endTransaction(batch, marker.get());
             } else if (!batch.isControl()) {
                 appendRecords(batch);
+            } else {
+                skipped.onMarker(batch, false, 0); // Compaction has emptied it.
             }
         }
         endOffset = batch.nextOffset();
@@ -125,6 +128,9 @@ public final class ProducerStateManager {
             state.beginTransaction(batch.baseOffset());
             trackOpenTransaction(state);
         }
+        if (batch.isTransactional()) {
+            skipped.onRecords(batch);
+        }
     }
 
     private Optional<CompletedTransaction> endTransaction(RecordBatch batch, ControlRecord marker) throws IOException {
@@ -139,6 +145,10 @@ public final class ProducerStateManager {
             completed.ifPresent(undecided::end);
             producers.openTransactions(undecided.openCount());
         }
+        skipped.onMarker(
+                batch,
+                marker.type() == ControlRecord.Type.ABORT,
+                completed.map(CompletedTransaction::firstOffset).orElse(0L));
         state.endTransaction(batch.producerEpoch(), marker.coordinatorEpoch(), batch.maxTimestampMs());
         return completed;
     }
@@ -251,6 +261,8 @@ public final class ProducerStateManager {
         clearProducers();
         loading = true;
         loadNewestSnapshot(logStartOffset, nowMs);
+        skipped.load(snapshots.directory());
+        skipped.truncateFrom(endOffset);
         loading = false;
     }
 
@@ -322,6 +334,7 @@ public final class ProducerStateManager {
     public void truncateFullyAndStartAt(long offset) throws IOException {
         clearProducers();
         snapshots.deleteOutside(NEVER, NEVER);
+        skipped.truncateFrom(offset);
         loading = false;
         endOffset = offset;
         lastSnapshotOffset = offset;
@@ -345,6 +358,7 @@ public final class ProducerStateManager {
     /** Writes a snapshot at {@link #endOffset} unless there is one. */
     public void takeSnapshot() throws IOException {
         if (!loading && (endOffset > lastSnapshotOffset || dependsOnBatchesBelow(endOffset))) {
+            skipped.save(snapshots.directory());
             snapshots.write(endOffset, producers);
             lastSnapshotOffset = endOffset;
         }
@@ -352,5 +366,10 @@ public final class ProducerStateManager {
 
     public ProducerSnapshots snapshots() {
         return snapshots;
+    }
+
+    /** Any thread. */
+    public SkippedOffsets skipped() {
+        return skipped;
     }
 }

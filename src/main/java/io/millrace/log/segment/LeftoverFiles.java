@@ -38,7 +38,9 @@ public final class LeftoverFiles {
         List<Path> cleaned = new ArrayList<>();
         for (Path file : files()) {
             String name = name(file);
-            if (name.endsWith(LogFiles.DELETED) && !name.equals(LogFiles.SEGMENT_MANIFEST)) {
+            if (name.endsWith(LogFiles.DELETED)
+                    && !name.equals(LogFiles.SEGMENT_MANIFEST)
+                    && !name.equals(LogFiles.SKIPPED_OFFSETS)) {
                 RecordDestruction.delete(file, DestructionReason.MARKED);
             } else if (name.startsWith(LogFiles.PRODUCER_SPILL)) {
                 RecordDestruction.delete(file, DestructionReason.NO_RECORDS);

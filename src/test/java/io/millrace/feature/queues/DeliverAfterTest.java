@@ -162,6 +162,37 @@ class DeliverAfterTest {
     }
 
     @Test
+    void theCopyOfARedrivenJobIsNotDelayedAgain() {
+        http.createTopic("copy", 1);
+        long sentMs = System.currentTimeMillis() - Duration.ofHours(2).toMillis();
+        try (KafkaProducer<String, String> producer = Clients.producer(node.bootstrap(), Map.of())) {
+            ProducerRecord<String, String> job = new ProducerRecord<>("copy", 0, sentMs, "key", "due");
+            send(producer, withHeader(withHeader(job, "deliver-after", "1h"), "deliver-to", "door"));
+        }
+        String receipt = Await.until(
+                        "the job arrives",
+                        Await.PATIENCE,
+                        () -> http.post(path("copy") + "/receive?wait_ms=500", "")
+                                .json()
+                                .getJsonArray("records", new JsonArray()),
+                        records -> !records.isEmpty())
+                .getJsonObject(0)
+                .getString("receipt");
+        http.post(
+                path("copy") + "/reject",
+                JsonObject.of("receipts", List.of(receipt)).encode());
+        Await.until(
+                "the job is listed",
+                () -> http.get(path("copy") + "/failed").body().contains("due"));
+
+        http.post("/admin/dead-letters/dlq.queue.copy/redrive", "{\"all\":true,\"to\":\"source\"}");
+
+        JsonObject copy = work("copy", 1).get(0);
+        assertThat(copy.getMap()).containsEntry("offset", 1).containsEntry("value", "due");
+        assertThat(copy.encode()).contains("deliver-to").doesNotContain("deliver-after");
+    }
+
+    @Test
     void httpRejectsADelayThatWouldNotWork() {
         http.createTopic("rejected", 1);
         String records = "/api/v1/topics/rejected/records";

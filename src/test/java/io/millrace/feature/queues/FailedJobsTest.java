@@ -1,6 +1,7 @@
 package io.millrace.feature.queues;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.millrace.testkit.Await;
 import io.millrace.testkit.Clients;
@@ -17,8 +18,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -412,6 +416,47 @@ class FailedJobsTest {
         fail(queue, "release", 1, new JsonObject());
 
         assertThat(awaitFailed(queue, 1).get(0).getString("error")).isEqualTo("last");
+    }
+
+    @Test
+    void aRedrivenJobKeepsItsContentWhenItsOriginalIsDeleted() throws Exception {
+        String queue = create("trimmed", "trimmed", 2);
+        fail(queue, "reject", 1, new JsonObject());
+        Object content = awaitFailed(queue, 1).get(0).getValue("value");
+        assertThat(http.post(queue + "redrive", "{\"all\":true}").json().getInteger("redriven"))
+                .isEqualTo(1);
+
+        trim("trimmed", 2);
+
+        assertThat(awaitFailed(queue, 2))
+                .extracting(job -> job.getValue("reason"), job -> job.getValue("value"))
+                .containsExactly(tuple("expired", content), tuple("expired", null));
+        JsonObject plan = http.post("/admin/dead-letters/dlq.queue.trimmed/redrive?dry_run=true", "{\"all\":true}")
+                .json();
+        assertThat(plan.getJsonArray("in_place")).isEmpty();
+        assertThat(plan.getJsonArray("copies").getJsonObject(0).getInteger("records"))
+                .isEqualTo(1);
+        assertThat(plan.getJsonArray("failures")).hasSize(1);
+    }
+
+    @Test
+    void listsManyDeletedJobsAsOneRecord() throws Exception {
+        String queue = create("backlog", "backlog", 1_500);
+        fail(queue, "accept", 1, new JsonObject());
+
+        trim("backlog", 1_500);
+
+        assertThat(awaitFailed(queue, 1).get(0).getString("error")).contains("1499 of the jobs from offset 1 to 1499");
+        assertThat(http.get(queue.substring(0, queue.length() - 1)).json().getInteger("failed"))
+                .isEqualTo(1_499);
+    }
+
+    private static void trim(String topic, long offset) throws Exception {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", node.bootstrap()))) {
+            admin.deleteRecords(Map.of(new TopicPartition(topic, 0), RecordsToDelete.beforeOffset(offset)))
+                    .all()
+                    .get();
+        }
     }
 
     private static void setConfig(String group, String key, @Nullable String value) {

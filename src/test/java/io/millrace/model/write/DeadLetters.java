@@ -14,12 +14,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.clients.admin.NewTopic;
 
-/**
- * A DLQ, a share group that rejects records into it, and the records that are unresolved. Owned by the thread of its sequence.
- *
- * @param written the unresolved records that the DLQ has listed
- */
-record DeadLetters(String topic, ShareGroup group, Set<Message> unresolved, Set<Message> written) {
+/** A DLQ, a share group that rejects records into it, and the records that are unresolved. Owned by the thread of its sequence. */
+record DeadLetters(String topic, ShareGroup group, Set<Message> unresolved) {
     static DeadLetters of(Life life) throws Exception {
         return life.state("dlq", () -> {
             String topic = life.create(new NewTopic("dlq." + life.topic(), 1, (short)
@@ -29,7 +25,6 @@ record DeadLetters(String topic, ShareGroup group, Set<Message> unresolved, Set<
                     topic,
                     new ShareGroup(
                             life, "rejecting", READ_COMMITTED, Map.of("errors.deadletterqueue.topic.name", topic)),
-                    new HashSet<>(),
                     new HashSet<>());
         });
     }
@@ -38,23 +33,18 @@ record DeadLetters(String topic, ShareGroup group, Set<Message> unresolved, Set<
         return "/admin/dead-letters/" + topic;
     }
 
-    void resolve(Message original) {
-        unresolved.remove(original);
-        written.remove(original);
-    }
-
-    /** Retention can delete a rejected record before it is copied to the DLQ. The broker then only logs its offset. */
-    private boolean expiredUnwritten(Life life, Message message) {
-        return !written.contains(message) && message.offset() < life.offsets().start(message.partition());
-    }
-
     /** Checks the unresolved records, and returns them by their offset in the DLQ. */
     NavigableMap<Long, Message> list(Life life, Http http) {
         return life.get("the DLQ lists the unresolved records", () -> {
             NavigableMap<Long, Message> listed = new TreeMap<>();
-            for (JsonObject record : Http.objects(http.get(path() + "/records").getJsonArray("records"))) {
+            int open = 0;
+            for (JsonObject record : Http.objects(
+                    http.get(path() + "/records?state=open&limit=500").getJsonArray("records"))) {
                 JsonObject source = record.getJsonObject("source");
-                if (record.getString("state").equals("open")) {
+                boolean isOpen = record.getString("state").equals("open");
+                open += isOpen ? 1 : 0;
+                // The DLQ also lists the records that were removed before the group could reject them.
+                if (isOpen && record.getString("reason").equals("rejected")) {
                     listed.put(
                             record.getLong("offset"),
                             life.model()
@@ -64,16 +54,9 @@ record DeadLetters(String topic, ShareGroup group, Set<Message> unresolved, Set<
                                     .message());
                 }
             }
-            written.addAll(listed.values());
-            written.retainAll(unresolved);
-            Life.expect(
-                    unresolved.containsAll(listed.values())
-                            && unresolved.stream()
-                                    .allMatch(message ->
-                                            listed.containsValue(message) || expiredUnwritten(life, message)),
-                    listed + " instead of " + unresolved);
+            Life.expect(Set.copyOf(listed.values()).equals(unresolved), listed + " instead of " + unresolved);
             int count = http.get(path()).getInteger("open");
-            Life.expect(count == listed.size(), count + " are counted for " + listed);
+            Life.expect(count == open, count + " are counted for " + listed);
             return listed;
         });
     }

@@ -69,7 +69,7 @@ public final class Redrive implements Action {
             life.model().partition(copy.partition()).append(copy, timestampMs, PartitionModel.Status.COMMITTED);
         });
         if (result.getInteger("redriven", 0) > 0) {
-            dlq.resolve(original);
+            dlq.unresolved().remove(original);
             if (copies.isEmpty()) {
                 require(!gone, "a removed record is not redriven in place", original);
                 dlq.group().expectAgain(original);

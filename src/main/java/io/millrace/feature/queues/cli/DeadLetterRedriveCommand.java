@@ -9,6 +9,8 @@ import io.millrace.feature.queues.http.model.RedrivePlan;
 import io.millrace.feature.queues.http.model.RedriveRequest;
 import io.millrace.feature.queues.http.model.RedriveResult;
 import io.millrace.feature.queues.http.model.RedriveStatus;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -66,7 +68,16 @@ final class DeadLetterRedriveCommand implements Callable<Integer> {
                 rate.orElse(null));
         String path = HttpOption.path(selection.topic(), "/redrive");
         RedrivePlan plan = http.node().post(path + "?dry_run=true", request, RedrivePlan.class);
-        if (plan.records() == 0 && plan.countedAll()) {
+        List<String> failures = Objects.requireNonNullElse(plan.failures(), List.of());
+        boolean none = plan.records() == 0 && plan.countedAll();
+        if (!execute || none) {
+            failures.forEach(console::printErr);
+        }
+        if (none && !failures.isEmpty()) {
+            json.print(console, plan, empty -> console.printlnAndFlush("None of these records can be redriven."));
+            return execute ? ExitCode.FAILED : ExitCode.OK;
+        }
+        if (none) {
             json.print(console, plan, empty -> console.printlnAndFlush(selection.noneOpen()));
             return ExitCode.OK;
         }
@@ -103,9 +114,11 @@ final class DeadLetterRedriveCommand implements Callable<Integer> {
         Table table = new Table("records", "destination", "consumed by");
         plan.inPlace()
                 .forEach(one -> table.row(one.records(), "group " + one.group() + ", in place", "this group only"));
-        plan.copies()
-                .forEach(one -> table.row(
-                        one.records(), "topic " + one.topic() + ", as copies", String.join(",", one.readBy())));
+        plan.copies().forEach(one -> table.row(one.records(), "topic " + one.topic() + ", as copies", readers(one)));
         table.print(json.messages(console));
+    }
+
+    private static String readers(RedrivePlan.Copies copies) {
+        return "all groups" + (copies.readBy().isEmpty() ? "" : ": " + String.join(",", copies.readBy()));
     }
 }

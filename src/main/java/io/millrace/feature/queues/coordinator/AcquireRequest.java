@@ -21,11 +21,16 @@ public record AcquireRequest(String memberId, List<Batch> batches, int maxRecord
      *
      * @param last the last offset, inclusive
      * @param hidden whether it is withheld from consumers because it has no records, or only aborted ones
-     * @param marker whether it holds only transaction markers, which consumers skip themselves
+     * @param marker whether it holds only transaction markers, which consumers skip themselves, or, if it is hidden, aborted records
      */
     public record Batch(long first, long last, boolean hidden, boolean marker) {
         public Batch(long first, long last, boolean hidden) {
             this(first, last, hidden, false);
+        }
+
+        /** Returns whether the log has nothing at these offsets. */
+        public boolean isGap() {
+            return hidden && !marker;
         }
     }
 }

@@ -47,7 +47,10 @@ final class Acquisition {
                     break;
                 }
                 int deliveries = free.value().count();
-                if (batch.hidden() || (batch.marker() && deliveries > 0)) {
+                if (batch.isGap()) {
+                    partition.onGap(free.first(), free.last());
+                    partition.advance();
+                } else if (batch.hidden() || (batch.marker() && deliveries > 0)) {
                     partition.archiveGap(free.first(), free.last());
                 } else if (batch.marker()) {
                     pass(free);

@@ -6,8 +6,12 @@ package io.millrace.feature.queues.coordinator;
  * @param rejected true if a consumer rejected it, false if it reached the delivery limit
  * @param memberId the member that last acquired it, or empty if unknown
  * @param error the error that the member reported, or empty
+ * @param missing whether the record is known to be gone from the log
  */
-public record DeliveryFailure(boolean rejected, String memberId, String error) {
+public record DeliveryFailure(boolean rejected, String memberId, String error, boolean missing) {
+    /** The record was removed from the log before it was completed. */
+    public static final DeliveryFailure REMOVED = new DeliveryFailure(false, "", "", true);
+
     /** Longer errors are truncated to this length. */
     public static final int MAX_ERROR_CHARS = 4_096;
 
@@ -15,7 +19,15 @@ public record DeliveryFailure(boolean rejected, String memberId, String error) {
         error = error.length() > MAX_ERROR_CHARS ? error.substring(0, MAX_ERROR_CHARS) : error;
     }
 
+    public DeliveryFailure(boolean rejected, String memberId, String error) {
+        this(rejected, memberId, error, false);
+    }
+
+    DeliveryFailure asMissing() {
+        return new DeliveryFailure(rejected, memberId, error, true);
+    }
+
     DeliveryFailure withoutError() {
-        return new DeliveryFailure(rejected, memberId, "");
+        return new DeliveryFailure(rejected, memberId, "", missing);
     }
 }

@@ -1,6 +1,7 @@
 package io.millrace.feature.queues.coordinator;
 
 import io.millrace.feature.queues.coordinator.OffsetRuns.Run;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -34,6 +35,14 @@ final class DeliveryFailures {
 
     private void settle() {
         chars = runs.size() == 0 ? 0 : chars;
+    }
+
+    int size() {
+        return runs.size();
+    }
+
+    List<Run<DeliveryFailure>> within(long first, long last) {
+        return runs.within(first, last);
     }
 
     Optional<Run<DeliveryFailure>> first() {

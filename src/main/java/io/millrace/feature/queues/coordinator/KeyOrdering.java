@@ -107,7 +107,9 @@ public final class KeyOrdering {
     }
 
     private long skipCompleted() {
-        scannedOffset = Math.max(scannedOffset, records.startOffset());
+        scannedOffset = Math.max(
+                scannedOffset,
+                Math.max(records.startOffset(), partition.removed().logStartOffset()));
         while (deliveryAt(scannedOffset).state().isTerminal()) {
             scannedOffset = records.at(scannedOffset).orElseThrow().last() + 1;
         }
@@ -122,18 +124,19 @@ public final class KeyOrdering {
 
     /**
      * Applies a read of the log. It extends the look-ahead if that is not full and the read leaves no offset out.
-     * Offsets of the look-ahead that have no record are completed.
+     * Offsets of the look-ahead that have no record are completed, or fail if they were jobs.
      */
     public void apply(KeyScan scan, int lookAheadLimit) {
         if (scan.firstOffset() <= skipCompleted() && !isFull(lookAheadLimit)) {
             extend(scan);
         }
+        scan.skipped().forEach(range -> records.completeGap(range.first(), Math.min(range.last(), scannedOffset - 1)));
         long expected = scan.firstOffset();
         for (KeyedOffset record : scan.records()) {
-            records.completeGap(expected, Math.min(record.offset(), scannedOffset) - 1);
+            partition.onGap(expected, Math.min(record.offset(), scannedOffset) - 1);
             expected = record.offset() + 1;
         }
-        records.completeGap(expected, Math.min(scan.endOffset(), scannedOffset) - 1);
+        partition.onGap(expected, Math.min(scan.endOffset(), scannedOffset) - 1);
         records.advance();
     }
 

@@ -13,16 +13,16 @@ import java.util.TreeMap;
  *
  * @param <V> an immutable value type, compared by {@code equals}
  */
-final class OffsetRuns<V> {
+public final class OffsetRuns<V> {
     private final TreeMap<Long, Run<V>> byFirst = new TreeMap<>();
 
     /** Offsets from {@code first} to {@code last}, both inclusive. Immutable. */
-    record Run<V>(long first, long last, V value) {
-        Run {
+    public record Run<V>(long first, long last, V value) {
+        public Run {
             Invariants.check(first <= last, "invalid offset range from %d to %d", first, last);
         }
 
-        long count() {
+        public long count() {
             return last - first + 1;
         }
 
@@ -32,7 +32,7 @@ final class OffsetRuns<V> {
     }
 
     /** Sets the value of a range of offsets. */
-    void put(long first, long last, V value) {
+    public void put(long first, long last, V value) {
         remove(first, last);
         long from = first;
         long to = last;
@@ -51,7 +51,7 @@ final class OffsetRuns<V> {
     }
 
     /** Removes the values of a range of offsets. */
-    void remove(long first, long last) {
+    public void remove(long first, long last) {
         Map.Entry<Long, Run<V>> before = byFirst.lowerEntry(first);
         if (before != null && before.getValue().last() >= first) {
             Run<V> cut = before.getValue();
@@ -71,14 +71,14 @@ final class OffsetRuns<V> {
         }
     }
 
-    void removeBelow(long offset) {
+    public void removeBelow(long offset) {
         if (!byFirst.isEmpty() && byFirst.firstKey() < offset) {
             remove(byFirst.firstKey(), offset - 1);
         }
     }
 
     /** Returns a copy of the runs that overlap a range, clipped to it, in order. */
-    List<Run<V>> within(long first, long last) {
+    public List<Run<V>> within(long first, long last) {
         List<Run<V>> found = new ArrayList<>();
         if (first > last) {
             return found;
@@ -94,12 +94,12 @@ final class OffsetRuns<V> {
     }
 
     /** Returns a copy of all runs, in order. */
-    List<Run<V>> all() {
+    public List<Run<V>> all() {
         return List.copyOf(byFirst.values());
     }
 
     /** Returns the whole run that contains an offset. */
-    Optional<Run<V>> at(long offset) {
+    public Optional<Run<V>> at(long offset) {
         return Optional.ofNullable(byFirst.floorEntry(offset))
                 .map(Map.Entry::getValue)
                 .filter(run -> run.last() >= offset);
@@ -113,12 +113,17 @@ final class OffsetRuns<V> {
         return Optional.ofNullable(byFirst.lastEntry()).map(Map.Entry::getValue);
     }
 
+    /** Returns a view of the whole runs that end at or after an offset, in order. */
+    public Iterable<Run<V>> from(long offset) {
+        return byFirst.tailMap(at(offset).map(Run::first).orElse(offset), true).values();
+    }
+
     Iterable<Run<V>> inOrder() {
         return byFirst.values();
     }
 
     /** Returns the number of runs. */
-    int size() {
+    public int size() {
         return byFirst.size();
     }
 }

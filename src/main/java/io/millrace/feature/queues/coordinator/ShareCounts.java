@@ -24,12 +24,12 @@ public record ShareCounts(
         return new ShareCounts(offset, offset, offset, 0, 0, 0, 0, 0);
     }
 
-    static ShareCounts of(ShareRecords records) {
+    static ShareCounts of(ShareRecords records, RemovedJobs removed) {
         long waiting = records.delays().dueCount();
         long failed = records.totals().failed();
         for (Run<Delivery> run : records.runs().inOrder()) {
             waiting += run.value().isAvailable() ? run.count() : 0;
-            failed += run.value().state() == RecordState.ARCHIVING ? run.count() : 0;
+            failed += run.value().state() == RecordState.ARCHIVING ? removed.jobCount(run) : 0;
         }
         return new ShareCounts(
                 records.startOffset(),

@@ -26,6 +26,7 @@ public final class SharePartition {
     private static final int MAX_DELAYS_AT_ONCE = 5_000;
 
     private final ShareRecords records;
+    private final RemovedJobs removed;
     private final ReleaseReasons releaseReasons = new ReleaseReasons();
     private ShareLimits limits;
     private DeliveryLimitListener limitListener = (first, last) -> {};
@@ -50,6 +51,7 @@ public final class SharePartition {
             ShareLimits limits, long startOffset, List<StoredRun> stored, ShareTotals totals, Pages pages) {
         this.limits = limits;
         this.records = new ShareRecords(startOffset, stored, totals, limits.maxDeliveries(), pages);
+        this.removed = new RemovedJobs(records);
     }
 
     /** Adds the delayed runs that the persisted state did not list. Must precede any other use. */
@@ -72,6 +74,10 @@ public final class SharePartition {
     /** Sets new limits, which apply to subsequent deliveries. */
     public void setLimits(ShareLimits changed) {
         limits = changed;
+    }
+
+    public RemovedJobs removed() {
+        return removed;
     }
 
     public void setLimitListener(DeliveryLimitListener listener) {
@@ -100,12 +106,15 @@ public final class SharePartition {
         return records.endOffset();
     }
 
-    /** Returns the next fetch offset, or empty while the limit on locks or runs is reached. */
+    /** Returns the next fetch offset, or empty while the limit on locks or runs is reached, or a deleted record is due. */
     public OptionalLong nextOffset() {
         if (!hasFreeLocks()) {
             return OptionalLong.empty();
         }
         OptionalLong available = records.firstAvailable();
+        if (available.isPresent() && available.getAsLong() < removed.logStartOffset()) {
+            return OptionalLong.empty();
+        }
         return available.isPresent() || isFull() ? available : OptionalLong.of(endOffset());
     }
 
@@ -169,6 +178,17 @@ public final class SharePartition {
         records.advance();
     }
 
+    /** See {@link RemovedJobs#onGap}. */
+    void onGap(long first, long last) {
+        removed.onGap(first, last, limits.deadLetters());
+    }
+
+    /** Ends a change that may have completed or unlocked records. */
+    void advance() {
+        records.advance();
+        removed.failDeleted(limits.deadLetters());
+    }
+
     /** Applies a member's acknowledgments atomically. On error, none is applied. */
     public Optional<OperationError> acknowledge(String memberId, List<Acknowledgement> said, long nowMs) {
         for (Acknowledgement each : said) {
@@ -184,7 +204,7 @@ public final class SharePartition {
                 }
             }
         }
-        records.advance();
+        advance();
         return Optional.empty();
     }
 
@@ -245,9 +265,14 @@ public final class SharePartition {
     /** Archives records that have been written to the DLQ or have nothing to write. */
     public void archive(long first, long last) {
         for (Run<Delivery> run : records.takeArchiving(first, last)) {
-            records.completeAsFailed(run);
+            records.completeAsFailed(run, removed.jobCount(run));
         }
-        records.advance();
+        advance();
+    }
+
+    /** Returns whether a record in a range is waiting to be written to the DLQ. */
+    public boolean isArchiving(long first, long last) {
+        return !records.failures().within(first, last).isEmpty();
     }
 
     /** Gives records one more delivery attempt at {@code dueMs}, instead of writing them to the DLQ. */
@@ -255,6 +280,7 @@ public final class SharePartition {
         for (Run<Delivery> run : records.takeArchiving(first, last)) {
             records.release(run, Math.min(run.value().count(), limits.maxDeliveries() - 1), dueMs);
         }
+        advance();
     }
 
     /**
@@ -288,19 +314,6 @@ public final class SharePartition {
     /** Returns whether the run limit is reached, so that no more gaps may be created. */
     public boolean isFull() {
         return records.runs().size() >= MAX_RUNS;
-    }
-
-    /** Completes an available record without a consumer. Returns false if the record is not available. */
-    public boolean complete(long offset, boolean accepted) {
-        records.extendTo(offset + 1);
-        boolean free = records.within(offset, offset).stream()
-                .anyMatch(run -> run.value().isAvailable());
-        if (free) {
-            RecordState state = accepted ? RecordState.ACKNOWLEDGED : RecordState.ARCHIVED;
-            records.setState(offset, offset, state, 0);
-            records.advance();
-        }
-        return free;
     }
 
     /** Releases all records of a member that has left. A request leaves only if its response was not sent. */
@@ -346,14 +359,13 @@ public final class SharePartition {
                 }
             }
         }
-        records.advance();
+        advance();
     }
 
-    /** Advances to the log start offset after retention has deleted records. */
+    /** Fails the unfinished jobs below the log start offset. */
     public void advanceToLogStart(long offset) {
-        if (offset > startOffset()) {
-            records.removeBelow(offset);
-        }
+        removed.onLogStart(offset);
+        advance();
     }
 
     /**
@@ -362,6 +374,7 @@ public final class SharePartition {
      */
     public void truncateTo(long offset) {
         records.truncateFrom(offset);
+        removed.onTruncated(offset);
     }
 
     /** Returns whether there are changes to persist. */
@@ -394,7 +407,7 @@ public final class SharePartition {
     }
 
     public ShareCounts counts() {
-        return ShareCounts.of(records);
+        return ShareCounts.of(records, removed);
     }
 
     public ShareTotals totals() {

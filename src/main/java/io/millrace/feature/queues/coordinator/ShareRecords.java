@@ -118,6 +118,10 @@ final class ShareRecords {
         return delays;
     }
 
+    DeliveryFailures failures() {
+        return deliveryFailures;
+    }
+
     ShareTotals totals() {
         return totals;
     }
@@ -207,8 +211,12 @@ final class ShareRecords {
     }
 
     void completeAsFailed(Run<Delivery> run) {
+        completeAsFailed(run, run.count());
+    }
+
+    void completeAsFailed(Run<Delivery> run, long jobs) {
         complete(run.first(), run.last());
-        totals = totals.plusFailed(run.count());
+        totals = totals.plusFailed(jobs);
     }
 
     /** Makes a run available again at {@code dueMs}, or immediately if that is 0. */
@@ -373,9 +381,9 @@ final class ShareRecords {
         startOffset = Math.min(startOffset, offset);
     }
 
-    /** Drops the state below an offset. The records there that were not completed have failed. */
-    void removeBelow(long offset) {
-        long removed = offset - startOffset;
+    /** Drops the state below an offset. The records there that were not completed have failed, less those that were no jobs. */
+    void removeBelow(long offset, long nonJobs) {
+        long removed = offset - startOffset - nonJobs;
         long completedBefore = completedCount();
         if (ordering != null) {
             ordering.onDeleted(startOffset, offset - 1);

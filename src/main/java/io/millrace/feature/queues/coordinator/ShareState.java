@@ -36,6 +36,16 @@ public record ShareState(
         runs = List.copyOf(runs);
     }
 
+    /** Returns whether a record is certain to be completed. */
+    public boolean isCompleted(long offset) {
+        return offset < startOffset
+                || (offset < unlistedOffset
+                        && runs.stream()
+                                .anyMatch(run -> run.first() <= offset
+                                        && offset <= run.last()
+                                        && run.state().isTerminal()));
+    }
+
     /** Creates a state with only the fields that Kafka has. */
     public ShareState(int stateEpoch, int leaderEpoch, long startOffset, long settledCount, List<StoredRun> runs) {
         this(stateEpoch, leaderEpoch, startOffset, settledCount, runs, ShareTotals.ZERO, ALL_LISTED, 0);

@@ -29,6 +29,14 @@ final class DeadLetterBatchBuilder implements AutoCloseable {
     private long openBytes;
     private int count;
 
+    private record Source(
+            long offset,
+            long timestampMs,
+            @Nullable ByteBuffer key,
+            @Nullable ByteBuffer value,
+            List<RecordHeader> headers,
+            DeadLetterMetadata failure) {}
+
     /**
      * Creates an empty builder.
      *
@@ -48,13 +56,38 @@ final class DeadLetterBatchBuilder implements AutoCloseable {
 
     /** Adds a DLQ record for the reader's current record. */
     void add(RecordReader record, Compression compression) throws CorruptRecordException {
+        boolean fits = record.headerCount() <= MAX_COPIED_HEADERS;
+        List<RecordHeader> own = copies && fits ? record.headers() : List.of();
+        Source source = new Source(
+                record.offset(), record.timestampMs(), record.key(), record.value(), own, deadLetterMetadata);
+        if (copies && !fits) {
+            count++;
+            addPointer(source, compression, "The record has too many headers to copy (" + record.headerCount() + ").");
+        } else {
+            add(source, compression);
+        }
+    }
+
+    /** Adds a DLQ record for a redriven job, with the content of its earlier DLQ record. That may have fitted only when compressed. */
+    void addAgain(RedrivenRecords.Copy copy) {
+        DeadLetterHeaders.Parsed earlier = copy.headers();
+        add(
+                new Source(
+                        earlier.offset(),
+                        earlier.timestampMs(),
+                        copy.key(),
+                        copy.value(),
+                        earlier.originalHeaders(),
+                        deadLetterMetadata.withRedrives(earlier.redrives() + 1)),
+                sizeBytes(copy.value()) > Math.min(maxBytes, MAX_BATCH_BYTES) / 2
+                        ? Compression.ZSTD
+                        : Compression.NONE);
+    }
+
+    private void add(Source record, Compression compression) {
         count++;
         if (!copies) {
-            append(compression, 0, null, null, headers(List.of(), record, deadLetterMetadata));
-            return;
-        }
-        if (record.headerCount() > MAX_COPIED_HEADERS) {
-            addPointer(record, compression, "The record has too many headers to copy (" + record.headerCount() + ").");
+            append(compression, 0, null, null, headers(List.of(), record, record.failure()));
             return;
         }
         List<RecordHeader> own = record.headers();
@@ -65,7 +98,7 @@ final class DeadLetterBatchBuilder implements AutoCloseable {
         if (bytes + OVERHEAD_BYTES + 3L * deadLetterMetadata.error().length() > Math.min(maxBytes, MAX_BATCH_BYTES)) {
             addLarge(record, compression, own);
         } else {
-            append(compression, bytes, record.key(), record.value(), headers(own, record, deadLetterMetadata));
+            append(compression, bytes, record.key(), record.value(), headers(own, record, record.failure()));
         }
     }
 
@@ -86,13 +119,12 @@ final class DeadLetterBatchBuilder implements AutoCloseable {
      * A record that fits its source topic when compressed may still be too large for the DLQ topic. Its DLQ record then
      * only points to it.
      */
-    private void addLarge(RecordReader record, Compression compression, List<RecordHeader> own)
-            throws CorruptRecordException {
+    private void addLarge(Source record, Compression compression, List<RecordHeader> own) {
         finishBatch();
         long bytes = sizeBytes(record.key()) + sizeBytes(record.value());
         if (compression != Compression.NONE || bytes <= maxBytes) {
             ByteBuffer alone = new RecordBatchBuilder(compression, Compression.DEFAULT_LEVEL)
-                    .append(nowMs, record.key(), record.value(), headers(own, record, deadLetterMetadata))
+                    .append(nowMs, record.key(), record.value(), headers(own, record, record.failure()))
                     .build();
             bytes = alone.remaining();
             if (bytes <= maxBytes) {
@@ -106,13 +138,18 @@ final class DeadLetterBatchBuilder implements AutoCloseable {
                 "The record is too large for this topic (" + bytes + " bytes; max.message.bytes is " + maxBytes + ").");
     }
 
-    private void addPointer(RecordReader record, Compression compression, String why) {
+    private void addPointer(Source record, Compression compression, String why) {
         String error = why + " " + deadLetterMetadata.error();
-        append(compression, 0, null, null, headers(List.of(), record, deadLetterMetadata.withError(error.strip())));
+        append(
+                compression,
+                0,
+                null,
+                null,
+                headers(List.of(), record, record.failure().withError(error.strip())));
     }
 
     private static List<RecordHeader> headers(
-            List<RecordHeader> own, RecordReader record, DeadLetterMetadata deadLetterMetadata) {
+            List<RecordHeader> own, Source record, DeadLetterMetadata deadLetterMetadata) {
         return DeadLetterHeaders.write(own, deadLetterMetadata, record.offset(), record.timestampMs());
     }
 

@@ -20,6 +20,19 @@ public record DeadLetterMetadata(
         String member,
         String error,
         int redrives) {
+    DeadLetterMetadata withRedrives(int times) {
+        return new DeadLetterMetadata(groupId, source, sourceId, reason, deliveries, member, error, times);
+    }
+
+    /** Returns whether an earlier DLQ record is of the same group and partition. */
+    boolean isLike(DeadLetterHeaders.Parsed earlier) {
+        return earlier.groupId().equals(groupId)
+                && earlier.source().partition() == source.partition()
+                && earlier.sourceId()
+                        .map(sourceId::equals)
+                        .orElseGet(() -> earlier.source().equals(source));
+    }
+
     DeadLetterMetadata withError(String other) {
         return new DeadLetterMetadata(groupId, source, sourceId, reason, deliveries, member, other, redrives);
     }

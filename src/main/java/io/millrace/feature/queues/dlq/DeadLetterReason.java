@@ -8,6 +8,12 @@ public enum DeadLetterReason {
     /** It reached the share group's delivery count limit. */
     DELIVERY_LIMIT("delivery-limit", "Offset delivery count exceeded the threshold."),
 
+    /** Retention or a trim removed it before its share group had completed it. */
+    EXPIRED("expired", "Record deleted before it was completed."),
+
+    /** Compaction removed it before its share group had completed it. */
+    COMPACTED("compacted", "Record compacted away before it was completed."),
+
     /** It was sent to the DLQ on request, on behalf of a consumer group. */
     NACK("nack", "Record sent to the DLQ on request.");
 

@@ -12,8 +12,13 @@ import io.millrace.metadata.TopicRegistration;
 import io.millrace.partition.service.AppendCommand;
 import io.millrace.partition.service.AppendReply;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.ContextInternal;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 
@@ -26,6 +31,7 @@ public final class DeadLetterWriter {
     private final Appends appends;
     private final Clock clock;
     private final DeadLetterMetrics meters;
+    private final Promise<RedrivenRecords> redriven = Promise.promise();
 
     /** Appends to partitions on whichever broker leads them. */
     @FunctionalInterface
@@ -132,6 +138,44 @@ public final class DeadLetterWriter {
             meters.of(deadLetterMetadata.groupId()).produced(written instanceof Outcome.Done<Integer>, letters.count());
             return written;
         });
+    }
+
+    /** Must be called once while the broker starts. */
+    public void useRedriven(RedrivenRecords records) {
+        redriven.complete(records);
+    }
+
+    /** Writes DLQ records that only point to offsets which are no longer in the log. */
+    public Future<Outcome<Integer>> writeMissing(
+            DeadLetterMetadata failure, DeadLetterConfig config, LongStream offsets, String why) {
+        return write(failure, config, letters -> offsets.forEach(offset -> letters.addMissing(offset, why)));
+    }
+
+    /**
+     * Writes new DLQ records for redriven jobs that are no longer in the log, with the content of their earlier ones.
+     *
+     * @param take selects a source offset. Its calls never overlap
+     */
+    public Future<Outcome<Integer>> writeRedriven(
+            DeadLetterMetadata failure, DeadLetterConfig config, LongPredicate take) {
+        AtomicInteger count = new AtomicInteger();
+        Promise<Outcome<Integer>> result = ((ContextInternal) Objects.requireNonNull(Vertx.currentContext())).promise();
+        redriven.future()
+                .compose(records -> records.forEach(config.topic(), copies -> {
+                    List<RedrivenRecords.Copy> chosen = copies.stream()
+                            .filter(copy -> failure.isLike(copy.headers())
+                                    && take.test(copy.headers().offset()))
+                            .toList();
+                    return write(failure, config, letters -> chosen.forEach(letters::addAgain))
+                            .compose(written -> written.fold(
+                                    some -> Future.succeededFuture(count.addAndGet(some)),
+                                    error -> Future.failedFuture(error.message())));
+                }))
+                .map(done -> Outcome.done(count.get()))
+                .otherwise(broken -> Outcome.refused(
+                        Reason.OFFSET_NOT_AVAILABLE, "Failed to copy redriven jobs: " + broken.getMessage()))
+                .onComplete(result);
+        return result.future();
     }
 
     private static void forEachRecord(ByteBuffer batches, RecordVisitor visitor) throws CorruptRecordException {

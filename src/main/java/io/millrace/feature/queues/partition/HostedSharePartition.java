@@ -11,6 +11,7 @@ import io.millrace.common.config.group.ShareConfig;
 import io.millrace.feature.queues.coordinator.Acknowledgement;
 import io.millrace.feature.queues.coordinator.Acknowledgement.AcknowledgeType;
 import io.millrace.feature.queues.coordinator.AcquiredRun;
+import io.millrace.feature.queues.coordinator.RemovedOffsets;
 import io.millrace.feature.queues.coordinator.ShareCounts;
 import io.millrace.feature.queues.coordinator.ShareLimits;
 import io.millrace.feature.queues.coordinator.SharePartition;
@@ -59,14 +60,17 @@ final class HostedSharePartition {
             PartitionId partitionId,
             String topic,
             SharePartition partition,
-            ShareStateWriter writes) {
+            ShareStateWriter writes,
+            boolean startsNow) {
         this.partitionId = partitionId;
         this.topic = topic;
         this.partition = partition;
         this.writes = writes;
         this.services = host.services();
         this.host = host;
-        this.deadLetterWriter = new ShareDeadLetterWriter(host, this, partition, writes);
+        RemovedOffsets removed = new RemovedLogOffsets(services, partitionId, startsNow);
+        partition.removed().setOffsets(removed);
+        this.deadLetterWriter = new ShareDeadLetterWriter(host, this, partition, writes, removed);
         this.delays = new JobDelays(host, this, partition);
         this.fetcher = new ShareFetcher(host, this, partition, writes);
     }
@@ -93,6 +97,12 @@ final class HostedSharePartition {
 
     private long nowMs() {
         return services.clock().monotonicMs();
+    }
+
+    /** Starts the writes of state changes and DLQ records, unless they are in flight. */
+    void beginWrites() {
+        writes.begin();
+        deadLetterWriter.begin();
     }
 
     /** Returns whether any records are acquired, in backoff, or waiting for a DLQ write. */
@@ -163,10 +173,10 @@ final class HostedSharePartition {
         if (operationError.reason() != Reason.OFFSET_OUT_OF_RANGE) {
             return Future.succeededFuture(Optional.of(ShareFetchResult.refused(partitionId, operationError)));
         }
-        long startOffset = partition.startOffset();
+        long logStart = partition.removed().logStartOffset();
         long endOffset = partition.endOffset();
         return syncLogStart().compose(start -> syncLogEnd()).map(end -> {
-            boolean moved = partition.startOffset() != startOffset || partition.endOffset() != endOffset;
+            boolean moved = partition.removed().logStartOffset() != logStart || partition.endOffset() != endOffset;
             return moved ? Optional.empty() : Optional.of(ShareFetchResult.refused(partitionId, operationError));
         });
     }
@@ -185,12 +195,13 @@ final class HostedSharePartition {
         });
     }
 
-    /** Looks up the log start offset and drops the state of the records that retention has deleted. */
+    /** Looks up the log start offset and fails the jobs that retention has deleted. */
     Future<Outcome<Long>> syncLogStart() {
         return find(new OffsetQuery.Earliest())
                 .map(found -> found.map(start -> {
+                    partition.setLimits(limits(host.config()));
                     logStartsAt(start.offset());
-                    writes.begin();
+                    beginWrites();
                     return start.offset();
                 }));
     }
@@ -212,7 +223,7 @@ final class HostedSharePartition {
     }
 
     void logStartsAt(long offset) {
-        long startOffset = partition.startOffset();
+        long startOffset = Math.max(partition.startOffset(), partition.removed().logStartOffset());
         if (offset > startOffset && !abandoned) {
             log.warn(
                     "Offsets {} to {} of {} were deleted before share group {} had completed them or written them to its DLQ."
@@ -239,15 +250,16 @@ final class HostedSharePartition {
         said.stream().filter(each -> !each.isUnsent()).forEach(services.acknowledgements()::count);
         Future<Optional<OperationError>> kept = writes.whenPersisted();
         deadLetterWriter.begin();
-        return kept;
+        return deadLetterWriter.pending()
+                ? kept.compose(error -> deadLetterWriter.whenWritten(said).map(error))
+                : kept;
     }
 
     /** Releases all records that a member has acquired. */
     void release(String memberId) {
         fetcher.removeConsumer(memberId);
         partition.release(memberId);
-        writes.begin();
-        deadLetterWriter.begin();
+        beginWrites();
     }
 
     /**
@@ -258,8 +270,7 @@ final class HostedSharePartition {
             Acknowledgement release = Acknowledgement.unsent(run.first(), run.last());
             partition.acknowledge(memberId, List.of(release), nowMs());
         }
-        writes.begin();
-        deadLetterWriter.begin();
+        beginWrites();
     }
 
     /**
@@ -268,8 +279,7 @@ final class HostedSharePartition {
      */
     OptionalLong expire() {
         partition.expire(nowMs());
-        writes.begin();
-        deadLetterWriter.begin();
+        beginWrites();
         return msUntilTimeout();
     }
 

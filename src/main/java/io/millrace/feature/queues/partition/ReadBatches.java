@@ -7,6 +7,7 @@ import io.millrace.log.record.LogCursor;
 import io.millrace.log.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The offset ranges of a read, without copies of its records. Offsets that compaction or a view has left out become hidden
@@ -29,18 +30,39 @@ final class ReadBatches {
     /**
      * Returns consecutive ranges from the cursor's offset up to {@code endOffset}, which can be inside a batch.
      *
-     * @param hidesMarkers true for a view, whose markers only end gaps
+     * @param isView whether markers only end gaps, and gaps hold no jobs
      */
-    static List<PositionedBatch> of(LogCursor cursor, long endOffset, boolean hidesMarkers, ShareFetchParams params)
+    static List<PositionedBatch> of(LogCursor cursor, long endOffset, boolean isView, ShareFetchParams params)
+            throws CorruptRecordException {
+        return of(cursor, endOffset, isView, params.exact() || !isView, params.maxRecords());
+    }
+
+    /** Returns the first gap from the cursor's offset up to {@code endOffset}, all of which the read must cover. */
+    static Optional<Batch> firstGap(LogCursor cursor, long endOffset) throws CorruptRecordException {
+        long next = cursor.nextOffset();
+        for (PositionedBatch range : of(cursor, endOffset, false, true, Integer.MAX_VALUE)) {
+            if (range.batch().isGap()) {
+                return Optional.of(range.batch());
+            }
+            next = range.batch().last() + 1;
+        }
+        return next < endOffset ? Optional.of(new Batch(next, endOffset - 1, true)) : Optional.empty();
+    }
+
+    private static List<PositionedBatch> of(
+            LogCursor cursor, long endOffset, boolean isView, boolean findsAllGaps, int maxRecords)
             throws CorruptRecordException {
         ReadBatches read = new ReadBatches(cursor.nextOffset(), endOffset);
         cursor.until(endOffset);
-        while (read.decodedRecords < params.maxRecords() && cursor.nextBatch()) {
+        while (read.decodedRecords < maxRecords && cursor.nextBatch()) {
             RecordBatch batch = cursor.batch();
-            if (cursor.isAborted() || batch.recordCount() == 0 || (hidesMarkers && batch.isControl())) {
+            if (cursor.isAborted() || (batch.isControl() && (isView || batch.recordCount() == 0))) {
+                read.hideUntil(batch.baseOffset(), cursor);
+                read.append(batch.nextOffset(), true, true, cursor);
+            } else if (batch.recordCount() == 0) {
                 read.hideUntil(batch.nextOffset(), cursor);
-            } else if (params.exact() && batch.recordCount() < batch.nextOffset() - batch.baseOffset()) {
-                read.addRecords(cursor, params.maxRecords());
+            } else if (findsAllGaps && batch.recordCount() < batch.nextOffset() - batch.baseOffset()) {
+                read.addRecords(cursor, maxRecords);
             } else {
                 read.add(batch.baseOffset(), batch.lastOffset(), cursor);
             }
@@ -48,7 +70,7 @@ final class ReadBatches {
         return read.ranges;
     }
 
-    /** Finds the gaps within a batch. They matter only to a consumer that does not acquire whole batches. */
+    /** Finds the gaps within a batch. */
     private void addRecords(LogCursor cursor, int maxRecords) throws CorruptRecordException {
         while (cursor.nextInBatch()) {
             if (decodedRecords++ == maxRecords) {
@@ -61,18 +83,17 @@ final class ReadBatches {
 
     private void add(long first, long last, LogCursor cursor) {
         hideUntil(first, cursor);
-        append(last + 1, false, cursor);
+        append(last + 1, false, cursor.batch().isControl(), cursor);
     }
 
     private void hideUntil(long offset, LogCursor cursor) {
-        append(offset, true, cursor);
+        append(offset, true, false, cursor);
     }
 
-    private void append(long untilOffset, boolean hidden, LogCursor cursor) {
+    private void append(long untilOffset, boolean hidden, boolean marker, LogCursor cursor) {
         long end = Math.min(untilOffset, endOffset);
         if (end > next) {
-            Batch range =
-                    new Batch(next, end - 1, hidden, !hidden && cursor.batch().isControl());
+            Batch range = new Batch(next, end - 1, hidden, marker);
             ranges.add(new PositionedBatch(
                     range, cursor.position() + cursor.batch().sizeBytes()));
             next = end;

@@ -5,7 +5,13 @@ import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.config.group.ShareConfig;
+import io.millrace.feature.queues.coordinator.Acknowledgement;
+import io.millrace.feature.queues.coordinator.Acknowledgement.AcknowledgeType;
+import io.millrace.feature.queues.coordinator.AcquireRequest.Batch;
 import io.millrace.feature.queues.coordinator.ArchivingRun;
+import io.millrace.feature.queues.coordinator.DeliveryFailure;
+import io.millrace.feature.queues.coordinator.OffsetRuns.Run;
+import io.millrace.feature.queues.coordinator.RemovedOffsets;
 import io.millrace.feature.queues.coordinator.SharePartition;
 import io.millrace.feature.queues.dlq.AutomaticDlq;
 import io.millrace.feature.queues.dlq.DeadLetterMetadata;
@@ -21,7 +27,9 @@ import io.vertx.core.Future;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
+import java.util.stream.LongStream;
 
 /**
  * Writes the DLQ records of one share-partition, one offset range at a time, and archives the source records only
@@ -39,22 +47,30 @@ final class ShareDeadLetterWriter {
     private static final String LEFT_OUT_BY_VIEW =
             "The view no longer returns this record. Look up its offset in the view's topic.";
 
-    private static final String COMPACTED = "Compaction removed this record after it was delivered.";
+    private static final long SUMMARY_PAUSE_MS = 1_000;
 
     private final HostedShareGroup host;
     private final HostedSharePartition share;
     private final SharePartition partition;
     private final ShareStateWriter writes;
+    private final MissingJobWriter missing;
+    private final DeadLetterWaits waits;
     private long pauseMs = BACKOFF.initialMs();
     private boolean writing;
     private boolean closed;
 
     ShareDeadLetterWriter(
-            HostedShareGroup host, HostedSharePartition share, SharePartition partition, ShareStateWriter writes) {
+            HostedShareGroup host,
+            HostedSharePartition share,
+            SharePartition partition,
+            ShareStateWriter writes,
+            RemovedOffsets removed) {
         this.host = host;
         this.share = share;
         this.partition = partition;
         this.writes = writes;
+        this.missing = new MissingJobWriter(host.services(), removed);
+        this.waits = new DeadLetterWaits(host.services().vertx(), partition);
     }
 
     /** Returns whether DLQ writes are pending. */
@@ -62,9 +78,22 @@ final class ShareDeadLetterWriter {
         return !closed && partition.firstArchiving().isPresent();
     }
 
+    /** See {@link DeadLetterWaits}. Nothing is awaited while the writes fail. */
+    Future<Void> whenWritten(List<Acknowledgement> acknowledgements) {
+        LongSummaryStatistics offsets = acknowledgements.stream()
+                .filter(each -> each.type() == AcknowledgeType.REJECT
+                        || (each.type() == AcknowledgeType.RELEASE && !each.isUnsent()))
+                .flatMapToLong(each -> LongStream.of(each.first(), each.last()))
+                .summaryStatistics();
+        return closed || pauseMs > BACKOFF.initialMs()
+                ? Future.succeededFuture()
+                : waits.await(offsets.getMin(), offsets.getMax());
+    }
+
     /** Stops writing. The next leader resumes the pending DLQ writes. */
     void close() {
         closed = true;
+        waits.endAll();
         host.deadLetterState().onWriteRecovered(share.partitionId());
     }
 
@@ -96,7 +125,8 @@ final class ShareDeadLetterWriter {
 
     /** The limit redelivers records, which a client that did not ask for a DLQ does not expect of those that it rejects. */
     private boolean isRateLimited(ArchivingRun run, ShareConfig config) {
-        return !run.failure().rejected() || !AutomaticDlq.isUsedBy(host.groupId(), config.deadLetters());
+        return !run.failure().missing()
+                && (!run.failure().rejected() || !AutomaticDlq.isUsedBy(host.groupId(), config.deadLetters()));
     }
 
     /**
@@ -106,9 +136,28 @@ final class ShareDeadLetterWriter {
         writes.whenPersisted()
                 .compose(lost -> lost.isPresent()
                         ? Future.succeededFuture(new Outcome.Refused<Long>(lost.get()))
-                        : readAndWrite(run, config))
+                        : run.failure().missing() ? writeMissing(run, config) : readAndWrite(run, config))
                 .otherwise(broken -> Outcome.refused(Reason.UNKNOWN_SERVER_ERROR, String.valueOf(broken)))
                 .onSuccess(through -> written(run, through));
+    }
+
+    /** Lists a run, or all waiting jobs that were removed in the same way, and archives them. */
+    private Future<Outcome<Long>> writeMissing(ArchivingRun run, ShareConfig config) {
+        long logStart = partition.removed().logStartOffset();
+        boolean deleted = run.first() < logStart;
+        boolean removed = run.failure().equals(DeliveryFailure.REMOVED);
+        List<Run<DeliveryFailure>> runs = removed
+                ? partition.removed().waiting(run.first(), deleted ? logStart - 1 : Long.MAX_VALUE)
+                : List.of(new Run<>(run.first(), run.last(), run.failure()));
+        DeadLetterReason removal = deleted ? DeadLetterReason.EXPIRED : DeadLetterReason.COMPACTED;
+        DeadLetterMetadata failure = deadLetterMetadata(run, removed ? removal : reasonOf(run));
+        return missing.write(runs, failure, deleted ? "Retention or a trim" : "Compaction", config.deadLetters())
+                .map(outcome -> outcome.map(count -> {
+                    if (!closed) {
+                        runs.forEach(each -> partition.archive(each.first(), each.last()));
+                    }
+                    return run.first() - 1;
+                }));
     }
 
     private Future<Outcome<Long>> readAndWrite(ArchivingRun run, ShareConfig config) {
@@ -153,26 +202,32 @@ final class ShareDeadLetterWriter {
                 return Future.succeededFuture(new Outcome.Refused<>(LargeRecordPermit.TAKEN));
             }
             DeadLetterWriter writer = host.services().deadLetterWriter();
-            // Other runs can include offsets that were gaps from the start.
-            boolean allDelivered = share.isView() || (run.failure().rejected() && run.deliveries() > 0);
-            Future<Outcome<Integer>> written = allDelivered
-                    ? writer.writeDelivered(
-                            deadLetterMetadata(run),
+            DeadLetterMetadata failure = deadLetterMetadata(run, reasonOf(run));
+            if (share.isView()) {
+                return writer.writeDelivered(
+                                failure, config.deadLetters(), batches, run.first(), last, LEFT_OUT_BY_VIEW)
+                        .map(outcome -> outcome.map(count -> last));
+            }
+            long present = lastPresent(read, run.first(), last);
+            return writer.write(
+                            failure,
                             config.deadLetters(),
                             batches,
-                            run.first(),
-                            last,
-                            share.isView() ? LEFT_OUT_BY_VIEW : COMPACTED)
-                    : writer.write(
-                            deadLetterMetadata(run),
-                            config.deadLetters(),
-                            batches,
-                            offset -> offset >= run.first() && offset <= last);
-            return written.map(outcome -> outcome.map(count -> last));
+                            offset -> offset >= run.first() && offset <= present)
+                    .map(outcome -> outcome.map(count -> present));
         } catch (IOException | CorruptRecordException unreadable) {
             return Future.succeededFuture(Outcome.refused(
                     Reason.STORAGE_ERROR,
                     "Failed to read " + share.source() + " at offset " + run.first() + ": " + unreadable.getMessage()));
+        }
+    }
+
+    /** Returns the offset before the first gap of a range, and leaves that gap to a later write. */
+    private long lastPresent(ByteBuffer read, long first, long last) throws CorruptRecordException {
+        try (LogCursor cursor = LogCursor.over(read, first)) {
+            Optional<Batch> gap = ReadBatches.firstGap(cursor, last + 1);
+            gap.ifPresent(range -> partition.removed().onMissing(range.first(), range.last()));
+            return gap.map(range -> range.first() - 1).orElse(last);
         }
     }
 
@@ -190,12 +245,16 @@ final class ShareDeadLetterWriter {
         return permit.admits(lastBytes[0]);
     }
 
-    private DeadLetterMetadata deadLetterMetadata(ArchivingRun run) {
+    private static DeadLetterReason reasonOf(ArchivingRun run) {
+        return run.failure().rejected() ? DeadLetterReason.REJECTED : DeadLetterReason.DELIVERY_LIMIT;
+    }
+
+    private DeadLetterMetadata deadLetterMetadata(ArchivingRun run, DeadLetterReason reason) {
         return new DeadLetterMetadata(
                 host.groupId(),
                 share.source(),
                 share.partitionId().topicId(),
-                run.failure().rejected() ? DeadLetterReason.REJECTED : DeadLetterReason.DELIVERY_LIMIT,
+                reason,
                 run.deliveries(),
                 host.deadLetterState().client(run.failure().memberId()),
                 run.failure().error(),
@@ -207,12 +266,22 @@ final class ShareDeadLetterWriter {
             return;
         }
         if (through instanceof Outcome.Done<Long> done) {
-            partition.archive(run.first(), done.value());
+            if (done.value() >= run.first()) {
+                partition.archive(run.first(), done.value());
+            }
             writes.begin();
-            writing = false;
             pauseMs = BACKOFF.initialMs();
             host.deadLetterState().onWriteRecovered(share.partitionId());
-            resume();
+            waits.onArchived();
+            if (run.failure().missing()) {
+                host.wake();
+            }
+            if (run.failure().missing() && missing.hasSummarized()) {
+                resumeAfter(SUMMARY_PAUSE_MS);
+            } else {
+                writing = false;
+                resume();
+            }
             return;
         }
         OperationError operationError = through.error();
@@ -221,9 +290,14 @@ final class ShareDeadLetterWriter {
             return;
         }
         if (operationError.reason() == Reason.OFFSET_OUT_OF_RANGE) {
-            share.syncLogStart().onComplete(done -> resumeAfter(pauseMs));
+            share.syncLogStart().onComplete(done -> {
+                long logStart = partition.removed().logStartOffset();
+                partition.removed().onMissing(run.first(), logStart - 1);
+                resumeAfter(run.first() < logStart ? 1 : pauseMs);
+            });
             return;
         }
+        waits.endAll();
         host.deadLetterState()
                 .onWriteFailure(
                         share.partitionId(),

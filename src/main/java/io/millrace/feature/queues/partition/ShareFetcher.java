@@ -97,7 +97,7 @@ final class ShareFetcher {
         return result.onComplete(done -> {
             reading = false;
             latestFetch = Future.succeededFuture(); // The result can hold records.
-            writes.begin();
+            share.beginWrites();
             host.scheduleCheck(
                     share.msUntilTimeout()); // The new locks can expire before a delay that the timer is set for.
         });

@@ -73,7 +73,7 @@ final class SharePartitionLoader {
                 partition.close();
                 return new Outcome.Refused<>(error.get());
             }
-            return Outcome.done(host(partition, writes(state, partition)));
+            return Outcome.done(host(state, partition, writes(state, partition)));
         });
     }
 
@@ -111,7 +111,7 @@ final class SharePartitionLoader {
             ShareStateWriter writes = writes(state, partition);
             return writes.whenPersisted()
                     .map(refusal -> refusal.<Outcome<HostedSharePartition>>map(Outcome.Refused::new)
-                            .orElseGet(() -> Outcome.done(host(partition, writes))));
+                            .orElseGet(() -> Outcome.done(host(state, partition, writes))));
         });
     }
 
@@ -133,9 +133,14 @@ final class SharePartitionLoader {
         });
     }
 
-    private HostedSharePartition host(SharePartition partition, ShareStateWriter writes) {
+    private HostedSharePartition host(ShareState state, SharePartition partition, ShareStateWriter writes) {
         return new HostedSharePartition(
-                host, new PartitionId(key.topicId(), key.partition()), topic, partition, writes);
+                host,
+                new PartitionId(key.topicId(), key.partition()),
+                topic,
+                partition,
+                writes,
+                state.startOffset() == ShareState.UNSET || state.leaderEpoch() == ShareCommand.ANY_EPOCH);
     }
 
     private ShareStateWriter writes(ShareState state, SharePartition partition) {

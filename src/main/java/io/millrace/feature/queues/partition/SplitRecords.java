@@ -1,6 +1,7 @@
 package io.millrace.feature.queues.partition;
 
 import io.millrace.common.AbortedTransaction;
+import io.millrace.feature.queues.coordinator.AcquireRequest.Batch;
 import io.millrace.feature.queues.coordinator.KeyScan;
 import io.millrace.feature.queues.coordinator.KeyScan.KeyedOffset;
 import io.millrace.log.record.CorruptRecordException;
@@ -27,6 +28,7 @@ final class SplitRecords {
     private final int maxRecords;
     private final List<KeyedOffset> keys = new ArrayList<>();
     private final Map<Long, ByteBuffer> batches = new LinkedHashMap<>();
+    private final List<Batch> skipped = new ArrayList<>();
     private long endOffset;
     private long bytes;
 
@@ -60,6 +62,15 @@ final class SplitRecords {
             }
         }
         split.endOffset = cursor.nextOffset();
+        try (LogCursor headers =
+                LogCursor.over(read, firstOffset).until(split.endOffset).hiding(aborted)) {
+            while (headers.nextBatch()) {
+                if (!headers.isVisible()) {
+                    split.skipped.add(new Batch(
+                            headers.batch().baseOffset(), headers.batch().lastOffset(), true, true));
+                }
+            }
+        }
         return split;
     }
 
@@ -84,7 +95,7 @@ final class SplitRecords {
     }
 
     KeyScan keys() {
-        return new KeyScan(firstOffset, endOffset, keys);
+        return new KeyScan(firstOffset, endOffset, keys, skipped);
     }
 
     /** Returns the single-record batches by offset, in order. */

@@ -189,6 +189,14 @@ class DelayedRecordsTest {
         acknowledge(List.of(delay(0, HOUR_MS), of(1, AcknowledgeType.ACCEPT)));
 
         partition.advanceToLogStart(5);
+        assertThat(partition.counts().locked())
+                .as("its worker can still accept it")
+                .isEqualTo(1);
+        partition.releaseAll();
+        assertThat(partition.counts())
+                .as("until the DLQ lists them")
+                .isEqualTo(new ShareCounts(0, 5, 5, 0, 0, 0, 1, 4));
+        partition.archive(0, 4);
 
         assertThat(partition.counts()).isEqualTo(new ShareCounts(5, 5, 5, 0, 0, 0, 1, 4));
     }

@@ -320,16 +320,6 @@ class SharePartitionTest {
     }
 
     @Test
-    void settlesRecordsThatNobodyHasHad() {
-        assertThat(partition.complete(5, true)).isTrue();
-        assertThat(partition.complete(5, true)).isFalse();
-
-        assertThat(partition.startOffset()).isZero();
-        assertThat(partition.completedCount()).isEqualTo(1);
-        assertThat(partition.endOffset()).isEqualTo(6);
-    }
-
-    @Test
     void isMadeAnewFromWhatIsStored() {
         acquire("a", 2, 20, false);
         acknowledge("a", 0, 4, AcknowledgeType.ACCEPT);

@@ -1,15 +1,14 @@
 package io.millrace.feature.queues.http.dlq;
 
-import io.millrace.common.Backoff;
 import io.millrace.common.InternalGroups;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
 import io.millrace.feature.queues.coordinator.ShareCommand;
 import io.millrace.feature.queues.coordinator.ShareKey;
-import io.millrace.feature.queues.coordinator.ShareLimits;
 import io.millrace.feature.queues.coordinator.SharePartition;
 import io.millrace.feature.queues.coordinator.ShareState;
+import io.millrace.feature.queues.http.dlq.ResolvedDeadLetters.Mark;
 import io.millrace.feature.queues.state.ShareStateStore;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
@@ -29,8 +28,6 @@ import java.util.stream.IntStream;
 public final class DeadLetterLedger {
     /** The share group that stores the state. */
     public static final String GROUP = InternalGroups.RESOLVED_DEAD_LETTERS;
-
-    private static final ShareLimits LIMITS = new ShareLimits(1_000, 5, 2_000, Backoff.NONE);
 
     private final ShareStateStore states;
     private final LedgerGroup group;
@@ -65,43 +62,37 @@ public final class DeadLetterLedger {
 
     /** Marks records as permanently resolved. */
     Future<Void> resolve(TopicRegistration topic, int partition, List<Long> offsets, long logStart, boolean redriven) {
-        Future<Void> next = last.transform(before -> begin(topic))
-                .compose(ready -> read(topic, partition))
-                .compose(state -> resolve(topic, partition, state, offsets, logStart, redriven));
-        last = next;
-        return next;
+        return mark(topic, partition, Map.of(redriven ? Mark.RELEASED : Mark.DISCARDED, offsets), logStart);
     }
 
-    private Future<Void> resolve(
-            TopicRegistration topic,
-            int partition,
-            ShareState state,
-            List<Long> offsets,
-            long logStart,
-            boolean redriven) {
-        SharePartition letters = new SharePartition(LIMITS, Math.max(0, state.startOffset()), state.runs());
-        letters.advanceToLogStart(logStart);
-        for (long offset : offsets) {
-            if (letters.isFull()) {
-                throw new RequestRejectedException(
-                        ProblemCode.ILLEGAL_STATE,
-                        topic.name() + "-" + partition
-                                + " has too many unresolved DLQ records between resolved ones. Redrive or discard the"
-                                + " oldest records first.");
-            }
-            letters.complete(offset, redriven);
-        }
-        return states.send(new ShareCommand.Write(
-                        key(topic, partition),
-                        ShareCommand.ANY_EPOCH,
-                        ShareCommand.ANY_EPOCH,
-                        letters.startOffset(),
-                        letters.completedCount(),
-                        letters.takeChanges()))
-                .map(outcome -> {
-                    Problems.valueOf(outcome);
-                    return null;
-                });
+    /** Stores marks. */
+    Future<Void> mark(TopicRegistration topic, int partition, Map<Mark, List<Long>> offsets, long logStart) {
+        Future<Void> next = last.transform(before -> begin(topic))
+                .compose(ready -> load(topic, partition))
+                .compose(marks -> {
+                    marks.advance(logStart);
+                    int runsBefore = marks.runCount();
+                    offsets.forEach((mark, some) -> some.forEach(offset -> marks.mark(offset, mark)));
+                    marks.advance(logStart);
+                    if (marks.runCount() > Math.max(runsBefore, SharePartition.MAX_RUNS / 2)) {
+                        throw new RequestRejectedException(
+                                ProblemCode.ILLEGAL_STATE,
+                                topic.name() + "-" + partition
+                                        + " has too many unresolved DLQ records between resolved ones. Redrive or discard the"
+                                        + " oldest records first.");
+                    }
+                    return states.send(new ShareCommand.Write(
+                            key(topic, partition),
+                            ShareCommand.ANY_EPOCH,
+                            ShareCommand.ANY_EPOCH,
+                            marks.startOffset(),
+                            marks.resolvedCount(marks.startOffset(), Long.MAX_VALUE),
+                            marks.changes()));
+                })
+                .map(Problems::valueOf)
+                .mapEmpty();
+        last = next;
+        return next;
     }
 
     /** Registers the group and initializes its state for the partitions of a topic, each only once. */

@@ -61,6 +61,7 @@ final class DeadLetterResource {
 
     private static final int TIMEOUT_MS = 60_000;
     private static final int DEFAULT_RATE = 100;
+    private static final int MAX_PLANNED_FAILURES = 10;
     private static final int OK = 200;
     private static final int ACCEPTED = 202;
     /** The maximum number of records that a plan counts. */
@@ -250,32 +251,21 @@ final class DeadLetterResource {
         Map<String, Long> groups = new TreeMap<>();
         Map<String, Long> copies = new TreeMap<>();
         long[] count = {0};
-        return newScan.run(found -> {
-                    for (DeadLetterRecord deadLetterRecord : found.deadLetters()) {
-                        if (!to.requestsCopies() && Redrive.isSourceRecreated(deadLetterRecord, topics.image())) {
-                            continue;
-                        }
-                        count[0]++;
-                        if (Redrive.isInPlace(deadLetterRecord, to)) {
-                            groups.merge(deadLetterRecord.parsedHeaders().groupId(), 1L, Long::sum);
-                        } else {
-                            boolean elsewhere = to.kind() == RedriveDestination.Kind.TOPIC;
-                            copies.merge(
-                                    elsewhere
-                                            ? to.topic()
-                                            : deadLetterRecord
-                                                    .parsedHeaders()
-                                                    .source()
-                                                    .topic(),
-                                    1L,
-                                    Long::sum);
-                        }
-                    }
-                    return Future.succeededFuture(count[0] < MAX_COUNTED);
-                })
+        List<String> failures = new ArrayList<>();
+        return newScan.run(found -> tasks.route(found.deadLetters(), to).map(routes -> {
+                    routes.inPlace()
+                            .forEach(record ->
+                                    groups.merge(record.parsedHeaders().groupId(), 1L, Long::sum));
+                    routes.copies().forEach(record -> copies.merge(Redrive.targetOf(record, to), 1L, Long::sum));
+                    routes.failures().stream()
+                            .limit(MAX_PLANNED_FAILURES - failures.size())
+                            .forEach(failures::add);
+                    count[0] += routes.inPlace().size() + routes.copies().size();
+                    return count[0] < MAX_COUNTED;
+                }))
                 .compose(complete -> topics.readers(new TreeSet<>(copies.keySet()))
-                        .map(readers ->
-                                new RedrivePlan(true, count[0], complete, inPlace(groups), copies(copies, readers))));
+                        .map(readers -> new RedrivePlan(
+                                true, count[0], complete, inPlace(groups), copies(copies, readers), failures)));
     }
 
     private static List<RedrivePlan.InPlace> inPlace(Map<String, Long> byGroup) {

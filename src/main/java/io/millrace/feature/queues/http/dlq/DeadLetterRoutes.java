@@ -71,6 +71,8 @@ public final class DeadLetterRoutes {
         DeadLetterLedger ledger = new DeadLetterLedger(
                 ports.states(),
                 new LedgerGroup(ports.groups(), ports.cluster(), ports.forwarded(), ports.coordinators()));
+        PendingRedrives pending = new PendingRedrives(ports.cluster(), topics, reads, ledger, ports.states());
+        ports.deadLetterWriter().useRedriven(pending);
         RedriveTasks tasks = new RedriveTasks(
                 ports.vertx(),
                 ports.clock()::nowMs,
@@ -80,7 +82,8 @@ public final class DeadLetterRoutes {
                 new RedriveTaskStore(ports.groups(), ports.cluster()),
                 reads,
                 ledger,
-                new Redrive(ports.cluster(), ports.shares(), ports.producer(), reads));
+                new Redrive(ports.cluster(), ports.shares(), ports.producer(), reads),
+                pending);
         tasks.start();
         new SourceDiscovery(
                         ports.vertx(),

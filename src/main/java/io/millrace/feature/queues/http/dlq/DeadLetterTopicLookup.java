@@ -7,7 +7,6 @@ import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.BrokerCall.OfTopic;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.group.TopicGroup;
-import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.ScheduleTopics;
 import io.millrace.metadata.TopicRegistration;
@@ -30,10 +29,6 @@ final class DeadLetterTopicLookup {
         this.cluster = cluster;
         this.topics = topics;
         this.nodes = nodes;
-    }
-
-    ClusterImage image() {
-        return cluster.image();
     }
 
     /** Returns all DLQ topics, sorted by name. */

@@ -12,7 +12,7 @@ final class FailedJobMessages {
             @JsonUnwrapped AppRecord record,
             @Doc("Identifies this failure in a redrive") String id,
 
-            @Doc("`delivery-limit`, `rejected`, or `nack` if an operator moved the record")
+            @Doc("`delivery-limit`, `rejected`, `expired`, `compacted`, or `nack` if an operator moved the record")
             String reason,
 
             @Doc("The reason that the worker gave, or empty")

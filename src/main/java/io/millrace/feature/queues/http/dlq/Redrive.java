@@ -5,9 +5,12 @@ import io.millrace.common.PartitionId;
 import io.millrace.common.TopicPartition;
 import io.millrace.feature.queues.dlq.DeadLetterReason;
 import io.millrace.feature.queues.routing.RoutedShares;
+import io.millrace.http.AsyncLoop;
 import io.millrace.http.records.IncomingRecord;
 import io.millrace.http.records.RecordProducer;
 import io.millrace.http.records.RecordProducer.RecordLocation;
+import io.millrace.log.record.RecordHeader;
+import io.millrace.log.record.delay.DelayHeaders;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
@@ -17,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Redrives DLQ records to their destination. A share group gets the original record redelivered in place; other
@@ -35,11 +39,18 @@ final class Redrive {
         this.producer = producer;
     }
 
-    /** The result of redriving some records. Immutable. */
-    record Result(List<DeadLetterRecord> redriven, List<String> failures) {}
+    /** Where some records go, and why the others cannot be redriven. */
+    record Routes(List<DeadLetterRecord> inPlace, List<DeadLetterRecord> copies, List<String> failures) {}
+
+    /** The records that were redriven, and why the others were not. */
+    record Result(List<DeadLetterRecord> inPlace, List<DeadLetterRecord> copied, List<String> failures) {
+        List<DeadLetterRecord> redriven() {
+            return Stream.concat(inPlace.stream(), copied.stream()).toList();
+        }
+    }
 
     /** Returns whether a record is redelivered in place to a share group. */
-    static boolean isInPlace(DeadLetterRecord deadLetterRecord, RedriveDestination to) {
+    private static boolean isInPlace(DeadLetterRecord deadLetterRecord, RedriveDestination to) {
         var headers = deadLetterRecord.parsedHeaders();
         // An undeliverable scheduled record has no group.
         boolean shared = !headers.groupId().isEmpty() && !headers.reason().equals(DeadLetterReason.NACK.label());
@@ -53,77 +64,108 @@ final class Redrive {
     /** Groups records by share group, source partition and redrive count. */
     private record Batch(String groupId, TopicPartition source, int redrives) {}
 
-    Future<Result> redrive(List<DeadLetterRecord> letters, RedriveDestination to) {
-        List<DeadLetterRecord> redriven = new ArrayList<>();
-        List<String> failures = new ArrayList<>();
-        List<DeadLetterRecord> copied = new ArrayList<>();
-        Map<Batch, List<DeadLetterRecord>> inPlace = new LinkedHashMap<>();
-        for (DeadLetterRecord deadLetterRecord : letters) {
-            if (!to.requestsCopies() && isSourceRecreated(deadLetterRecord, cluster.image())) {
-                failures.add("The DLQ record at " + deadLetterRecord.partition() + ":" + deadLetterRecord.offset()
-                        + " is from a deleted topic that was also named "
-                        + deadLetterRecord.parsedHeaders().source().topic()
-                        + ". Discard it, restore that topic, or copy it into the new one with \"to\":\"source\".");
-            } else if (isInPlace(deadLetterRecord, to)) {
-                var says = deadLetterRecord.parsedHeaders();
-                inPlace.computeIfAbsent(
-                                new Batch(says.groupId(), says.source(), says.redrives()), b -> new ArrayList<>())
-                        .add(deadLetterRecord);
+    /** Decides where each record goes, for both a plan and its execution. */
+    Future<Routes> route(List<DeadLetterRecord> letters, RedriveDestination to) {
+        Routes routes = new Routes(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        Map<TopicPartition, List<DeadLetterRecord>> bySource = new LinkedHashMap<>();
+        for (DeadLetterRecord record : letters) {
+            TopicPartition source = record.parsedHeaders().source();
+            if (!to.requestsCopies() && isSourceRecreated(record, cluster.image())) {
+                routes.failures()
+                        .add(
+                                nameOf(record) + " is from a deleted topic that was also named " + source.topic()
+                                        + ". Discard it, restore that topic, or copy it into the new one with \"to\":\"source\".");
+            } else if (isInPlace(record, to)) {
+                bySource.computeIfAbsent(source, absent -> new ArrayList<>()).add(record);
             } else {
-                copied.add(deadLetterRecord);
+                routeCopy(record, to, routes);
             }
         }
-        List<Future<?>> reopened = new ArrayList<>();
-        inPlace.forEach((batch, some) -> reopened.add(redriveInPlace(batch, some, redriven, failures, copied)));
-        return Future.join(reopened)
-                .transform(done -> copy(copied, to, redriven, failures))
-                .map(done -> new Result(redriven, failures));
+        return AsyncLoop.forEach(bySource.entrySet(), each -> routeInPlace(each.getKey(), each.getValue(), to, routes))
+                .map(routes);
+    }
+
+    private static String nameOf(DeadLetterRecord record) {
+        return "The DLQ record at " + record.partition() + ":" + record.offset();
+    }
+
+    static String targetOf(DeadLetterRecord record, RedriveDestination to) {
+        return to.kind() == RedriveDestination.Kind.TOPIC
+                ? to.topic()
+                : record.parsedHeaders().source().topic();
+    }
+
+    private void routeCopy(DeadLetterRecord record, RedriveDestination to, Routes routes) {
+        String target = targetOf(record, to);
+        if (record.isPointer()) {
+            routes.failures()
+                    .add(
+                            nameOf(record)
+                                    + " does not contain the original record, so it can only be redriven to its group, while its topic has the original. Otherwise discard it.");
+        } else if (to.kind() == RedriveDestination.Kind.IN_PLACE) {
+            routes.failures()
+                    .add(nameOf(record) + " can only be redriven as a copy, which requires WRITE on topic " + target
+                            + ".");
+        } else if (cluster.image().topic(target).isEmpty()) {
+            routes.failures().add("Topic '" + target + "' does not exist.");
+        } else {
+            routes.copies().add(record);
+        }
+    }
+
+    /** Carries out the routes, and adds to them what has changed since they were decided. */
+    Future<Result> redrive(Routes routes, RedriveDestination to) {
+        Result result = new Result(new ArrayList<>(), new ArrayList<>(), routes.failures());
+        Map<Batch, List<DeadLetterRecord>> batches = new LinkedHashMap<>();
+        for (DeadLetterRecord record : routes.inPlace()) {
+            var headers = record.parsedHeaders();
+            batches.computeIfAbsent(
+                            new Batch(headers.groupId(), headers.source(), headers.redrives()),
+                            absent -> new ArrayList<>())
+                    .add(record);
+        }
+        return AsyncLoop.forEach(
+                        batches.entrySet(), each -> redeliver(each.getKey(), each.getValue(), to, routes, result))
+                .compose(done -> copy(routes.copies(), to, result.copied(), result.failures()))
+                .map(result);
     }
 
     /** A later topic of the same name has other records, and may have other readers. */
-    static boolean isSourceRecreated(DeadLetterRecord deadLetterRecord, ClusterImage image) {
+    private static boolean isSourceRecreated(DeadLetterRecord deadLetterRecord, ClusterImage image) {
         var headers = deadLetterRecord.parsedHeaders();
         return image.topic(headers.source().topic())
                 .filter(topic -> !deadLetterRecord.isFrom(topic))
                 .isPresent();
     }
 
-    /** A record that retention has deleted is restored from its DLQ copy. */
-    private Future<Void> redriveInPlace(
-            Batch batch,
-            List<DeadLetterRecord> letters,
-            List<DeadLetterRecord> redriven,
-            List<String> failures,
-            List<DeadLetterRecord> copied) {
-        Optional<TopicRegistration> topic = cluster.image().topic(batch.source().topic());
+    /**
+     * A record that retention has deleted is restored from its DLQ copy. One that compaction has removed or a view no longer returns
+     * would never be delivered, and a copy is no substitute, because it would replace the newer value of its key.
+     */
+    private Future<Void> routeInPlace(
+            TopicPartition source, List<DeadLetterRecord> letters, RedriveDestination to, Routes routes) {
+        Optional<TopicRegistration> topic = cluster.image().topic(source.topic());
         if (topic.isEmpty()) {
-            failures.add("Topic " + batch.source().topic() + " no longer exists.");
+            routes.failures().add("Topic " + source.topic() + " no longer exists.");
             return Future.succeededFuture();
         }
-        PartitionId place = new PartitionId(topic.get().id(), batch.source().partition());
-        return deliverable(topic.get(), batch.source(), letters, failures)
-                .compose(some -> some.isEmpty()
-                        ? Future.succeededFuture()
-                        : redeliver(batch, place, some, redriven, failures, copied));
-    }
-
-    /**
-     * Leaves out the records that compaction has removed or a view no longer returns, which would never be delivered. A
-     * copy is no substitute, because it would replace the newer value of its key.
-     */
-    private Future<List<DeadLetterRecord>> deliverable(
-            TopicRegistration topic, TopicPartition source, List<DeadLetterRecord> letters, List<String> failures) {
-        return reads.missing(topic, source.partition(), offsetsOf(letters))
-                .map(leftOut -> {
-                    leftOut.forEach(offset -> failures.add(missingMessage(topic, source, offset)));
-                    return letters.stream()
-                            .filter(letter ->
-                                    !leftOut.contains(letter.parsedHeaders().offset()))
-                            .toList();
-                })
+        return reads.missing(topic.get(), source.partition(), offsetsOf(letters))
+                .compose(missing -> reads.span(topic.get(), source.partition()).<Void>map(span -> {
+                    for (DeadLetterRecord record : letters) {
+                        long offset = record.parsedHeaders().offset();
+                        if (offset < span.first()) {
+                            routeCopy(record, to, routes);
+                        } else if (missing.contains(offset)) {
+                            routes.failures().add(missingMessage(topic.get(), source, offset));
+                        } else {
+                            routes.inPlace().add(record);
+                        }
+                    }
+                    return null;
+                }))
                 .otherwise(failure -> {
-                    failures.add("Failed to read " + source + ": " + failure.getMessage());
-                    return List.of();
+                    routes.failures().add("Failed to read " + source + ": " + failure.getMessage());
+                    return null;
                 });
     }
 
@@ -141,27 +183,28 @@ final class Redrive {
         return letters.stream().map(letter -> letter.parsedHeaders().offset()).toList();
     }
 
-    private Future<Void> redeliver(
-            Batch batch,
-            PartitionId place,
-            List<DeadLetterRecord> letters,
-            List<DeadLetterRecord> redriven,
-            List<String> failures,
-            List<DeadLetterRecord> copied) {
+    private Future<?> redeliver(
+            Batch batch, List<DeadLetterRecord> letters, RedriveDestination to, Routes routes, Result result) {
+        Optional<TopicRegistration> topic =
+                cluster.image().topic(batch.source().topic()).filter(letters.get(0)::isFrom);
+        if (topic.isEmpty()) {
+            result.failures().add("Topic " + batch.source().topic() + " no longer exists.");
+            return Future.succeededFuture();
+        }
+        PartitionId place = new PartitionId(topic.get().id(), batch.source().partition());
         return shares.redeliver(batch.groupId(), place, offsetsOf(letters), batch.redrives() + 1)
                 .map(outcome -> {
-                    if (outcome instanceof Outcome.Done<Long> start) {
-                        letters.forEach(deadLetterRecord -> (deadLetterRecord
-                                                        .parsedHeaders()
-                                                        .offset()
-                                                >= start.value()
-                                        ? redriven
-                                        : copied)
-                                .add(deadLetterRecord));
-                    } else {
-                        failures.add(outcome.error().message());
+                    if (!(outcome instanceof Outcome.Done<Long> logStart)) {
+                        return result.failures().add(outcome.error().message());
                     }
-                    return null;
+                    for (DeadLetterRecord record : letters) {
+                        if (record.parsedHeaders().offset() >= logStart.value()) {
+                            result.inPlace().add(record);
+                        } else {
+                            routeCopy(record, to, routes);
+                        }
+                    }
+                    return true;
                 });
     }
 
@@ -171,20 +214,8 @@ final class Redrive {
             List<DeadLetterRecord> redriven,
             List<String> failures) {
         Map<String, List<DeadLetterRecord>> byTopic = new LinkedHashMap<>();
-        for (DeadLetterRecord deadLetterRecord : letters) {
-            String target = to.kind() == RedriveDestination.Kind.TOPIC
-                    ? to.topic()
-                    : deadLetterRecord.parsedHeaders().source().topic();
-            if (deadLetterRecord.isPointer()) {
-                failures.add("The DLQ record at " + deadLetterRecord.partition() + ":" + deadLetterRecord.offset()
-                        + " does not contain the original record, so it can only be redriven to its group.");
-            } else if (to.kind() == RedriveDestination.Kind.IN_PLACE) {
-                failures.add("The DLQ record at " + deadLetterRecord.partition() + ":" + deadLetterRecord.offset()
-                        + " can only be redriven as a copy, which requires WRITE on topic " + target + ".");
-            } else {
-                byTopic.computeIfAbsent(target, name -> new ArrayList<>()).add(deadLetterRecord);
-            }
-        }
+        letters.forEach(record -> byTopic.computeIfAbsent(targetOf(record, to), name -> new ArrayList<>())
+                .add(record));
         List<Future<?>> sent = new ArrayList<>();
         byTopic.forEach((name, some) -> cluster.image()
                 .topic(name)
@@ -214,7 +245,7 @@ final class Redrive {
                         IncomingRecord.NOW, // With its original timestamp, retention might delete it immediately.
                         deadLetterRecord.key(),
                         deadLetterRecord.value(),
-                        deadLetterRecord.parsedHeaders().originalHeaders()))
+                        headersOfCopy(deadLetterRecord)))
                 .toList();
         return producer.produce(topic, records).map(outcomes -> {
             for (int index = 0; index < letters.size(); index++) {
@@ -226,5 +257,12 @@ final class Redrive {
             }
             return null;
         });
+    }
+
+    /** The job has had its delay. The copy has a new timestamp, from which that would count again. */
+    private static List<RecordHeader> headersOfCopy(DeadLetterRecord record) {
+        return record.parsedHeaders().originalHeaders().stream()
+                .filter(header -> !DelayHeaders.appliesToJobs(header.key()))
+                .toList();
     }
 }

@@ -4,6 +4,7 @@ import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
 import io.millrace.coordinator.runtime.CoordinatorLookup;
 import io.millrace.feature.queues.http.dlq.DeadLetterScanRequests.ScanCaller;
+import io.millrace.feature.queues.http.dlq.ResolvedDeadLetters.Mark;
 import io.millrace.http.AsyncLoop;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
@@ -58,6 +59,7 @@ final class RedriveTasks {
     private final DeadLetterReader reads;
     private final DeadLetterLedger ledger;
     private final Redrive redrive;
+    private final PendingRedrives pending;
     private final Map<TopicId, Run> running = new HashMap<>();
     /** Count the writes of final states. Until such a write completes, the store still has the task as running. */
     private long endsStarted;
@@ -73,7 +75,8 @@ final class RedriveTasks {
             RedriveTaskStore taskStore,
             DeadLetterReader reads,
             DeadLetterLedger ledger,
-            Redrive redrive) {
+            Redrive redrive,
+            PendingRedrives pending) {
         this.vertx = vertx;
         this.context = vertx.getOrCreateContext();
         this.clock = clock;
@@ -84,6 +87,7 @@ final class RedriveTasks {
         this.reads = reads;
         this.ledger = ledger;
         this.redrive = redrive;
+        this.pending = pending;
     }
 
     /** Starts checking periodically for tasks that another broker left unfinished. */
@@ -106,6 +110,7 @@ final class RedriveTasks {
     }
 
     private void resumeUnfinished() {
+        pending.check(isHere());
         if (!isHere()) {
             running.clear(); // A running task notices this before its next chunk.
             return;
@@ -247,17 +252,43 @@ final class RedriveTasks {
                 .map(to);
     }
 
-    /** Redrives records of one partition, and only then marks the successful ones as resolved. */
+    /** See {@link Redrive#route}. */
+    Future<Redrive.Routes> route(List<DeadLetterRecord> letters, RedriveDestination to) {
+        return redrive.route(letters, to);
+    }
+
+    /**
+     * Redrives records of one partition, and only then marks the successful ones as resolved. Those for a group are also marked
+     * beforehand, so that its leader finds their content as soon as it can lose the original.
+     */
     Future<Redrive.Result> redriveAndResolve(
             TopicRegistration topic, DeadLetterScan.Page found, List<DeadLetterRecord> letters, RedriveDestination to) {
-        return redrive.redrive(letters, to).compose(tally -> {
-            List<Long> offsets =
-                    tally.redriven().stream().map(DeadLetterRecord::offset).toList();
-            return offsets.isEmpty()
-                    ? Future.succeededFuture(tally)
-                    : ledger.resolve(topic, found.partition(), found.withGaps(offsets), found.logStart(), true)
-                            .map(tally);
-        });
+        return redrive.route(letters, to)
+                .compose(routes -> (routes.inPlace().isEmpty()
+                                ? Future.<Void>succeededFuture()
+                                : ledger.mark(
+                                        topic,
+                                        found.partition(),
+                                        Map.of(Mark.STARTED, offsetsOf(routes.inPlace())),
+                                        found.logStart()))
+                        .compose(marked -> redrive.redrive(routes, to)))
+                .compose(result -> result.redriven().isEmpty()
+                        ? Future.succeededFuture(result)
+                        : ledger.mark(
+                                        topic,
+                                        found.partition(),
+                                        Map.of(
+                                                Mark.PENDING,
+                                                offsetsOf(result.inPlace()),
+                                                Mark.RELEASED,
+                                                found.withGaps(offsetsOf(result.copied()))),
+                                        found.logStart())
+                                .onComplete(done -> pending.watch(topic))
+                                .map(result));
+    }
+
+    private static List<Long> offsetsOf(List<DeadLetterRecord> letters) {
+        return letters.stream().map(DeadLetterRecord::offset).toList();
     }
 
     private void end(Run run, String state, String message) {

@@ -1,24 +1,53 @@
 package io.millrace.feature.queues.http.dlq;
 
+import io.millrace.feature.queues.coordinator.OffsetRuns;
+import io.millrace.feature.queues.coordinator.OffsetRuns.Run;
 import io.millrace.feature.queues.coordinator.RecordState;
 import io.millrace.feature.queues.coordinator.ShareState;
 import io.millrace.feature.queues.coordinator.StoredRun;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
-/** A snapshot of which DLQ records of one partition have been redriven or discarded. Immutable once built. */
+/** Which DLQ records of one partition have been redriven or discarded. Only the ledger changes one, and only a copy of its own. */
 final class ResolvedDeadLetters {
-    private final long startOffset;
-    private final long resolvedCount;
-    private final TreeMap<Long, StoredRun> runs = new TreeMap<>();
+    private final OffsetRuns<Mark> marks = new OffsetRuns<>();
+    private final OffsetRuns<Mark> changes = new OffsetRuns<>();
+    private long startOffset;
+
+    /** What has happened to a record. It is stored as a state and a delivery count. */
+    enum Mark {
+        /** A redrive in place has started, and may have failed. The record is unresolved. */
+        STARTED(RecordState.AVAILABLE, 1),
+        /** It was redriven in place. The start offset stays before it until it is released. */
+        PENDING(RecordState.ACKNOWLEDGED, 2),
+        /** It was redriven, and is no longer needed. */
+        RELEASED(RecordState.ACKNOWLEDGED, 0),
+        DISCARDED(RecordState.ARCHIVED, 0);
+
+        private final RecordState state;
+        private final int deliveries;
+
+        Mark(RecordState state, int deliveries) {
+            this.state = state;
+            this.deliveries = deliveries;
+        }
+
+        private static Optional<Mark> of(StoredRun run) {
+            return switch (run.state()) {
+                case ACKNOWLEDGED -> Optional.of(run.deliveries() == PENDING.deliveries ? PENDING : RELEASED);
+                case ARCHIVED -> Optional.of(DISCARDED);
+                default -> run.deliveries() > 0 ? Optional.of(STARTED) : Optional.empty();
+            };
+        }
+    }
 
     ResolvedDeadLetters(ShareState state) {
         this.startOffset = Math.max(0, state.startOffset());
-        this.resolvedCount = Math.max(0, state.settledCount());
-        state.runs().forEach(run -> runs.put(run.first(), run));
+        state.runs().forEach(run -> Mark.of(run).ifPresent(mark -> marks.put(run.first(), run.last(), mark)));
     }
 
-    /** Returns the offset of the first unresolved record. */
+    /** Returns the offset of the first record that is unresolved or pending. */
     long startOffset() {
         return startOffset;
     }
@@ -31,12 +60,11 @@ final class ResolvedDeadLetters {
         if (offset < startOffset) {
             return "settled";
         }
-        Map.Entry<Long, StoredRun> run = runs.floorEntry(offset);
-        if (run == null || run.getValue().last() < offset) {
-            return "open";
-        }
-        RecordState state = run.getValue().state();
-        return state == RecordState.ACKNOWLEDGED ? "redriven" : state.isTerminal() ? "discarded" : "open";
+        return switch (marks.at(offset).map(Run::value).orElse(Mark.STARTED)) {
+            case STARTED -> "open";
+            case PENDING, RELEASED -> "redriven";
+            case DISCARDED -> "discarded";
+        };
     }
 
     boolean isOpen(long offset) {
@@ -46,6 +74,55 @@ final class ResolvedDeadLetters {
     /** Returns the number of unresolved offsets in the range, including those without a DLQ record. */
     long openCount(DeadLetterReader.Span span) {
         long from = Math.max(startOffset, span.first());
-        return Math.max(0, span.end() - from - (from == startOffset ? resolvedCount : 0));
+        return Math.max(0, span.end() - from - resolvedCount(from, span.end() - 1));
+    }
+
+    /** Returns the number of resolved records in an inclusive range from the start offset on. */
+    long resolvedCount(long first, long last) {
+        return marks.within(first, last).stream()
+                .filter(run -> run.value().state.isTerminal())
+                .mapToLong(Run::count)
+                .sum();
+    }
+
+    /** Returns the first offset from an offset on that has one of these marks, or {@link Long#MAX_VALUE}. */
+    long next(long offset, Set<Mark> wanted) {
+        for (Run<Mark> run : marks.from(offset)) {
+            if (wanted.contains(run.value())) {
+                return Math.max(offset, run.first());
+            }
+        }
+        return Long.MAX_VALUE;
+    }
+
+    /** Marks an unresolved record, or releases a pending one. */
+    void mark(long offset, Mark mark) {
+        if (isOpen(offset) || (mark == Mark.RELEASED && next(offset, Set.of(Mark.PENDING)) == offset)) {
+            marks.put(offset, offset, mark);
+            changes.put(offset, offset, mark);
+        }
+    }
+
+    /** Moves the start offset to the log start offset, and past the records that are no longer needed. */
+    void advance(long logStart) {
+        startOffset = Math.max(startOffset, logStart);
+        for (Run<Mark> run : marks.from(startOffset)) {
+            if (run.first() > startOffset || run.value() == Mark.STARTED || run.value() == Mark.PENDING) {
+                break;
+            }
+            startOffset = run.last() + 1;
+        }
+        marks.removeBelow(startOffset);
+    }
+
+    int runCount() {
+        return marks.size();
+    }
+
+    /** Returns the marks from the start offset on that differ from the stored ones. */
+    List<StoredRun> changes() {
+        return changes.within(startOffset, Long.MAX_VALUE).stream()
+                .map(run -> new StoredRun(run.first(), run.last(), run.value().state, run.value().deliveries))
+                .toList();
     }
 }

@@ -1,7 +1,9 @@
 package io.millrace.feature.queues.http.model;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.millrace.http.json.Doc;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** What a redrive would do. Immutable. */
 public record RedrivePlan(
@@ -12,7 +14,12 @@ public record RedrivePlan(
         @Doc("Records that are redelivered to their share group without being produced again")
         List<InPlace> inPlace,
 
-        @Doc("Records that are produced to a topic again") List<Copies> copies) {
+        @Doc("Records that are produced to a topic again") List<Copies> copies,
+
+        @Doc("Why other selected records cannot be redriven, at most ten")
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        @Nullable
+        List<String> failures) {
     /** The records for one share group. */
     public record InPlace(String group, long records) {}
 
