@@ -19,10 +19,16 @@ import java.util.stream.IntStream;
 /** The broker processes that all queues share. Thread-safe, except that one thread starts, restarts and closes them. */
 final class JobBrokers implements AutoCloseable {
     private static final Map<String, String> CONFIGS = SmallInternalTopics.and(Map.of(
-            "auto.leader.rebalance.enable", "false",
-            "group.share.min.record.lock.duration.ms", "1000",
-            "group.share.max.partition.max.record.locks", "10000",
-            "share.coordinator.snapshot.update.records.per.snapshot", "20"));
+            "auto.leader.rebalance.enable",
+            "false",
+            "log.cleaner.backoff.ms",
+            "300",
+            "group.share.min.record.lock.duration.ms",
+            "1000",
+            "group.share.max.partition.max.record.locks",
+            "10000",
+            "share.coordinator.snapshot.update.records.per.snapshot",
+            "20"));
 
     private final FatJarCluster cluster;
     private final List<Integer> ids;

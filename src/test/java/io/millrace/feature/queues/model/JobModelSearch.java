@@ -60,7 +60,8 @@ public final class JobModelSearch {
             for (int thread = 0; thread < concurrentQueues; thread++) {
                 threads.execute(() -> {
                     do {
-                        live(new QueueLife(brokers, firstSeed + started.getAndIncrement()));
+                        long seed = firstSeed + started.getAndIncrement();
+                        live(seed % 2 == 1 ? new RemovalLife(brokers, seed) : new QueueLife(brokers, seed));
                     } while (System.nanoTime() < endNanos);
                 });
             }
@@ -81,7 +82,7 @@ public final class JobModelSearch {
         brokers.errors().stream().limit(10).forEach(error -> findings.merge(error, 1, Integer::sum));
     }
 
-    private void live(QueueLife life) {
+    private void live(Life life) {
         try {
             life.run();
         } catch (RuntimeException | AssertionError failure) {

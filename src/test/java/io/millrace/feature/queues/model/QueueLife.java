@@ -18,7 +18,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 
 /** The seeded life of one queue: random steps, after which every job must end as done or as visibly failed. Owned by one thread. */
-final class QueueLife {
+final class QueueLife implements Life {
     private static final int STEPS = 40;
     private static final long HOUR_MS = 3_600_000;
     private static final long KEEPING_MS = 60_000;
@@ -46,11 +46,13 @@ final class QueueLife {
                         : seed % 8 == 2 ? List.of(this::holdEverySecond) : List.of());
     }
 
-    int jobCount() {
+    @Override
+    public int jobCount() {
         return queue.size();
     }
 
-    void run() {
+    @Override
+    public void run() {
         create();
         for (int step = 0; step < STEPS; step++) {
             step();
