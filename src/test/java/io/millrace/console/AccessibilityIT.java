@@ -52,6 +52,7 @@ class AccessibilityIT {
                 "/console/messages/" + TOPIC,
                 "/console/messages/" + TOPIC + "?fields=value.n&at=0:0",
                 "/console/groups",
+                "/console/queues",
                 "/console/dead-letters",
                 "/console/clients",
                 "/console/topic-activity",

@@ -58,6 +58,7 @@ class RestrictedUserIT {
             "/console/transactions",
             "/console/subjects",
             "/console/tables",
+            "/console/queues",
             "/console/dead-letters",
             "/console/brokers",
             "/console/brokers/1",
