@@ -1,7 +1,9 @@
 package io.millrace.http;
 
+import io.millrace.common.text.ByteScan;
 import io.millrace.http.json.ApiJson;
 import io.vertx.core.buffer.Buffer;
+import java.nio.charset.StandardCharsets;
 
 /**
  * One Server-Sent Event. Immutable by convention: the data is never modified.
@@ -11,6 +13,10 @@ import io.vertx.core.buffer.Buffer;
  * @param data UTF-8 text; may contain line breaks, which would end the event if written verbatim
  */
 public record ServerSentEvent(String id, String name, Buffer data) {
+
+    private static final byte[] ID = "id: ".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] DATA = "data: ".getBytes(StandardCharsets.US_ASCII);
+    private static final byte LINE_END = '\n';
 
     /** The data of the {@code error} event that ends a stream. */
     public record Failure(String message) {}
@@ -29,13 +35,13 @@ public record ServerSentEvent(String id, String name, Buffer data) {
     /** Appends the event to a buffer. */
     public void appendTo(Buffer events) {
         if (!id.isEmpty()) {
-            events.appendString("id: ").appendString(id).appendString("\n");
+            events.appendBytes(ID).appendString(id).appendByte(LINE_END);
         }
         if (!name.isEmpty()) {
-            events.appendString("event: ").appendString(name).appendString("\n");
+            events.appendString("event: ").appendString(name).appendByte(LINE_END);
         }
         int start = 0;
-        for (int at = 0; at < data.length(); at++) {
+        for (int at = skipPrintable(0); at < data.length(); at = skipPrintable(at + 1)) {
             byte character = data.getByte(at);
             if (character == '\n' || character == '\r') {
                 line(events, start, at);
@@ -45,10 +51,19 @@ public record ServerSentEvent(String id, String name, Buffer data) {
             }
         }
         line(events, start, data.length());
-        events.appendString("\n");
+        events.appendByte(LINE_END);
+    }
+
+    /** Skips eight bytes at a time while none of them is a control character. */
+    private int skipPrintable(int from) {
+        int at = from;
+        while (at <= data.length() - Long.BYTES && !ByteScan.hasByteBelow(data.getLong(at), ' ')) {
+            at += Long.BYTES;
+        }
+        return at;
     }
 
     private void line(Buffer events, int start, int end) {
-        events.appendString("data: ").appendBuffer(data, start, end - start).appendString("\n");
+        events.appendBytes(DATA).appendBuffer(data, start, end - start).appendByte(LINE_END);
     }
 }

@@ -176,9 +176,7 @@ final class SliceFilter {
     }
 
     private boolean lacksSchema(ScannedRecord record) {
-        missingSchemas = input.decoder()
-                .missingFor(record.key(), record.value(), record.headers())
-                .toList();
+        missingSchemas = input.decoder().missingFor(record.key(), record.value(), record.headers());
         return !missingSchemas.isEmpty();
     }
 

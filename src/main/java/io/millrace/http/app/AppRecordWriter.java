@@ -81,8 +81,7 @@ public final class AppRecordWriter {
 
     /** Fetches the schemas of these records. A payload whose schema has not been fetched is returned as base64. */
     public Future<Void> fetchSchemas(List<OutgoingRecord> records) {
-        return decoder.fetchAll(
-                records.stream().flatMap(record -> decoder.missingFor(record.key(), record.value(), record.headers())));
+        return decoder.fetchFor(records);
     }
 
     /** Returns the record's JSON form, which {@link ApiJson} writes on one line. */
@@ -115,8 +114,14 @@ public final class AppRecordWriter {
         }
         boolean embedded = decoded.isDecoded()
                 || (encoding == Encoding.AUTO && role == PayloadRole.VALUE && startsStructure(text));
-        // Valid JSON has line breaks only between tokens.
-        return embedded && isJson(text) ? text.replace('\n', ' ').replace('\r', ' ') : ApiJson.text(text);
+        return embedded && isJson(text) ? onOneLine(text) : ApiJson.text(text);
+    }
+
+    /** Valid JSON has line breaks only between tokens. Searching for them is much faster than replacing none. */
+    private static String onOneLine(String json) {
+        return json.indexOf('\n') < 0 && json.indexOf('\r') < 0
+                ? json
+                : json.replace('\n', ' ').replace('\r', ' ');
     }
 
     private static boolean startsStructure(String text) {

@@ -3,6 +3,7 @@ package io.millrace.http.decoding;
 import io.millrace.filter.CandidateRecord;
 import io.millrace.filter.FieldHistory;
 import io.millrace.log.record.RecordHeader;
+import io.millrace.log.record.SchemaTag;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -27,11 +28,10 @@ public final class DecodedRecord implements CandidateRecord {
 
     /** Returns the decoded record, or throws {@link SchemaNotLoadedException} if a schema must be fetched first. */
     public static DecodedRecord orSchemaNeeded(CandidateRecord original, PayloadDecoder decoding) {
-        decoding.missingFor(original.key(), original.value(), original.headers())
-                .findFirst()
-                .ifPresent(tag -> {
-                    throw new SchemaNotLoadedException(tag);
-                });
+        List<SchemaTag> missing = decoding.missingFor(original.key(), original.value(), original.headers());
+        if (!missing.isEmpty()) {
+            throw new SchemaNotLoadedException(missing.get(0));
+        }
         return new DecodedRecord(original, decoding);
     }
 

@@ -5,6 +5,7 @@ import io.millrace.log.record.RecordHeader;
 import io.millrace.log.record.SchemaTag;
 import io.vertx.core.Future;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -37,15 +38,20 @@ public interface PayloadDecoder {
     DecodedPayload decode(@Nullable ByteBuffer payload, List<RecordHeader> headers, PayloadRole role);
 
     /** Returns the schemas to fetch before decoding a record. */
-    default Stream<SchemaTag> missingFor(
+    default List<SchemaTag> missingFor(
             @Nullable ByteBuffer key, @Nullable ByteBuffer value, List<RecordHeader> headers) {
-        return Stream.of(missing(key, headers, PayloadRole.KEY), missing(value, headers, PayloadRole.VALUE))
-                .flatMap(Optional::stream);
+        Optional<SchemaTag> ofKey = missing(key, headers, PayloadRole.KEY);
+        Optional<SchemaTag> ofValue = missing(value, headers, PayloadRole.VALUE);
+        return ofKey.isEmpty() && ofValue.isEmpty()
+                ? List.of()
+                : Stream.concat(ofKey.stream(), ofValue.stream()).toList();
     }
 
     /** Fetches the schemas that these records need, at most {@value #MAX_FETCHED}. */
     default Future<Void> fetchFor(List<? extends CandidateRecord> records) {
-        return fetchAll(records.stream().flatMap(record -> missingFor(record.key(), record.value(), record.headers())));
+        List<SchemaTag> missing = new ArrayList<>();
+        records.forEach(record -> missing.addAll(missingFor(record.key(), record.value(), record.headers())));
+        return missing.isEmpty() ? Future.succeededFuture() : fetchAll(missing.stream());
     }
 
     /** Fetches schemas sequentially, at most {@value #MAX_FETCHED}. */

@@ -85,7 +85,9 @@ public final class RecordFormatConverter {
 
     /** Returns the schemas that must be {@linkplain #fetch(Collection) fetched} for a record. */
     public Stream<SchemaTag> missing(OutgoingRecord record) {
-        return hasSchemas ? payloads.missingFor(record.key(), record.value(), record.headers()) : Stream.empty();
+        return hasSchemas
+                ? payloads.missingFor(record.key(), record.value(), record.headers()).stream()
+                : Stream.empty();
     }
 
     /** Fetches schemas. If there are too many, the rest are left for the next call. */

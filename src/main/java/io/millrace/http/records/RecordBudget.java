@@ -1,15 +1,12 @@
 package io.millrace.http.records;
 
+import io.millrace.common.text.ByteScan;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.log.record.RecordHeader;
 import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.CharsetDecoder;
-import java.nio.charset.CoderResult;
-import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,8 +22,6 @@ public final class RecordBudget {
 
     /** The JSON around a header, and a share of its objects. */
     private static final int HEADER_BYTES = 64;
-
-    private static final int SCRATCH_CHARS = 256;
 
     private final HttpMemory.Reservation memory;
     private final boolean escapesNul;
@@ -99,7 +94,7 @@ public final class RecordBudget {
         }
         long escaped = 0;
         boolean ascii = true;
-        if (escapesNul ? isUtf8(payload) : isText(payload)) {
+        if (escapesNul ? ByteScan.isUtf8(payload) : isText(payload)) {
             for (int index = payload.position(); index < payload.limit(); index++) {
                 byte each = payload.get(index);
                 escaped += each == '"' || each == '\\' || each == '\n' ? 2 : each >= 0 && each < ' ' ? 6 : 1;
@@ -109,27 +104,8 @@ public final class RecordBudget {
         return Math.max(payload.remaining() * 4L / 3, ascii ? escaped : 2 * escaped);
     }
 
-    /** Returns whether the bytes are UTF-8 without NUL, which marks binary numbers and schema IDs. It copies nothing. */
+    /** Returns whether the bytes are UTF-8 without NUL, which marks binary numbers and schema IDs. */
     public static boolean isText(ByteBuffer bytes) {
-        int allBits = 0;
-        for (int index = bytes.position(); index < bytes.limit(); index++) {
-            byte each = bytes.get(index);
-            if (each == 0) {
-                return false;
-            }
-            allBits |= each;
-        }
-        return allBits >= 0 || isUtf8(bytes);
-    }
-
-    private static boolean isUtf8(ByteBuffer bytes) {
-        CharsetDecoder utf8 = StandardCharsets.UTF_8.newDecoder();
-        ByteBuffer rest = bytes.duplicate();
-        CharBuffer scratch = CharBuffer.allocate(SCRATCH_CHARS);
-        CoderResult result;
-        do {
-            result = utf8.decode(rest, scratch.clear(), true);
-        } while (result.isOverflow());
-        return !result.isError();
+        return ByteScan.indexOfBelow(bytes, bytes.position(), 1) < 0 && ByteScan.isUtf8(bytes);
     }
 }

@@ -6,6 +6,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Lets the lagging streams of one event loop read one at a time, with a poll of the sockets in between. Turning a large read into
@@ -13,6 +14,7 @@ import java.util.Queue;
  * each stream is queued at most once.
  */
 final class CatchUpQueue {
+    /** The pause between the reads of streams that wait for each other. */
     private static final long PAUSE_MS = 1;
 
     private final Vertx vertx;
@@ -38,7 +40,7 @@ final class CatchUpQueue {
         Promise<Void> turn = Promise.promise();
         reads.add(turn::complete);
         if (reads.size() == 1) {
-            vertx.setTimer(PAUSE_MS, timer -> runNext());
+            vertx.timer(1, TimeUnit.NANOSECONDS).onSuccess(polled -> runNext()); // Any timer waits for the next poll.
         }
         return turn.future();
     }

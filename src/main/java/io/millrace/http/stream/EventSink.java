@@ -7,12 +7,15 @@ import io.millrace.http.json.ApiJson;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
+import java.util.List;
 
 /**
  * Sends records as Server-Sent Events, whose IDs are the positions after each record. Owned by the connection's event
  * loop.
  */
 final class EventSink implements StreamSink {
+    private static final int FRAMING_BYTES = "id: \ndata: \n\n".length();
+
     private final HttpServerResponse response;
 
     EventSink(HttpServerResponse response) {
@@ -22,8 +25,14 @@ final class EventSink implements StreamSink {
     }
 
     @Override
-    public Future<Void> send(String id, Buffer record) {
-        return response.write(new ServerSentEvent(id, "", record).toBuffer());
+    public Future<Void> send(List<RecordEvent> events) {
+        int sizeBytes = 0;
+        for (RecordEvent event : events) {
+            sizeBytes += event.id().length() + event.json().length() + FRAMING_BYTES;
+        }
+        Buffer chunk = Buffer.buffer(sizeBytes);
+        events.forEach(event -> new ServerSentEvent(event.id(), "", event.json()).appendTo(chunk));
+        return response.write(chunk);
     }
 
     @Override

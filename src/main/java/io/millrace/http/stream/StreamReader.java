@@ -16,6 +16,7 @@ import io.millrace.http.cluster.TransactionStates;
 import io.millrace.http.records.FetchedRecordExtractor;
 import io.millrace.http.records.OutgoingRecord;
 import io.millrace.http.records.RecordBudget;
+import io.millrace.http.stream.StreamSink.RecordEvent;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
@@ -46,6 +47,9 @@ final class StreamReader {
     /** The framing of an event, and its entry in the socket's queue. */
     private static final int EVENT_BYTES = 192;
 
+    /** The events of one read are written in pieces of this size. None waits for a later read. */
+    private static final int CHUNK_BYTES = 64 << 10;
+
     private final StreamConnections broker;
     private final TopicRegistration topic;
     private final StreamSink sink;
@@ -53,6 +57,9 @@ final class StreamReader {
     private final PartitionSource source;
     private final Backlog backlog;
     private final StreamPositions positions;
+
+    private List<RecordEvent> chunk = new ArrayList<>();
+    private int chunkBytes;
 
     /** Completes when the socket has taken the last event. */
     private Future<Void> written = Future.succeededFuture();
@@ -185,17 +192,34 @@ final class StreamReader {
         if (json == null || closed) {
             return Future.succeededFuture();
         }
-        return eventId().compose(id -> {
+        Future<String> eventId = eventId();
+        if (!eventId.succeeded()) {
+            writeChunk(); // Earlier events do not wait for a checkpoint.
+        }
+        return eventId.compose(id -> {
             if (closed) {
                 return Future.succeededFuture();
             }
             boolean counted = backlog.bytes() < 2 * MAX_BACKLOG_BYTES && backlog.tryReserve(id.length());
-            written = sink.send(id, json);
+            chunk.add(new RecordEvent(id, json));
+            chunkBytes += id.length() + json.length();
+            if (chunkBytes >= CHUNK_BYTES) {
+                writeChunk();
+            }
             return counted ? Future.succeededFuture() : flush();
         });
     }
 
+    private void writeChunk() {
+        if (!chunk.isEmpty() && !closed) {
+            written = sink.send(chunk);
+        }
+        chunk = new ArrayList<>();
+        chunkBytes = 0;
+    }
+
     private Future<Void> flush() {
+        writeChunk();
         return written.recover(failure -> Future.failedFuture(
                 new RequestRejectedException(ProblemCode.BAD_REQUEST, "The client has disconnected.")));
     }

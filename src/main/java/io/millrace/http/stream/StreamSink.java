@@ -2,16 +2,23 @@ package io.millrace.http.stream;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import java.util.List;
 
 /** The destination of a stream's records: a connection with backpressure. Owned by the connection's event loop. */
 interface StreamSink {
     /**
-     * Sends one record.
+     * The event of a record.
      *
      * @param id the positions after this record, from which a client resumes
-     * @return completes when the record has been written after all earlier ones; fails if the client has disconnected
      */
-    Future<Void> send(String id, Buffer record);
+    record RecordEvent(String id, Buffer json) {}
+
+    /**
+     * Sends one or more records.
+     *
+     * @return completes when they have been written after all earlier ones; fails if the client has disconnected
+     */
+    Future<Void> send(List<RecordEvent> events);
 
     /**
      * Sends an event that is not a record.

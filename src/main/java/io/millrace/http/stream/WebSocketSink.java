@@ -4,7 +4,9 @@ import io.millrace.http.WebSocketCloser;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.ServerWebSocket;
+import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
+import java.util.List;
 
 /** Sends records as WebSocket messages: {@code {"id": ..., "record": ...}}. Owned by the connection's event loop. */
 final class WebSocketSink implements StreamSink {
@@ -17,9 +19,13 @@ final class WebSocketSink implements StreamSink {
     }
 
     @Override
-    public Future<Void> send(String id, Buffer record) {
-        String head = new JsonObject().put("id", id).encode();
-        return socket.writeTextMessage(head.substring(0, head.length() - 1) + ",\"record\":" + record.toString() + "}");
+    public Future<Void> send(List<RecordEvent> events) {
+        Future<Void> written = Future.succeededFuture();
+        for (RecordEvent event : events) {
+            written =
+                    socket.writeTextMessage("{\"id\":" + Json.encode(event.id()) + ",\"record\":" + event.json() + "}");
+        }
+        return written;
     }
 
     @Override
