@@ -1,14 +1,9 @@
 package io.millrace.filter;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
+import io.millrace.common.text.ByteScan;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.CharsetDecoder;
-import java.nio.charset.CoderResult;
-import java.nio.charset.CodingErrorAction;
-import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -27,26 +22,31 @@ public enum PayloadFormat {
     /** Anything else. */
     BINARY;
 
-    private static final JsonFactory FACTORY = new JsonFactory();
-    private static final int WINDOW_CHARS = 1024;
-
     /** Starts an ANSI color sequence, as found in log lines. */
     private static final char ESCAPE = 0x1b;
 
-    private static final String ALLOWED_CONTROL_CHARS = "\t\n\r\f" + ESCAPE;
+    private static final String ALLOWED_CONTROL_CHARS = "\t\n\r\f";
+
+    private final String lowerName = name().toLowerCase(Locale.ROOT);
 
     /** Returns the name used in APIs, such as {@code json} or {@code int64}. */
     public String lowerName() {
-        return name().toLowerCase(Locale.ROOT);
+        return lowerName;
     }
 
     /** Detects the format. This takes one pass over the bytes, and a second one if they start like JSON. */
     public static PayloadFormat of(@Nullable ByteBuffer payload) {
+        PayloadFormat format = presumed(payload);
+        return payload != null && format == JSON && !isJson(payload) ? TEXT : format;
+    }
+
+    /** Like {@link #of}, but takes all text that starts like JSON for JSON. For callers that parse it anyway, or treat both alike. */
+    public static PayloadFormat presumed(@Nullable ByteBuffer payload) {
         if (payload == null) {
             return NULL;
         }
         if (isText(payload)) {
-            return beginsLikeJson(payload) && isJson(payload) ? JSON : TEXT;
+            return beginsLikeJson(payload) ? JSON : TEXT;
         }
         return switch (payload.remaining()) {
             case Integer.BYTES -> INT32;
@@ -60,30 +60,18 @@ public enum PayloadFormat {
      * escapes, and 0x7F, which JSON allows in any string.
      */
     static boolean isText(ByteBuffer payload) {
-        CharsetDecoder decoder = StandardCharsets.UTF_8
-                .newDecoder()
-                .onMalformedInput(CodingErrorAction.REPORT)
-                .onUnmappableCharacter(CodingErrorAction.REPORT);
-        ByteBuffer bytes = payload.duplicate();
-        CharBuffer chars = CharBuffer.allocate(Math.min(WINDOW_CHARS, payload.remaining() + 1));
-        char before = 0;
-        while (true) {
-            CoderResult result = decoder.decode(bytes, chars, true);
-            if (result.isError()) {
+        for (int at = ByteScan.indexOfBelow(payload, payload.position(), ' ');
+                at >= 0;
+                at = ByteScan.indexOfBelow(payload, at + 1, ' ')) {
+            byte control = payload.get(at);
+            boolean isAllowed = control == ESCAPE
+                    ? at + 1 < payload.limit() && payload.get(at + 1) == '['
+                    : ALLOWED_CONTROL_CHARS.indexOf(control) >= 0;
+            if (!isAllowed) {
                 return false;
             }
-            for (int index = 0; index < chars.position(); index++) {
-                char each = chars.get(index);
-                if ((each < ' ' && ALLOWED_CONTROL_CHARS.indexOf(each) < 0) || (before == ESCAPE && each != '[')) {
-                    return false;
-                }
-                before = each;
-            }
-            if (result.isUnderflow()) {
-                return before != ESCAPE;
-            }
-            chars.clear();
         }
+        return ByteScan.isUtf8(payload);
     }
 
     private static boolean beginsLikeJson(ByteBuffer payload) {
@@ -97,8 +85,7 @@ public enum PayloadFormat {
     }
 
     private static boolean isJson(ByteBuffer payload) {
-        byte[] bytes = Payloads.bytes(payload);
-        try (JsonParser parser = FACTORY.createParser(bytes)) {
+        try (JsonParser parser = Payloads.jsonParser(payload)) {
             parser.nextToken();
             parser.skipChildren();
             return parser.nextToken() == null;

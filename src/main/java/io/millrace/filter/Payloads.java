@@ -1,5 +1,9 @@
 package io.millrace.filter;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -9,7 +13,18 @@ import org.jspecify.annotations.Nullable;
 public final class Payloads {
     private static final HexFormat HEX = HexFormat.of();
 
+    private static final JsonFactory JSON = JsonFactory.builder()
+            .enable(StreamReadFeature.USE_FAST_DOUBLE_PARSER)
+            .build();
+
     private Payloads() {}
+
+    /** Returns a parser that reads the payload in place if it can. */
+    public static JsonParser jsonParser(ByteBuffer payload) throws IOException {
+        return payload.hasArray()
+                ? JSON.createParser(payload.array(), payload.arrayOffset() + payload.position(), payload.remaining())
+                : JSON.createParser(bytes(payload));
+    }
 
     /** Returns a copy of the bytes. */
     public static byte[] bytes(ByteBuffer payload) {

@@ -1,5 +1,6 @@
 package io.millrace.filter;
 
+import io.millrace.common.text.ByteScan;
 import io.millrace.log.record.RecordHeader;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -28,6 +29,9 @@ public final class TextFilter implements RecordFilter {
             return name().toLowerCase(Locale.ROOT);
         }
     }
+
+    /** The bit in which the cases of an ASCII letter differ, in each byte. */
+    private static final long CASE_BITS = ByteScan.repeated('a' ^ 'A');
 
     private final Part part;
     private final byte[] text;
@@ -82,8 +86,8 @@ public final class TextFilter implements RecordFilter {
     }
 
     /**
-     * Returns whether the buffer contains the bytes. Takes a single pass unless the search string has a repeating
-     * prefix.
+     * Returns whether the buffer contains the bytes. It rules out eight positions at a time by the first, the middle and the last
+     * byte.
      */
     private static boolean contains(@Nullable ByteBuffer buffer, byte[] wanted) {
         if (buffer == null) {
@@ -93,8 +97,27 @@ public final class TextFilter implements RecordFilter {
             return true;
         }
         int last = buffer.limit() - wanted.length;
-        for (int start = buffer.position(); start <= last; start++) {
-            if (fold(buffer.get(start)) == wanted[0] && matches(buffer, start, wanted)) {
+        int middle = wanted.length / 2;
+        int end = wanted.length - 1;
+        long firstBytes = ByteScan.repeated(wanted[0]);
+        long middleBytes = ByteScan.repeated(wanted[middle]);
+        long endBytes = ByteScan.repeated(wanted[end]);
+        int start = buffer.position();
+        for (; start <= last - (Long.BYTES - 1); start += Long.BYTES) {
+            long differences = (buffer.getLong(start) ^ firstBytes)
+                    | (buffer.getLong(start + middle) ^ middleBytes)
+                    | (buffer.getLong(start + end) ^ endBytes);
+            if (ByteScan.hasByteBelow(differences & ~CASE_BITS, 1)
+                    && startsWithin(buffer, start, start + Long.BYTES - 1, wanted)) {
+                return true;
+            }
+        }
+        return startsWithin(buffer, start, last, wanted);
+    }
+
+    private static boolean startsWithin(ByteBuffer buffer, int first, int last, byte[] wanted) {
+        for (int start = first; start <= last; start++) {
+            if (matches(buffer, start, wanted)) {
                 return true;
             }
         }
@@ -102,7 +125,7 @@ public final class TextFilter implements RecordFilter {
     }
 
     private static boolean matches(ByteBuffer buffer, int start, byte[] wanted) {
-        for (int index = 1; index < wanted.length; index++) {
+        for (int index = 0; index < wanted.length; index++) {
             if (fold(buffer.get(start + index)) != wanted[index]) {
                 return false;
             }

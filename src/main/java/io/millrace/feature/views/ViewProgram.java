@@ -19,6 +19,7 @@ final class ViewProgram {
     private static final AtomicLong VERSIONS = new AtomicLong();
 
     private final ViewDefinition definition;
+    private final boolean hasFilter;
     private final long version = VERSIONS.incrementAndGet();
     private volatile @Nullable RecordFilter filter;
     private final HiddenFields mask;
@@ -28,6 +29,7 @@ final class ViewProgram {
     ViewProgram(ViewDefinition definition, FilterFailures failures) {
         this.failures = failures;
         this.definition = definition;
+        this.hasFilter = !definition.filter().isEmpty();
         this.mask = HiddenFields.parse(definition.view().mask()).plus(HiddenFields.parse(definition.inheritedMask()));
         this.findings = new ViewFindings(definition);
     }
@@ -53,12 +55,12 @@ final class ViewProgram {
 
     /** Returns whether nothing is left to compile. May be called from any thread. */
     boolean isCompiled() {
-        return filter != null || definition.filter().isEmpty();
+        return filter != null || !hasFilter;
     }
 
     /** Returns whether the filter needs the decoded key or value. May be called from any thread once it is compiled. */
     boolean filtersPayloads() {
-        return !definition.filter().isEmpty() && filter().readsPayloads();
+        return hasFilter && filter().readsPayloads();
     }
 
     /** Returns whether the masks need the decoded key or value. May be called from any thread. */
@@ -68,13 +70,12 @@ final class ViewProgram {
 
     /** Returns the part of a record that {@link #test} needs. */
     ScannedRecord filterInput(ScannedRecord record) {
-        return definition.filter().isEmpty() ? record.retaining(false, false) : record.inputFor(filter());
+        return hasFilter ? record.inputFor(filter()) : record.retaining(false, false);
     }
 
     /** Tests the decoded {@link #filterInput} of a record. */
     RecordFilter.Verdict test(ScannedRecord record, CandidateRecord input, Clock clock) {
-        RecordFilter.Verdict verdict =
-                definition.filter().isEmpty() ? RecordFilter.Verdict.ACCEPTED : filter().test(input);
+        RecordFilter.Verdict verdict = hasFilter ? filter().test(input) : RecordFilter.Verdict.ACCEPTED;
         if (verdict != RecordFilter.Verdict.ACCEPTED && record.value() == null && maySupersedeMatch(record)) {
             findings.onUnmatchedTombstone();
             return RecordFilter.Verdict.REJECTED; // A tombstone is expected to lack fields and headers.

@@ -18,14 +18,22 @@ final class CelFilter implements RecordFilter {
     private static final String OVER_BUDGET =
             "the expression exceeded its budget of " + TraversalBudget.MAX_ELEMENTS + " visited elements";
 
+    private static final SizeClass[] SIZE_CLASSES = SizeClass.values();
+
     /** The programs by the largest record that their iteration limit allows. */
     private final Map<SizeClass, CelRuntime.Program> programs;
 
     private final UsedFields fields;
+    private final FieldSelection selection;
     private final Optional<String> ambiguity;
     private @Nullable String firstFailure;
 
-    CelFilter(Map<SizeClass, CelRuntime.Program> programs, UsedFields fields, Optional<String> ambiguity) {
+    CelFilter(
+            Map<SizeClass, CelRuntime.Program> programs,
+            UsedFields fields,
+            FieldSelection selection,
+            Optional<String> ambiguity) {
+        this.selection = selection;
         this.ambiguity = ambiguity;
         this.programs = new EnumMap<>(programs);
         this.fields = fields;
@@ -33,17 +41,19 @@ final class CelFilter implements RecordFilter {
 
     @Override
     public Verdict test(CandidateRecord record) {
-        RecordVariables variables = new RecordVariables(record, fields.names());
-        for (Map.Entry<SizeClass, CelRuntime.Program> program : programs.entrySet()) {
-            if (variables.sizeBytes() <= program.getKey().maxBytes()) {
-                Verdict verdict = test(program.getValue(), record, variables);
+        RecordVariables variables = new RecordVariables(record, fields.names(), selection);
+        int sizeBytes = variables.sizeBytes();
+        for (SizeClass size : SIZE_CLASSES) {
+            CelRuntime.Program program = programs.get(size);
+            if (program != null && sizeBytes <= size.maxBytes()) {
+                Verdict verdict = test(program, record, variables);
                 fields.observe(variables, verdict == Verdict.FAILED);
                 return verdict;
             }
         }
         return failed(
                 record,
-                "the record is " + variables.sizeBytes() + " bytes, and the maximum for filter expressions is "
+                "the record is " + sizeBytes + " bytes, and the maximum for filter expressions is "
                         + SizeClass.LARGE.maxBytes());
     }
 

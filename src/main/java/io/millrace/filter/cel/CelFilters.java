@@ -131,6 +131,7 @@ public final class CelFilters {
     private static CelFilter filter(CelAbstractSyntaxTree tree) throws CelValidationException, CelEvaluationException {
         CelMutableAst mutable = CelMutableAst.fromCelAst(tree);
         boolean isLinear = LoopCost.isLinear(mutable.expr());
+        FieldSelection selection = FieldSelection.of(mutable.expr());
         UntypedOperands operands = new UntypedOperands();
         operands.rewrite(mutable.expr());
         CelAbstractSyntaxTree rewritten =
@@ -143,7 +144,7 @@ public final class CelFilters {
                 programs.put(size, Objects.requireNonNull(RUNTIMES.get(size)).createProgram(rewritten));
             }
         }
-        return new CelFilter(programs, UsedFields.of(tree), operands.ambiguity());
+        return new CelFilter(programs, UsedFields.of(tree), selection, operands.ambiguity());
     }
 
     private static CelRuntime runtime(int maxTurns) {

@@ -1,10 +1,10 @@
 package io.millrace.filter.cel;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.cel.common.values.NullValue;
 import io.millrace.filter.FieldHistory;
+import io.millrace.filter.FieldHistory.Substitute;
 import io.millrace.filter.Payloads;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -16,12 +16,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Converts JSON to CEL values. 64-bit integers stay exact; larger and fractional numbers become doubles. Confined like its budget. */
+/**
+ * Converts JSON to CEL values. 64-bit integers stay exact; larger and fractional numbers become doubles. It validates all of the
+ * text, but builds only the selected fields. Confined like its budget.
+ */
 final class JsonValues {
-    private static final JsonFactory FACTORY = new JsonFactory();
+    /** Stands for a value that the expression cannot observe. */
+    private static final Object SKIPPED = NullValue.NULL_VALUE;
 
     private final Set<String> wanted;
     private final TraversalBudget budget;
+
+    /** Whether a selected field was written under another name, whose value may have been skipped. */
+    private boolean needsWhole;
 
     /** @param wanted the fields to resolve through other versions of the schema if an object lacks them */
     JsonValues(Set<String> wanted, TraversalBudget budget) {
@@ -30,13 +37,24 @@ final class JsonValues {
     }
 
     /** Parses the text as a single JSON value, or returns empty if it is anything else. */
-    Optional<Object> read(ByteBuffer text, FieldHistory history) {
-        try (JsonParser parser = FACTORY.createParser(Payloads.bytes(text))) {
+    Optional<Object> read(ByteBuffer text, FieldSelection selection, FieldHistory history) {
+        needsWhole = false;
+        Optional<Object> value = parse(text, selection, history);
+        return needsWhole ? parse(text, FieldSelection.WHOLE, history) : value;
+    }
+
+    /** Parses a text that is not part of the record. */
+    Optional<Object> read(String text) {
+        return parse(StandardCharsets.UTF_8.encode(text), FieldSelection.WHOLE, FieldHistory.NONE);
+    }
+
+    private Optional<Object> parse(ByteBuffer text, FieldSelection selection, FieldHistory history) {
+        try (JsonParser parser = Payloads.jsonParser(text)) {
             JsonToken first = parser.nextToken();
             if (first == null) {
                 return Optional.empty();
             }
-            Object value = value(parser, first, history);
+            Object value = value(parser, first, selection, history);
             return parser.nextToken() == null ? Optional.of(value) : Optional.empty();
         } catch (IOException notJson) {
             return Optional.empty();
@@ -44,20 +62,11 @@ final class JsonValues {
     }
 
     /** Parses the value that starts with the token. The parser limits the nesting depth. */
-    private Object value(JsonParser parser, JsonToken token, FieldHistory history) throws IOException {
+    private Object value(JsonParser parser, JsonToken token, FieldSelection selection, FieldHistory history)
+            throws IOException {
         return switch (token) {
-            case START_OBJECT -> budget.meter(object(parser, history));
-            case START_ARRAY -> {
-                List<Object> elements = new ArrayList<>();
-                while (true) {
-                    JsonToken next = parser.nextToken();
-                    if (next == JsonToken.END_ARRAY) {
-                        break;
-                    }
-                    elements.add(value(parser, next, history));
-                }
-                yield budget.meter(elements);
-            }
+            case START_OBJECT -> budget.meter(object(parser, selection, history));
+            case START_ARRAY -> budget.meter(array(parser, history));
             case VALUE_NUMBER_INT ->
                 parser.getNumberType() == JsonParser.NumberType.BIG_INTEGER
                         ? (Object) parser.getDoubleValue()
@@ -70,35 +79,56 @@ final class JsonValues {
         };
     }
 
-    private Map<String, Object> object(JsonParser parser, FieldHistory declared) throws IOException {
+    private List<Object> array(JsonParser parser, FieldHistory history) throws IOException {
+        List<Object> elements = new ArrayList<>();
+        for (JsonToken next = parser.nextToken(); next != JsonToken.END_ARRAY; next = parser.nextToken()) {
+            elements.add(value(parser, next, FieldSelection.WHOLE, history));
+        }
+        return elements;
+    }
+
+    /** An object that lacks a selected field keeps the names of all others, for substitutes and for hints about misspellings. */
+    private Map<String, Object> object(JsonParser parser, FieldSelection selection, FieldHistory declared)
+            throws IOException {
         Map<String, Object> fields = new HashMap<>();
+        List<String> skipped = new ArrayList<>();
         FieldHistory history = declared;
-        while (parser.nextToken() != JsonToken.END_OBJECT) {
-            String name = parser.currentName();
-            Object value = value(parser, parser.nextToken(), history.inside(name));
-            fields.put(name, value);
-            if (name.equals(FieldHistory.TYPE_PROPERTY) && value instanceof String type) {
-                history = history.withType(type);
+        for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+            JsonToken token = parser.nextToken();
+            FieldSelection inside = selection.inside(name);
+            if (inside == null) {
+                parser.skipChildren();
+                skipped.add(name);
+            } else {
+                fields.put(
+                        name,
+                        value(parser, token, inside, token.isStructStart() ? history.inside(name) : FieldHistory.NONE));
+            }
+            if (token == JsonToken.VALUE_STRING && name.equals(FieldHistory.TYPE_PROPERTY)) {
+                history = history.withType(parser.getText());
             }
         }
-        if (!history.names().isEmpty()) {
-            fields.putAll(substitutes(fields, history));
+        if (selection.isWhole() || fields.size() < selection.size()) {
+            skipped.forEach(name -> fields.put(name, SKIPPED));
+            if (!history.names().isEmpty()) {
+                fields.putAll(substitutes(fields, selection, history));
+            }
         }
         return fields;
     }
 
-    private Map<String, Object> substitutes(Map<String, Object> fields, FieldHistory history) {
+    private Map<String, Object> substitutes(
+            Map<String, Object> fields, FieldSelection selection, FieldHistory history) {
         Map<String, Object> found = new HashMap<>();
         for (String name : wanted) {
-            if (!fields.containsKey(name)) {
-                history.substituteFor(name, fields.keySet())
-                        .flatMap(substitute -> substitute instanceof FieldHistory.Substitute.Renamed renamed
-                                ? Optional.ofNullable(fields.get(renamed.writtenName()))
-                                : read(
-                                        StandardCharsets.UTF_8.encode(
-                                                ((FieldHistory.Substitute.Default) substitute).json()),
-                                        FieldHistory.NONE))
-                        .ifPresent(value -> found.put(name, value));
+            Substitute substitute = fields.containsKey(name)
+                    ? null
+                    : history.substituteFor(name, fields.keySet()).orElse(null);
+            if (substitute instanceof Substitute.Renamed renamed && fields.containsKey(renamed.writtenName())) {
+                found.put(name, fields.get(renamed.writtenName()));
+                needsWhole |= !selection.isWhole() && selection.inside(name) != null;
+            } else if (substitute instanceof Substitute.Default declared) {
+                read(declared.json()).ifPresent(value -> found.put(name, value));
             }
         }
         return found;

@@ -9,12 +9,12 @@ import io.millrace.filter.PayloadFormat;
 import io.millrace.filter.Payloads;
 import io.millrace.log.record.RecordHeader;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -25,11 +25,13 @@ final class RecordVariables implements CelVariableResolver {
     private static final Pattern NUMBER_OR_BOOLEAN = Pattern.compile("(?i:true|false)|-?\\d[\\d.eE+-]{0,30}");
 
     private final CandidateRecord record;
+    private final FieldSelection selection;
     private final JsonValues json;
     private final TraversalBudget budget = new TraversalBudget();
     private final Map<String, Object> computed = new HashMap<>(4);
 
-    RecordVariables(CandidateRecord record, Set<String> fieldNames) {
+    RecordVariables(CandidateRecord record, Set<String> fieldNames, FieldSelection selection) {
+        this.selection = selection;
         this.json = new JsonValues(fieldNames, budget);
         this.record = record;
     }
@@ -66,8 +68,8 @@ final class RecordVariables implements CelVariableResolver {
 
     private @Nullable Object compute(String name) {
         return switch (name) {
-            case "key" -> value(record.key(), record.keyHistory());
-            case "value" -> value(record.value(), record.valueHistory());
+            case "key" -> value(name, record.key(), record.keyHistory());
+            case "value" -> value(name, record.value(), record.valueHistory());
             case UntypedOperands.READINGS + "key" -> readings(find("key").orElseThrow(), record.key());
             case UntypedOperands.READINGS + "value" -> readings(find("value").orElseThrow(), record.value());
             case UntypedOperands.READINGS + "headers" -> headerReadings();
@@ -90,10 +92,7 @@ final class RecordVariables implements CelVariableResolver {
 
     private List<Object> readings(Object value) {
         return value instanceof String text && NUMBER_OR_BOOLEAN.matcher(text).matches()
-                ? List.of(
-                        json.read(StandardCharsets.UTF_8.encode(text.toLowerCase(Locale.ROOT)), FieldHistory.NONE)
-                                .orElse(text),
-                        text)
+                ? List.of(json.read(text.toLowerCase(Locale.ROOT)).orElse(text), text)
                 : List.of(value, value);
     }
 
@@ -113,20 +112,22 @@ final class RecordVariables implements CelVariableResolver {
     }
 
     private static String text(@Nullable ByteBuffer payload) {
-        return Payloads.text(payload, PayloadFormat.of(payload), Integer.MAX_VALUE);
+        return Payloads.text(payload, PayloadFormat.presumed(payload), Integer.MAX_VALUE);
     }
 
     /**
      * Converts a payload by its format: JSON to maps and lists, text to a string, integers to numbers, and anything
      * else to bytes.
      */
-    private Object value(@Nullable ByteBuffer payload, FieldHistory history) {
+    private Object value(String variable, @Nullable ByteBuffer payload, FieldHistory history) {
         if (payload == null) {
             return NullValue.NULL_VALUE;
         }
-        return switch (PayloadFormat.of(payload)) {
+        return switch (PayloadFormat.presumed(payload)) {
             case NULL -> NullValue.NULL_VALUE;
-            case JSON, TEXT -> json.read(payload, history).orElseGet(() -> text(payload));
+            case JSON, TEXT ->
+                json.read(payload, Objects.requireNonNull(selection.inside(variable)), history)
+                        .orElseGet(() -> text(payload));
             case INT32 -> (long) payload.getInt(payload.position());
             case INT64 -> payload.getLong(payload.position());
             case BINARY -> CelByteString.of(Payloads.bytes(payload));

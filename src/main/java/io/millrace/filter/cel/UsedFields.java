@@ -1,5 +1,6 @@
 package io.millrace.filter.cel;
 
+import com.google.common.collect.Sets;
 import dev.cel.common.CelAbstractSyntaxTree;
 import dev.cel.common.ast.CelConstant;
 import dev.cel.common.ast.CelExpr;
@@ -53,7 +54,7 @@ final class UsedFields {
         this.inputs = nodes.stream()
                 .filter(node -> node.getKind() == ExprKind.Kind.IDENT)
                 .flatMap(node -> inputsOf(node.ident().name()))
-                .collect(Collectors.toUnmodifiableSet());
+                .collect(Sets.toImmutableEnumSet());
         this.names = nodes.stream().flatMap(UsedFields::nameIn).collect(Collectors.toUnmodifiableSet());
         this.fields = paths.stream().map(Field::new).toList();
         this.negated = calls(nodes, "!_").flatMap(UsedFields::presenceTests).collect(Collectors.toUnmodifiableSet());

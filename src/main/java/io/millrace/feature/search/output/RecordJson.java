@@ -2,6 +2,8 @@ package io.millrace.feature.search.output;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.StreamWriteConstraints;
+import com.fasterxml.jackson.core.io.SerializedString;
 import com.fasterxml.jackson.core.util.ByteArrayBuilder;
 import io.millrace.filter.CandidateRecord;
 import io.millrace.http.cluster.TransactionState;
@@ -13,19 +15,31 @@ import java.io.IOException;
  * worker at a time.
  */
 abstract class RecordJson implements MatchWriter {
-    static final JsonFactory JSON = new JsonFactory();
+    /** An embedded value is nested deeper than it was in the record, where the parser has limited it. */
+    static final JsonFactory JSON = JsonFactory.builder()
+            .streamWriteConstraints(StreamWriteConstraints.builder()
+                    .maxNestingDepth(Integer.MAX_VALUE)
+                    .build())
+            .build();
+
+    private static final SerializedString PARTITION = new SerializedString("partition");
+    private static final SerializedString OFFSET = new SerializedString("offset");
+    private static final SerializedString TIMESTAMP = new SerializedString("timestamp");
 
     /** Grows in segments, so a large record is not copied while it is written. */
     private final ByteArrayBuilder bytes = new ByteArrayBuilder(1024);
 
     @Override
-    public final byte[] write(RecordBatch batch, CandidateRecord record, TransactionState transaction) {
+    public byte[] write(RecordBatch batch, CandidateRecord record, TransactionState transaction) {
         bytes.reset();
         try (JsonGenerator json = JSON.createGenerator(bytes)) {
             json.writeStartObject();
-            json.writeNumberField("partition", record.partition());
-            json.writeNumberField("offset", record.offset());
-            json.writeNumberField("timestamp", record.timestampMs());
+            json.writeFieldName(PARTITION);
+            json.writeNumber(record.partition());
+            json.writeFieldName(OFFSET);
+            json.writeNumber(record.offset());
+            json.writeFieldName(TIMESTAMP);
+            json.writeNumber(record.timestampMs());
             fields(json, batch, record);
             if (transaction != TransactionState.UNKNOWN) {
                 json.writeStringField("transaction_state", transaction.label());
