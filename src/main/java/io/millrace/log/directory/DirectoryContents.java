@@ -118,4 +118,9 @@ public record DirectoryContents(List<DirectoryScan> directories) {
             }
         }
     }
+
+    /** See {@link DirectoryScan#acceptMetadataLoss}. */
+    public boolean metadataLossAccepted() {
+        return directories.stream().anyMatch(DirectoryScan::metadataLossAccepted);
+    }
 }

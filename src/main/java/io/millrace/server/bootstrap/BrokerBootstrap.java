@@ -148,8 +148,7 @@ public final class BrokerBootstrap {
             LastLoss.record(config.primaryLogDir(), clock);
         }
         incomplete.prepareRepair(store.state().image());
-        if (config.cluster().isStandalone()
-                && plan.own().directories().stream().anyMatch(DirectoryScan::metadataLossAccepted)) {
+        if (config.cluster().isStandalone() && plan.own().metadataLossAccepted()) {
             // The new metadata knows only the IDs that are in the surviving logs.
             new StartupCommits(store, config.nodeId())
                     .commit(state -> new Decision<>(RollbackGaps.skip(state, random), true));

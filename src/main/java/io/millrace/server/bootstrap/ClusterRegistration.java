@@ -153,7 +153,7 @@ final class ClusterRegistration implements Registration {
         return ClusterBootstrap.withSettings(
                 config.cluster(),
                 supportedLevels.get(),
-                start,
+                contents.areNew() || contents.metadataLossAccepted(),
                 new BrokerDecisions(config).register(state, start, losses));
     }
 

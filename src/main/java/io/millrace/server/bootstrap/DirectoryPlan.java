@@ -166,7 +166,7 @@ public record DirectoryPlan(DirectoryContents own, Map<Path, String> foreign, Li
     }
 
     private Optional<DirectoryScan> firstUnaccepted(Predicate<DirectoryScan> used) {
-        return own.directories().stream().anyMatch(DirectoryScan::metadataLossAccepted)
+        return own.metadataLossAccepted()
                 ? Optional.empty()
                 : own.directories().stream().filter(used).findFirst();
     }

@@ -76,8 +76,10 @@ final class MetadataStartup implements Registration {
         if (rejection.isPresent()) {
             throw new StorageException(rejection.get());
         }
-        boolean newInstallation =
-                newMetadata && contents.directories().stream().noneMatch(DirectoryScan::usedByMillrace);
+        // The level of lost metadata is unknown, and the logs may have the formats of the highest.
+        boolean newInstallation = newMetadata
+                && (contents.metadataLossAccepted()
+                        || contents.directories().stream().noneMatch(DirectoryScan::usedByMillrace));
         commit(store, state -> new Decision<>(FeatureLevelDecisions.atStandaloneStart(state, newInstallation), true));
         return clusterId.or(config.cluster()::initialId);
     }

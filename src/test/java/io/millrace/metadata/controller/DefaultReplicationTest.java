@@ -36,7 +36,10 @@ class DefaultReplicationTest {
         }
 
         ClusterBootstrap.withSettings(
-                        config.cluster(), Map.of(), start, new BrokerDecisions(config).register(cluster.state, start))
+                        config.cluster(),
+                        Map.of(),
+                        start.previousShutdown() == RegisterBroker.PreviousShutdown.NONE,
+                        new BrokerDecisions(config).register(cluster.state, start))
                 .changes()
                 .forEach(cluster::apply);
 

@@ -12,7 +12,9 @@ import io.millrace.common.file.PrimaryLogDirectory;
 import io.millrace.log.LeaderEpochCache;
 import io.millrace.log.LogFixture;
 import io.millrace.log.file.LogFiles;
+import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.controller.rollback.RollbackGaps;
+import io.millrace.metadata.log.FileMetadataLog;
 import io.millrace.metadata.log.MetadataLogOrigin;
 import io.millrace.server.offline.OfflineInspector;
 import io.millrace.testkit.Await;
@@ -162,6 +164,7 @@ class StandaloneDisksTest {
         broker.start();
         assertThat(broker.read(TOPIC, inB)).containsExactly("in b");
         broker.close();
+        assertThat(FileMetadataLog.read(broker.a, true).state().featureLevel()).isEqualTo(ChangeKind.HIGHEST);
         delete(broker.a);
         assertThatThrownBy(broker::start).hasMessageContaining("reset-metadata");
     }

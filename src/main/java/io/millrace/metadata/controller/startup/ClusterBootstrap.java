@@ -6,7 +6,6 @@ import io.millrace.metadata.MetadataChange.ClusterIdSet;
 import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.controller.DefaultReplication;
 import io.millrace.metadata.controller.FeatureLevelDecisions;
-import io.millrace.metadata.controller.RegisterBroker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,14 +18,14 @@ public final class ClusterBootstrap {
      * Adds the default replication factor and the feature level to the registration that creates a new cluster.
      *
      * @param supportedLevels the highest feature level of each member, by node ID
+     * @param newInstallation false if the broker has data that an earlier version may open again
      */
     public static <R> Decision<R> withSettings(
             ClusterConfig cluster,
             Map<Integer, Integer> supportedLevels,
-            RegisterBroker start,
+            boolean newInstallation,
             Decision<R> registration) {
-        if (start.previousShutdown() != RegisterBroker.PreviousShutdown.NONE
-                || registration.changes().stream().noneMatch(ClusterIdSet.class::isInstance)) {
+        if (!newInstallation || registration.changes().stream().noneMatch(ClusterIdSet.class::isInstance)) {
             return registration;
         }
         List<MetadataChange> changes = new ArrayList<>(registration.changes());
