@@ -9,10 +9,11 @@ import io.millrace.coordinator.restore.Correction;
 import io.millrace.feature.BrokerFeature;
 import io.millrace.feature.Feature;
 import io.millrace.feature.FeatureContext;
+import io.millrace.feature.RestoredDirectories;
 import io.millrace.feature.tiering.cli.BrokerRestore;
 import io.millrace.feature.tiering.cli.TopicStoreCommand;
 import io.millrace.feature.tiering.restore.RemoteLogCatchUp;
-import io.millrace.feature.tiering.runtime.CloneMarker;
+import io.millrace.feature.tiering.runtime.ClaimFiles;
 import java.io.IOException;
 
 /** Tiered storage, backup and restore. Stateless. */
@@ -38,8 +39,14 @@ public final class TieringFeature implements Feature {
 
     @Override
     public void prepareDirectories(BrokerConfig config, Clock clock) throws IOException {
+        if (config.remoteStore().isPresent()) {
+            ClaimFiles claim = new ClaimFiles(config.primaryLogDir());
+            claim.markIfCopied();
+            if (RestoredDirectories.areUnused(config)) {
+                claim.acceptAnyClaim(); // A backup gets this far only with another bucket, or the operator's consent.
+            }
+        }
         RemoteLogCatchUp.run(config, clock);
-        CloneMarker.writeIfCopied(config);
     }
 
     @Override

@@ -79,8 +79,10 @@ class RestoreIT {
                 assertThat(restore(home, node))
                         .contains("not uploaded: orders.")
                         .contains("no data in remote storage: later, passing.")
+                        .contains("millrace.clone")
                         .contains("Restore complete");
                 node.start();
+                assertThat(node.logDir().resolve("millrace.clone")).exists();
 
                 check(node, end);
                 deleteByMistake(node, end);

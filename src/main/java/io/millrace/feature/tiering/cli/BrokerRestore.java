@@ -12,6 +12,7 @@ import io.millrace.coordinator.restore.Correction;
 import io.millrace.feature.tiering.restore.RestorePlan;
 import io.millrace.feature.tiering.restore.RestorePlan.Source;
 import io.millrace.feature.tiering.restore.StoredCluster;
+import io.millrace.feature.tiering.runtime.ClaimFiles;
 import io.millrace.log.backup.BackupLocations;
 import io.millrace.log.directory.RestoreDirectories;
 import io.millrace.metadata.ScheduleTopics;
@@ -111,7 +112,7 @@ public final class BrokerRestore implements Restoration {
                 .toList();
         return topics.isEmpty()
                 ? Optional.empty()
-                : Optional.of("Schedule topics are not backed up. Any pending or repeating records of "
+                : Optional.of("Schedule topics are not in the bucket. Any pending or repeating records of "
                         + DisplayFormat.names(topics) + " are lost. Produce them again after the restore.");
     }
 
@@ -139,7 +140,12 @@ public final class BrokerRestore implements Restoration {
                                     defects.stream(),
                                     Stream.of("The restore is incomplete: the records listed above are missing."))
                             .toList();
-            return Stream.concat(result.stream(), lostSchedules().stream()).toList();
+            List<String> lines = new ArrayList<>(result);
+            lostSchedules().ifPresent(lines::add);
+            lines.add(
+                    "The broker will delete no objects from the bucket. If the original will never run again, or uses another bucket, delete "
+                            + new ClaimFiles(config.primaryLogDir()).cloneMarker() + ".");
+            return lines;
         } catch (IOException failed) {
             throw failure(failed);
         }

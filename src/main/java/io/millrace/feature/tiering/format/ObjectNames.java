@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
  *   PREFIX CLUSTER/b/TOPIC ID/PARTITION/EPOCH-SEQUENCE-RANDOM.list       manifest of those parts
  *   PREFIX CLUSTER/c/VERSION-RANDOM.metadata                             backup of the cluster metadata
  *   PREFIX CLUSTER/p/NODE/RANDOM                                         heartbeat of a process that uses the bucket
+ *   PREFIX CLUSTER/o/NODE/SEQUENCE.claim                                 shows which data directory last used the bucket
  * </pre>
  */
 public record ObjectNames(String prefix, String clusterId) {
@@ -69,13 +70,21 @@ public record ObjectNames(String prefix, String clusterId) {
         return indexes(nodeId) + String.format(Locale.ROOT, "%019d-%s.index", sequence, hex(random));
     }
 
-    /** The node ID and sequence number in the key of a bundle or an index. */
+    /** The node ID and sequence number in the key of a bundle, an index or a claim. */
     public record NodeObject(int nodeId, long sequence) {
         private static final Pattern KEY = Pattern.compile(".*/(\\d{1,10})/(\\d{19})-[0-9a-f]{16}\\.(bundle|index)");
+        private static final Pattern CLAIM = Pattern.compile(".*/(\\d{1,10})/(\\d{19})\\.claim");
 
         /** Parses a bundle or index key. Returns empty for any other key. */
         public static Optional<NodeObject> of(String key) {
-            Matcher parts = KEY.matcher(key);
+            return parse(KEY.matcher(key));
+        }
+
+        public static Optional<NodeObject> ofClaim(String key) {
+            return parse(CLAIM.matcher(key));
+        }
+
+        private static Optional<NodeObject> parse(Matcher parts) {
             return parts.matches()
                     ? Optional.of(new NodeObject(Integer.parseInt(parts.group(1)), Long.parseLong(parts.group(2))))
                     : Optional.empty();
@@ -85,6 +94,15 @@ public record ObjectNames(String prefix, String clusterId) {
     /** Returns the key prefix of the cluster metadata backups. */
     public String metadata() {
         return prefix + clusterId + "/c/";
+    }
+
+    /** Returns the key prefix of the claims of all brokers. */
+    public String claims() {
+        return prefix + clusterId + "/o/";
+    }
+
+    public String claim(int nodeId, long sequence) {
+        return claims() + String.format(Locale.ROOT, "%d/%019d.claim", nodeId, sequence);
     }
 
     /** Returns the key prefix of the process heartbeats of all brokers. */

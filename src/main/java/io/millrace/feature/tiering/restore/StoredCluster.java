@@ -7,6 +7,7 @@ import io.millrace.common.config.RemoteStoreConfig;
 import io.millrace.coordinator.restore.Correction;
 import io.millrace.feature.tiering.format.ObjectNames;
 import io.millrace.feature.tiering.restore.RestorePlan.ReplicaPlan;
+import io.millrace.feature.tiering.runtime.ClaimFiles;
 import io.millrace.feature.tiering.runtime.Tiering;
 import io.millrace.feature.tiering.s3.ObjectStore;
 import io.millrace.log.directory.RestoreDirectories;
@@ -121,6 +122,9 @@ public final class StoredCluster implements AutoCloseable {
                         defects.get(0) + " The restore is incomplete. To keep the logs that failed verification ("
                                 + defects.size() + " in total), run it again with --allow-missing.");
             }
+            ClaimFiles claim = new ClaimFiles(logDirs.get(0));
+            claim.markClone();
+            claim.acceptAnyClaim();
             MetadataBackupCodec.initializeLog(logDirs.get(0), restorePlan.state());
             directories.finish(restorePlan.state().image().clusterId(), restorePlan.nodeId());
             return defects;

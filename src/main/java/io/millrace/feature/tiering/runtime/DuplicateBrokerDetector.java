@@ -91,11 +91,13 @@ final class DuplicateBrokerDetector {
         this.clock = clock;
     }
 
-    /** Checks now and then once a minute. Must be called on the owning context. */
-    void start() {
+    /** Checks now and then once a minute, and runs a step after each check. Must be called on the owning context. */
+    void start(Supplier<Future<Void>> afterCheck) {
         if (!stopped) {
             Steps.guarded(this::check)
-                    .onComplete(done -> vertx.setTimer(done.succeeded() ? RENEW_MS : AGAIN_MS, ignored -> start()));
+                    .compose(checked -> stopped ? Future.succeededFuture() : afterCheck.get())
+                    .onComplete(done ->
+                            vertx.setTimer(done.succeeded() ? RENEW_MS : AGAIN_MS, ignored -> start(afterCheck)));
         }
     }
 

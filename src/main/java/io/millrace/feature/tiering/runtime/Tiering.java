@@ -33,7 +33,6 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -50,7 +49,7 @@ public final class Tiering {
     private static final long CHECK_MS = 10_000;
     private static final long STOP_SECONDS = 20;
 
-    /** The timeout of the one small request sent at shutdown, so that an outage does not delay it. */
+    /** The timeout of the small requests sent at shutdown, so that an outage does not delay it. */
     private static final long SHUTDOWN_REQUEST_SECONDS = 2;
 
     /** The name of the alert for a remote storage outage. */
@@ -83,7 +82,7 @@ public final class Tiering {
     private final RemoteSegmentVerifier checks;
     private final Backups backups;
     private final DuplicateBrokerDetector duplicateDetector;
-    private final Optional<String> cloneAlert;
+    private final BucketClaim claim;
     private final Context control;
     private final TieredReads reads;
     private final ReadCache cache;
@@ -157,7 +156,11 @@ public final class Tiering {
         Path directory = emptied(dependencies.cacheDirectory());
         long share = Files.getFileStore(directory).getTotalSpace() / CACHE_SHARE;
         this.cache = new ReadCache(dependencies.clock(), Math.min(config.cacheBytes(), share));
-        this.cloneAlert = CloneMarker.alertMessage(FileReplacement.directoryOf(dependencies.cacheDirectory()));
+        this.claim = new BucketClaim(
+                access,
+                dependencies.nodeId(),
+                new ClaimFiles(FileReplacement.directoryOf(dependencies.cacheDirectory())),
+                files);
         this.control = dependencies.control();
         this.duplicateDetector = new DuplicateBrokerDetector(
                 dependencies.vertx(),
@@ -187,7 +190,7 @@ public final class Tiering {
                 dependencies.random(),
                 config.deleteDelayMs(),
                 config.orphanAgeMs(),
-                () -> cloneAlert.isEmpty() && duplicateDetector.isSoleProcess());
+                () -> claim.isHeld() && duplicateDetector.isSoleProcess());
         this.checks = new RemoteSegmentVerifier(dependencies.directory(), loads, tools);
         this.scheduler = new TieringScheduler(
                 dependencies.vertx(), control, dependencies.directory(), dependencies.cluster(), tools, checks);
@@ -243,7 +246,7 @@ public final class Tiering {
                 reads.checkRecovery();
             }
         });
-        control.runOnContext(ignored -> duplicateDetector.start());
+        control.runOnContext(ignored -> duplicateDetector.start(() -> claim.renew(duplicateDetector.isSoleProcess())));
         scheduler.start(config.intervalMs());
         backups.start(config.backupIntervalMs());
     }
@@ -257,7 +260,8 @@ public final class Tiering {
         dependencies.vertx().cancelTimer(checkTimer);
         Future<Void> ended = Future.join(scheduler.stop(), backups.stop()).mapEmpty();
         Promise<Void> left = Promise.promise();
-        control.runOnContext(ignored -> duplicateDetector.stop().onComplete(done -> left.complete()));
+        control.runOnContext(ignored ->
+                Future.join(claim.renew(false), duplicateDetector.stop()).onComplete(done -> left.complete()));
         return left.future()
                 .timeout(SHUTDOWN_REQUEST_SECONDS, TimeUnit.SECONDS)
                 .transform(done ->
@@ -310,7 +314,7 @@ public final class Tiering {
         checks.alertMessage().ifPresent(sentence -> complaints.put("remote_copies_missing", sentence));
         duplicateDetector
                 .alertMessage()
-                .or(() -> cloneAlert)
+                .or(claim::alertMessage)
                 .ifPresent(sentence -> complaints.put("remote_store_shared", sentence));
         return complaints;
     }

@@ -1,0 +1,135 @@
+package io.millrace.feature.tiering.runtime;
+
+import io.millrace.feature.tiering.format.ObjectNames.NodeObject;
+import io.millrace.feature.tiering.s3.Steps;
+import io.millrace.feature.tiering.s3.StoreFailure;
+import io.millrace.log.file.DestructionReason;
+import io.millrace.partition.waiting.BlockingPool;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets a broker delete objects only if its data directory is the one that last used the bucket with its node ID. The holder writes a
+ * claim with the next number to its directory and then to the bucket, every minute and when it stops. A directory that does not know the
+ * newest claim is a snapshot or a restore of the holder's, and is marked as a clone. A new directory replaces its predecessor if
+ * the rest of its cluster is renewing its claims.
+ *
+ * <p>Confined to one context, except that any thread may call {@link #isHeld} and {@link #alertMessage}.
+ */
+final class BucketClaim {
+    private static final Logger log = LoggerFactory.getLogger(BucketClaim.class);
+
+    /** For how many renewals a new directory waits for one of another broker. */
+    static final int MAX_WAITS = 10;
+
+    /** For each renewal. */
+    private static final int MAX_DELETIONS = 100;
+
+    private final StoreAccess store;
+    private final int nodeId;
+    private final ClaimFiles files;
+    private final BlockingPool pool;
+
+    /** The newest claim of each broker when a new directory began to wait. */
+    private final Map<Integer, Long> awaited = new HashMap<>();
+
+    private int waits;
+    private Future<Void> renewal = Future.succeededFuture();
+    private volatile boolean held;
+    private volatile boolean clone;
+
+    BucketClaim(StoreAccess store, int nodeId, ClaimFiles files, BlockingPool pool) {
+        this.store = store;
+        this.nodeId = nodeId;
+        this.files = files;
+        this.pool = pool;
+        this.clone = files.isClone();
+    }
+
+    boolean isHeld() {
+        return held;
+    }
+
+    Optional<String> alertMessage() {
+        return clone
+                ? Optional.of(
+                        "This broker's data directory is a copy, a snapshot or a restore of one that has used the bucket, so it"
+                                + " deletes no objects. If the other will never run again, or uses another bucket, delete "
+                                + files.cloneMarker() + " and restart this broker.")
+                : Optional.empty();
+    }
+
+    /** @param soleProcess false if another process may have this node ID, from which this one must not take the claim */
+    Future<Void> renew(boolean soleProcess) {
+        renewal = renewal.transform(earlier -> Steps.guarded(() -> listAndRenew(soleProcess)));
+        return renewal;
+    }
+
+    private Future<Void> listAndRenew(boolean soleProcess) {
+        Map<Integer, Long> newest = new HashMap<>();
+        List<String> earlier = new ArrayList<>();
+        return store.list(store.names().claims())
+                .forEach(object -> NodeObject.ofClaim(object.key()).ifPresent(claim -> {
+                    newest.merge(claim.nodeId(), claim.sequence(), Math::max);
+                    if (claim.nodeId() == nodeId && earlier.size() < MAX_DELETIONS) {
+                        earlier.add(object.key());
+                    }
+                }))
+                .compose(listed -> pool.run(() -> recordNext(newest, soleProcess)))
+                .compose(next -> next.isPresent() ? publish(next.getAsLong(), earlier) : Future.succeededFuture());
+    }
+
+    /** Returns the claim to publish. A disk that is full only delays it, so that the holder continues to delete. */
+    private OptionalLong recordNext(Map<Integer, Long> newest, boolean soleProcess) {
+        long last = newest.getOrDefault(nodeId, 0L);
+        try {
+            long known = files.lastClaim();
+            if (!clone && known < last && !(known == ClaimFiles.NONE && soleProcess && hasPeerRenewed(newest))) {
+                if (known == ClaimFiles.NONE && waits++ < MAX_WAITS) {
+                    return OptionalLong.empty();
+                }
+                held = false;
+                files.markClone();
+                clone = true;
+                log.warn("{}", alertMessage().orElseThrow());
+            }
+            if (clone) {
+                files.record(last); // Deleting the marker has an effect only if the holder has not run since.
+            } else if (held || soleProcess) {
+                held = true;
+                files.record(last + 1);
+                return OptionalLong.of(last + 1);
+            }
+        } catch (IOException failed) {
+            log.warn(
+                    "Cannot record the claim on the bucket in {}, and will retry: {}",
+                    files.directory(),
+                    failed.toString());
+        }
+        return OptionalLong.empty();
+    }
+
+    private boolean hasPeerRenewed(Map<Integer, Long> newest) {
+        if (awaited.isEmpty()) {
+            awaited.putAll(newest);
+        }
+        return newest.entrySet().stream()
+                .anyMatch(peer -> peer.getKey() != nodeId && !peer.getValue().equals(awaited.get(peer.getKey())));
+    }
+
+    private Future<Void> publish(long claim, List<String> earlier) {
+        return store.execute(open -> open.put(store.names().claim(nodeId, claim), Buffer.buffer(new byte[1])))
+                .compose(written -> Steps.forEach(
+                        earlier, key -> store.execute(open -> open.delete(key, DestructionReason.NO_RECORDS))))
+                .recover(StoreFailure::deferIfRetained);
+    }
+}
