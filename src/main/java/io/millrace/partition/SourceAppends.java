@@ -25,6 +25,9 @@ final class SourceAppends {
     private final ReplicaState state;
     private final FollowerWriter followerWriter;
 
+    /** The source's tombstone watermark when this log was last empty. */
+    private long watermarkAtCopyStart;
+
     SourceAppends(HostedPartition partition, ReplicaState state, FollowerWriter followerWriter) {
         this.log = partition.log();
         this.traffic = partition.traffic();
@@ -70,7 +73,16 @@ final class SourceAppends {
             asFollower = asFollower(truncationOffset);
         }
         long endBefore = log.logEnd().offset();
-        Outcome<Boolean> applied = followerWriter.apply(asFollower, withLocalOffsets(response));
+        Outcome<Boolean> applied;
+        if (response instanceof LeaderFetchResult.Records records && mayMissTombstones(asFollower, records)) {
+            applied = followerWriter.discard(asFollower, records);
+            if (applied instanceof Outcome.Done<Boolean>) {
+                watermarkAtCopyStart = records.tombstoneWatermark();
+            }
+        } else {
+            asFollower.onCopyStarted(watermarkAtCopyStart);
+            applied = followerWriter.apply(asFollower, withLocalOffsets(response));
+        }
         long added = log.logEnd().offset() - endBefore;
         if (response instanceof LeaderFetchResult.Records && added > 0) {
             traffic.appended(added, response.sizeBytes());
@@ -80,6 +92,14 @@ final class SourceAppends {
         }
         state.leader().onDeleted(log.logStartOffset());
         return applied;
+    }
+
+    /** A lower watermark counts too: it is from another replica of the source, which has removed other records. */
+    private boolean mayMissTombstones(FollowerState asFollower, LeaderFetchResult.Records response) {
+        long watermark = response.tombstoneWatermark();
+        return watermark != watermarkAtCopyStart
+                && asFollower.fetchOffset() < Math.max(watermark, watermarkAtCopyStart)
+                && asFollower.acceptsResponse(response.point(), followerWriter.lastEpoch());
     }
 
     /** Returns this replica's state as a follower of the source, with the given high watermark. */
@@ -102,7 +122,8 @@ final class SourceAppends {
                         records.point(),
                         0,
                         holdsState() ? log.logStartOffset() : records.logStartOffset(),
-                        records.records())
+                        records.records(),
+                        records.tombstoneWatermark())
                 : response;
     }
 }

@@ -317,6 +317,7 @@ final class PartitionScan {
                 List.of(),
                 records,
                 output.hasAdvanced() ? Optional.empty() : offsets.divergingEpoch(),
-                output.hasAdvanced() ? OptionalInt.empty() : offsets.preferredReadReplica()));
+                output.hasAdvanced() ? OptionalInt.empty() : offsets.preferredReadReplica(),
+                0));
     }
 }

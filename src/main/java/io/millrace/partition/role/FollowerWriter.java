@@ -60,6 +60,18 @@ public final class FollowerWriter {
         }
     }
 
+    /** Empties the log instead of applying a response that may lack tombstones for it. The result is false. */
+    public Outcome<Boolean> discard(FollowerState state, LeaderFetchResult.Records response) {
+        try {
+            startCopy(state, response);
+            return Outcome.done(false);
+        } catch (IOException failure) {
+            return new Outcome.Refused<>(health.writeFailed(failure));
+        } finally {
+            alignWithLog(state);
+        }
+    }
+
     /** A truncation moves the log's offsets even if it then fails to change the files. */
     private void alignWithLog(FollowerState state) {
         state.onTruncated(partitionLog.logEnd().offset());

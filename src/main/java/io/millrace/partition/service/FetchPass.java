@@ -453,7 +453,12 @@ final class FetchPass {
                 aborted,
                 records,
                 diverging,
-                preferredReadReplica);
+                preferredReadReplica,
+                hosted != null && hosted.log().config().schedule().enabled()
+                        ? Math.min(
+                                hosted.log().swap().tombstoneWatermark(),
+                                snapshot.logEnd().offset())
+                        : 0);
     }
 
     private void addError(OperationError operationError) {

@@ -13,6 +13,7 @@ import java.util.OptionalInt;
  * @param abortedTransactions only for read_committed
  * @param divergingEpoch set when the reader's last epoch and offset do not match this log
  * @param preferredReadReplica the preferred read replica, which the reader should fetch from instead
+ * @param tombstoneWatermark for a schedule topic, the offset after the last record that the cleaner has removed; otherwise 0
  */
 public record FetchedPartition(
         long highWatermark,
@@ -21,8 +22,12 @@ public record FetchedPartition(
         List<AbortedTransaction> abortedTransactions,
         RecordSlice records,
         Optional<EpochEnd> divergingEpoch,
-        OptionalInt preferredReadReplica) {
-    /** Creates a result without a preferred read replica. */
+        OptionalInt preferredReadReplica,
+        long tombstoneWatermark) {
+    /** The tagged field of a partition in a Fetch response that has a positive {@link #tombstoneWatermark}, as an int64. */
+    public static final int WATERMARK_TAG = 10_000;
+
+    /** Creates a result without a preferred read replica or a watermark. */
     public FetchedPartition(
             long highWatermark,
             long lastStableOffset,
@@ -37,6 +42,7 @@ public record FetchedPartition(
                 abortedTransactions,
                 records,
                 divergingEpoch,
-                OptionalInt.empty());
+                OptionalInt.empty(),
+                0);
     }
 }

@@ -6,11 +6,13 @@ import io.millrace.feature.mirror.controller.MirrorDecisions;
 import io.millrace.metadata.MirrorLink;
 import io.millrace.partition.replica.FetchPoint;
 import io.millrace.partition.role.LeaderFetchResult;
+import io.millrace.partition.service.FetchedPartition;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.NetworkClient;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.utils.Time;
@@ -83,6 +85,15 @@ final class SourceResponseHandler {
         return data.records() instanceof MemoryRecords records ? records.buffer() : ByteBuffer.allocate(0);
     }
 
+    private static long tombstoneWatermark(FetchResponseData.PartitionData data) {
+        for (RawTaggedField field : data.unknownTaggedFields()) {
+            if (field.tag() == FetchedPartition.WATERMARK_TAG && field.size() == Long.BYTES) {
+                return ByteBuffer.wrap(field.data()).getLong();
+            }
+        }
+        return 0;
+    }
+
     private int append(MirrorFetchState mirror, FetchPoint point, FetchResponseData.PartitionData data) {
         mirror.partition().updateSourceOffsets(data.logStartOffset(), data.highWatermark());
         ByteBuffer sent = records(data);
@@ -125,7 +136,8 @@ final class SourceResponseHandler {
         }
         apply(
                 mirror,
-                new LeaderFetchResult.Records(point, data.highWatermark(), data.logStartOffset(), whole.records()),
+                new LeaderFetchResult.Records(
+                        point, data.highWatermark(), data.logStartOffset(), whole.records(), tombstoneWatermark(data)),
                 sizeBytes);
         return true;
     }

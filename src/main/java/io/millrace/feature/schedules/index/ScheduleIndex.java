@@ -43,6 +43,9 @@ public final class ScheduleIndex implements LiveRecords {
     private final EarlyCancellations early;
     private long position;
 
+    /** The local cleaner stays below the index, so a higher watermark beyond it means that the log was copied again. */
+    private long watermarkAtStart;
+
     /** The latest append time from which a due time follows. */
     private long latestAppendDueMs;
 
@@ -149,7 +152,12 @@ public final class ScheduleIndex implements LiveRecords {
         long startOffset = log.startOffset();
         return position > 0
                 && (firstNeededOffset < startOffset
+                        || wasCopiedAgain()
                         || (position > startOffset && log.wasTruncated(position - 1, lastEpoch)));
+    }
+
+    private boolean wasCopiedAgain() {
+        return log.tombstoneWatermark() > Math.max(position, watermarkAtStart);
     }
 
     /** Returns whether due times came from a clock that has since been set back. The caller must then {@link #clear} the index. */
@@ -163,12 +171,13 @@ public final class ScheduleIndex implements LiveRecords {
      * @return whether committed batches remain
      */
     public boolean advance(int maxBytes) throws IOException, CorruptRecordException {
+        long highWatermark = log.highWatermark();
         if (position == 0) {
+            watermarkAtStart = log.tombstoneWatermark();
             position = log.startOffset();
         }
-        long highWatermark = log.highWatermark();
         ByteBuffer batches = position < highWatermark ? log.read(position, maxBytes) : ByteBuffer.allocate(0);
-        if (position > log.startOffset() && log.wasTruncated(position - 1, lastEpoch)) {
+        if (position > log.startOffset() && (wasCopiedAgain() || log.wasTruncated(position - 1, lastEpoch))) {
             throw new IOException("the log was truncated before offset " + position);
         }
         lock.lock();

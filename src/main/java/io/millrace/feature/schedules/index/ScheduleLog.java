@@ -9,6 +9,9 @@ public interface ScheduleLog {
 
     long highWatermark();
 
+    /** Returns the offset after the last record that a cleaner has removed, here or in the log that this one was copied from. */
+    long tombstoneWatermark();
+
     /**
      * Reads committed batches, starting with the first that ends at or after {@code offset}. The first batch is whole,
      * even if it exceeds {@code maxBytes}. The last may be partial.

@@ -20,6 +20,11 @@ record ReplicaLog(HostedPartition hosted) implements ScheduleLog {
     }
 
     @Override
+    public long tombstoneWatermark() {
+        return hosted.log().swap().tombstoneWatermark();
+    }
+
+    @Override
     public ByteBuffer read(long offset, int maxBytes) throws IOException {
         Outcome<RecordSlice> outcome =
                 hosted.log().read(offset, maxBytes, hosted.snapshot().highWatermark(), true);

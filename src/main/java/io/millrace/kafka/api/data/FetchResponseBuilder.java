@@ -8,6 +8,7 @@ import io.millrace.kafka.protocol.SliceRecords;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
 import io.millrace.partition.service.FetchIsolation;
 import io.millrace.partition.service.FetchedPartition;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.message.FetchResponseData;
@@ -16,6 +17,7 @@ import org.apache.kafka.common.message.FetchResponseData.EpochEndOffset;
 import org.apache.kafka.common.message.FetchResponseData.FetchableTopicResponse;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /**
@@ -41,7 +43,7 @@ final class FetchResponseBuilder {
         List<PartitionData> partitions = new ArrayList<>(targets.size());
         for (int i = 0; i < targets.size(); i++) {
             PartitionRead read = targets.get(i).read();
-            PartitionData partition = partition(read.partition(), outcomes.get(i), isolation);
+            PartitionData partition = partition(read.partition(), outcomes.get(i), isolation, byId);
             boolean unnamed = byId && read.topicId().equals(TopicId.ZERO);
             if (unnamed && partition.errorCode() == Errors.UNKNOWN_TOPIC_OR_PARTITION.code()) {
                 partition.setErrorCode(Errors.UNKNOWN_TOPIC_ID.code());
@@ -107,7 +109,9 @@ final class FetchResponseBuilder {
         return topic;
     }
 
-    private static PartitionData partition(int index, Outcome<FetchedPartition> outcome, FetchIsolation isolation) {
+    /** @param tagged whether the version has tagged fields */
+    private static PartitionData partition(
+            int index, Outcome<FetchedPartition> outcome, FetchIsolation isolation, boolean tagged) {
         if (outcome instanceof Outcome.Refused<FetchedPartition> refused) {
             return error(index, ErrorCodes.of(refused.error().reason()));
         }
@@ -123,6 +127,12 @@ final class FetchResponseBuilder {
                 .ifPresent(end -> partition.setDivergingEpoch(
                         new EpochEndOffset().setEpoch(end.leaderEpoch()).setEndOffset(end.endOffsetExclusive())));
         fetched.preferredReadReplica().ifPresent(partition::setPreferredReadReplica);
+        if (tagged && fetched.tombstoneWatermark() > 0) {
+            byte[] offset = ByteBuffer.allocate(Long.BYTES)
+                    .putLong(fetched.tombstoneWatermark())
+                    .array();
+            partition.unknownTaggedFields().add(new RawTaggedField(FetchedPartition.WATERMARK_TAG, offset));
+        }
         return partition;
     }
 

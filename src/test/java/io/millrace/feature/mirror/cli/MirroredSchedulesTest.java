@@ -61,4 +61,27 @@ class MirroredSchedulesTest {
                     .containsExactly("delivered", "after failback");
         }
     }
+
+    @Test
+    void copiesTheLogAgainIfTheSourceHasCleanedWhatTheLinkMissed(@TempDir Path dir) throws Exception {
+        try (TwoClusters both = new TwoClusters(dir, "log.cleaner.backoff.ms", "100")) {
+            Reminders east = Reminders.create(both.east.http(), both.east.bootstrap());
+            Reminders west = new Reminders(both.west.http(), both.west.bootstrap());
+            east.schedule("kept", "deliver_after", "1h");
+            east.schedule("canceled", "deliver_after", "1h");
+            run(both.west, "mirror create main -y --topics * --from " + both.east.bootstrap())
+                    .succeeds();
+            run(both.west, "mirror verify main --wait 60s").succeeds();
+            west.awaitPending("kept", "canceled");
+            run(both.west, "mirror pause main").succeeds();
+            assertThat(east.cancel("canceled").status()).isLessThan(300);
+            east.awaitCleaned("kept");
+
+            run(both.west, "mirror resume main").succeeds();
+
+            run(both.west, "mirror verify main --wait 60s").succeeds();
+            run(both.west, "mirror failover --all -y").succeeds();
+            west.awaitPending("kept", "filler");
+        }
+    }
 }

@@ -3,10 +3,13 @@ package io.millrace.feature.mirror.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.testkit.Await;
+import io.millrace.testkit.Clients;
 import io.millrace.testkit.CommittedReader;
 import io.millrace.testkit.HttpProbe;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.config.ConfigResource;
 
 /** The schedule topic {@code later} and its target {@code reminders} on one cluster. A record's value is also its ID. */
 record Reminders(HttpProbe http, String bootstrap) {
@@ -36,6 +39,19 @@ record Reminders(HttpProbe http, String bootstrap) {
     void awaitPending(String... ids) {
         Await.untilAsserted(
                 "the pending records are listed", () -> assertThat(pending()).containsExactlyInAnyOrder(ids));
+    }
+
+    /** Replaces the record {@code filler} until the cleaner has left only the pending records before it. */
+    void awaitCleaned(String... pending) throws Exception {
+        try (Admin admin = Clients.admin(bootstrap)) {
+            TwoClusters.configure(admin, ConfigResource.Type.TOPIC, "later", "segment.ms", "100");
+        }
+        Await.untilAsserted("the log is cleaned", () -> {
+            schedule("filler", "deliver_after", "1h");
+            assertThat(CommittedReader.read(bootstrap, "later", 1))
+                    .filteredOn(value -> !"\"filler\"".equals(value))
+                    .hasSameSizeAs(pending);
+        });
     }
 
     List<String> delivered() {

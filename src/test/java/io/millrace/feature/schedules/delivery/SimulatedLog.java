@@ -157,6 +157,11 @@ final class SimulatedLog implements ScheduleLog {
     }
 
     @Override
+    public long tombstoneWatermark() {
+        return 0; // The log is never copied again.
+    }
+
+    @Override
     public long highWatermark() {
         return highWatermark;
     }

@@ -36,6 +36,11 @@ final class SimulatedReplica implements ScheduleLog {
     }
 
     @Override
+    public long tombstoneWatermark() {
+        return 0; // The log is never copied again.
+    }
+
+    @Override
     public long highWatermark() {
         return Math.max(highWatermark, log.startOffset());
     }
