@@ -33,6 +33,7 @@ public final class Main {
         System.exit(CommandWiring.runner(Console.system(), Main::startNode, SystemClock.INSTANCE)
                 .withProfiles(System.getenv())
                 .withOutageWarnings()
+                .withoutJmxForClients()
                 .run(RawArguments.of(args)));
     }
 

@@ -5,6 +5,7 @@ import io.millrace.cli.activity.ClientsCommand;
 import io.millrace.cli.bench.BenchCommand;
 import io.millrace.cli.client.ClientConfigErrors;
 import io.millrace.cli.client.ClientOptions;
+import io.millrace.cli.client.DisabledJmx;
 import io.millrace.cli.client.OutageWarnings;
 import io.millrace.cli.client.ProfileSelection;
 import io.millrace.cli.client.ProfileStore;
@@ -19,7 +20,6 @@ import io.millrace.cli.group.GroupSubcommand;
 import io.millrace.cli.profile.ProfileCommand;
 import io.millrace.cli.quota.QuotaCommand;
 import io.millrace.cli.records.DumpLogCommand;
-import io.millrace.cli.records.ProduceCommand;
 import io.millrace.cli.role.RoleCommand;
 import io.millrace.cli.start.DevClusterCommand;
 import io.millrace.cli.start.LoadClassesCommand;
@@ -64,6 +64,7 @@ public final class CommandRunner {
     private ProfileStore profiles = new ProfileStore(Map.of());
     private Optional<String> profileNote = Optional.empty();
     private Optional<Console> warningConsole = Optional.empty();
+    private boolean withoutJmx;
 
     /** Creates a runner with the core commands and those that {@code moreCommands} adds. */
     public CommandRunner(CommandContext context, NodeStarter starter, Consumer<CommandTable> moreCommands) {
@@ -84,7 +85,6 @@ public final class CommandRunner {
         commands.add("role", () -> RoleCommand.withSubcommands(console));
         commands.add("quota", () -> QuotaCommand.withSubcommands(console));
         commands.add("user", () -> UserCommand.withSubcommands(console));
-        commands.add("produce", () -> new ProduceCommand(console, clock, context::serdes));
         commands.add(
                 "group",
                 () -> GroupCommand.withSubcommands(
@@ -114,6 +114,12 @@ public final class CommandRunner {
     /** Lets commands print what they are waiting for. Until then, their output does not depend on how long they take. */
     public CommandRunner withOutageWarnings() {
         warningConsole = Optional.of(console);
+        return this;
+    }
+
+    /** Lets commands that are Kafka clients turn off JMX for the whole process. */
+    public CommandRunner withoutJmxForClients() {
+        withoutJmx = true;
         return this;
     }
 
@@ -180,6 +186,9 @@ public final class CommandRunner {
         }
         List<CommandLine> levels = parsed.asCommandLineList();
         CommandSpec command = levels.get(levels.size() - 1).getCommandSpec();
+        if (withoutJmx && clientOf(command).isPresent()) {
+            DisabledJmx.install();
+        }
         try {
             WaitPolicy.apply(command);
             profileNote = ProfileSelection.apply(parsed, profiles, console);

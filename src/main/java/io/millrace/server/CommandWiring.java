@@ -4,6 +4,7 @@ import io.millrace.cli.CommandContext;
 import io.millrace.cli.CommandRunner;
 import io.millrace.cli.config.ConfigCommand;
 import io.millrace.cli.records.ConsumeCommand;
+import io.millrace.cli.records.ProduceCommand;
 import io.millrace.cli.restore.RestoreCommand;
 import io.millrace.cli.start.NodeStarter;
 import io.millrace.cli.storage.InspectCommand;
@@ -27,9 +28,14 @@ public final class CommandWiring {
             commands.addAfter(
                     "topic", "config", () -> ConfigCommand.withSubcommands(console, BrokerConfigLoader::check));
             commands.addAfter(
+                    "user",
+                    "produce",
+                    () -> new ProduceCommand(console, clock, context::serdes, new HttpRecordFormat()));
+            commands.addAfter(
                     "produce",
                     "consume",
-                    () -> new ConsumeCommand(console, clock, context::serdes, CelConsumeFilter::new));
+                    () -> new ConsumeCommand(
+                            console, clock, context::serdes, CelConsumeFilter::new, new HttpRecordFormat()));
             commands.addAfter("dump-log", "inspect", () -> new InspectCommand(console, new OfflineInspector()));
             commands.addAfter("inspect", "log-dir", () -> LogDirCommand.withSubcommands(console, new OfflineRepairs()));
             commands.addAfter("start", "restore", () -> RestoreCommand.withSubcommands(context));

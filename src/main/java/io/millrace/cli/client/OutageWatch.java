@@ -168,6 +168,13 @@ public final class OutageWatch {
                 .map(PartitionLeaders::offline);
     }
 
+    /** Returns the number of partitions of a topic; empty if that is unknown. */
+    public Optional<Integer> partitionCount(String topic) {
+        return cluster.map(check -> readLeaders(check, new MetadataRequest.Builder(List.of(topic), false)))
+                .map(read -> read.partitionCounts().get(topic))
+                .filter(count -> count > 0);
+    }
+
     /** Returns how long a command waits for an offline partition that it needs. */
     public long leaderWaitMs() {
         if (client.waitsThroughOutages()) {

@@ -73,7 +73,11 @@ public record ReadPlan(Map<TopicPartition, Long> starts, Map<TopicPartition, Lon
     }
 
     public boolean isDone(TopicPartition partition, long nextOffset) {
-        return nextOffset >= Objects.requireNonNull(endsExclusive.get(partition), "the plan covers every partition");
+        return nextOffset >= endExclusive(partition);
+    }
+
+    public long endExclusive(TopicPartition partition) {
+        return Objects.requireNonNull(endsExclusive.get(partition), "the plan covers every partition");
     }
 
     /** Returns whether the consumer has reached the end of every planned range. */

@@ -70,9 +70,22 @@ final class CellParser {
     }
 
     static String string(String text) {
+        if (!needsEscapes(text)) {
+            return '"' + text + '"';
+        }
         StringBuilder json = new StringBuilder(text.length() + 2).append('"');
         JsonStringEncoder.getInstance().quoteAsString(text, json);
         return json.append('"').toString();
+    }
+
+    private static boolean needsEscapes(String text) {
+        for (int at = 0; at < text.length(); at++) {
+            char next = text.charAt(at);
+            if (next < ' ' || next == '"' || next == '\\') {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static String integer(String text) throws InvalidCell {

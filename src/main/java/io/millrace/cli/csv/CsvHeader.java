@@ -67,7 +67,8 @@ record CsvHeader(List<String> names, String origin, CsvDialect dialect) {
     /** Fails the command unless the row has one cell for each named column, and nothing else. */
     void check(Row row) {
         List<String> cells = row.cells();
-        boolean lacksNamedColumn = names.stream().skip(cells.size()).anyMatch(name -> !name.isEmpty());
+        boolean lacksNamedColumn =
+                cells.size() < names.size() && names.stream().skip(cells.size()).anyMatch(name -> !name.isEmpty());
         if (cells.size() > names.size() || lacksNamedColumn) {
             throw CsvError.at(
                     row.line(),

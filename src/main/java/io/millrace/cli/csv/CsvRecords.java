@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.StringJoiner;
 
 /** Converts the rows of CSV input to the parts of records, one row at a time. Not thread-safe. */
 public final class CsvRecords {
@@ -48,6 +47,7 @@ public final class CsvRecords {
     private final Optional<Integer> timestampColumn;
     private final List<Integer> headerColumns;
     private final List<Field> fields = new ArrayList<>();
+    private final StringBuilder json = new StringBuilder();
 
     /** Reads the header. Fails the command if it lacks a column that the options name. */
     public CsvRecords(InputStream utf8, CsvOptions options, Target target) throws IOException {
@@ -118,16 +118,17 @@ public final class CsvRecords {
 
     /** A blank cell that is no string is null. With a schema it is left out, so that the field's default applies. */
     private String value(Row row) {
-        StringJoiner json = new StringJoiner(",", "{", "}");
+        json.setLength(0);
+        json.append('{');
         for (Field field : fields) {
             Optional<String> value = nonNull(row, field.index()).isEmpty()
                     ? Optional.of("null")
                     : convert(row, field.index(), cell -> parser.json(cell, field.type()));
             if (value.isPresent() || target.schema().fields().isEmpty()) {
-                json.add(field.prefix() + value.orElse("null"));
+                json.append(json.length() > 1 ? "," : "").append(field.prefix()).append(value.orElse("null"));
             }
         }
-        return json.toString();
+        return json.append('}').toString();
     }
 
     private Optional<String> nonNull(Row row, int index) {

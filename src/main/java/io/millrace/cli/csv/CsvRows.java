@@ -71,12 +71,13 @@ final class CsvRows {
         try {
             while (parsed.hasNext()) {
                 Row row = parsed.next();
-                if (row.cells().equals(List.of(END))) {
+                if (row.cells().size() == 1 && row.cells().get(0).equals(END)) {
                     break;
                 }
-                if (!row.cells().stream()
-                        .allMatch(cell -> Whitespace.strip(cell).isEmpty())) {
-                    row.cells().forEach(cell -> checkText(row.line(), cell));
+                if (!isBlank(row)) {
+                    for (String cell : row.cells()) {
+                        checkText(row.line(), cell);
+                    }
                     blankRows += pendingBlankRows;
                     pendingBlankRows = 0;
                     return Optional.of(row);
@@ -89,6 +90,15 @@ final class CsvRows {
         } catch (CsvParseException malformed) {
             throw explain(malformed);
         }
+    }
+
+    private static boolean isBlank(Row row) {
+        for (String cell : row.cells()) {
+            if (!Whitespace.strip(cell).isEmpty()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private CommandFailure explain(CsvParseException malformed) {

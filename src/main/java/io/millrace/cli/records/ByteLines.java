@@ -1,26 +1,37 @@
 package io.millrace.cli.records;
 
 import io.millrace.cli.terminal.CommandFailure;
-import java.io.BufferedInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * Splits input into lines of bytes. A line ends at LF or, in text mode, at CRLF; all other bytes are preserved. Memory
- * use is bounded by the maximum line length. Not thread-safe.
+ * Splits input into lines of bytes. A line ends at LF or, in text mode, at CRLF; all other bytes are preserved. It never
+ * waits for input beyond the line that it returns. Memory use is bounded by the maximum line length. Not thread-safe.
  */
 final class ByteLines {
+    private static final int READ_BYTES = 64 << 10;
+    private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+
     private final InputStream in;
     private final int maxLineBytes;
     private final boolean text;
-    private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+
+    /** Holds the input from {@code start} to {@code end} that has been read but not returned. */
+    private byte[] buffer = new byte[2 * READ_BYTES];
+
+    private int start;
+    private int end;
+    private boolean ended;
     private long lineNumber;
+    private boolean plain;
 
     ByteLines(InputStream in, int maxLineBytes, boolean text) {
-        this.in = new BufferedInputStream(in);
+        this.in = in;
         this.maxLineBytes = maxLineBytes;
         this.text = text;
     }
@@ -30,27 +41,79 @@ final class ByteLines {
         return lineNumber;
     }
 
+    /** Returns whether the last line returned is ASCII without tabs, carriage returns and lower control characters. */
+    boolean isPlain() {
+        return plain;
+    }
+
     /**
      * Returns the next line without its terminator, or empty at the end of the input. The last line needs no newline.
      */
     Optional<byte[]> next() throws IOException {
-        int next = in.read();
-        if (next < 0) {
+        int length = 0;
+        int plainLength = 0;
+        do {
+            if (plainLength == length) {
+                plainLength = plainEnd(buffer, start + length, end) - start;
+            }
+            length = lineEnd(buffer, start + Math.max(length, plainLength), end) - start;
+            if (length > maxLineBytes) {
+                throw CommandFailure.failed(
+                        "Line " + (lineNumber + 1) + " of the input is longer than " + maxLineBytes + " bytes.");
+            }
+        } while (start + length == end && fill());
+        if (start == end) {
             return Optional.empty();
         }
+        int kept = text && length > 0 && buffer[start + length - 1] == '\r' ? length - 1 : length;
+        byte[] line = Arrays.copyOfRange(buffer, start, start + kept);
+        start = Math.min(start + length + 1, end);
+        plain = plainLength >= kept;
         lineNumber++;
-        line.reset();
-        int last = -1;
-        while (next >= 0 && next != '\n') {
-            if (line.size() == maxLineBytes) {
-                throw CommandFailure.failed(
-                        "Line " + lineNumber + " of the input is longer than " + maxLineBytes + " bytes.");
+        return Optional.of(line);
+    }
+
+    /** Finds the first byte up to CR or outside ASCII, eight at a time. Subtracting sets the high bit of a low byte. */
+    private static int plainEnd(byte[] bytes, int from, int to) {
+        int at = from;
+        for (; at <= to - Long.BYTES; at += Long.BYTES) {
+            long word = (long) WORDS.get(bytes, at);
+            if (((word | (word - 0x0e0e0e0e0e0e0e0eL)) & 0x8080808080808080L) != 0) {
+                break;
             }
-            line.write(next);
-            last = next;
-            next = in.read();
         }
-        byte[] bytes = line.toByteArray();
-        return Optional.of(text && last == '\r' ? Arrays.copyOf(bytes, bytes.length - 1) : bytes);
+        while (at < to && bytes[at] > '\r') {
+            at++;
+        }
+        return at;
+    }
+
+    private static int lineEnd(byte[] bytes, int from, int to) {
+        int at = from;
+        while (at < to && bytes[at] != '\n') {
+            at++;
+        }
+        return at;
+    }
+
+    /** Reads the input that is available, or waits for some. Returns false at its end. */
+    private boolean fill() throws IOException {
+        if (ended) {
+            return false;
+        }
+        if (buffer.length - end < READ_BYTES) {
+            int pending = end - start;
+            byte[] target = buffer.length - pending < READ_BYTES
+                    ? new byte[Math.min(2 * buffer.length, maxLineBytes + READ_BYTES)]
+                    : buffer;
+            System.arraycopy(buffer, start, target, 0, pending);
+            buffer = target;
+            start = 0;
+            end = pending;
+        }
+        int count = in.read(buffer, end, READ_BYTES);
+        ended = count < 0;
+        end += Math.max(count, 0);
+        return !ended;
     }
 }

@@ -12,6 +12,7 @@ import io.millrace.common.Clock;
 import io.millrace.common.text.Durations;
 import java.io.IOException;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.network.Selectable;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -51,6 +53,7 @@ public final class ConsumeCommand implements Callable<Integer> {
     private final Clock clock;
     private final Supplier<RecordSerdes> serdes;
     private final ConsumeFilter.Factory filters;
+    private final ApiRecordFormat apiFormat;
 
     @Mixin
     private ClientOptions client = new ClientOptions();
@@ -71,6 +74,12 @@ public final class ConsumeCommand implements Callable<Integer> {
             description = "Start position: beginning, end, an offset, a duration before now such as 10m, @<epoch"
                     + " milliseconds>, or an ISO-8601 timestamp. Default: beginning, or end with --follow.")
     private Optional<String> from = Optional.empty();
+
+    @Option(
+            names = "--until",
+            paramLabel = "position",
+            description = "Print only the records before this offset or time, in the forms of --from.")
+    private Optional<String> until = Optional.empty();
 
     @Option(
             names = "--from-beginning",
@@ -124,6 +133,12 @@ public final class ConsumeCommand implements Callable<Integer> {
     private boolean json;
 
     @Option(
+            names = "--records",
+            description = "Print each record as one line in the record format of /api/v1, which 'produce --records'"
+                    + " reads back.")
+    private boolean apiRecords;
+
+    @Option(
             names = "--decode",
             description = "Deserialize Avro, Protobuf and JSON Schema keys and values with the schema registry, and"
                     + " print them as JSON.")
@@ -150,7 +165,13 @@ public final class ConsumeCommand implements Callable<Integer> {
     private long decodeFailures;
 
     /** Creates the command. It asks for {@code serdes} only if {@code --decode} is given. */
-    public ConsumeCommand(Console console, Clock clock, Supplier<RecordSerdes> serdes, ConsumeFilter.Factory filters) {
+    public ConsumeCommand(
+            Console console,
+            Clock clock,
+            Supplier<RecordSerdes> serdes,
+            ConsumeFilter.Factory filters,
+            ApiRecordFormat apiFormat) {
+        this.apiFormat = apiFormat;
         this.console = console;
         this.clock = clock;
         this.serdes = serdes;
@@ -159,23 +180,24 @@ public final class ConsumeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        StartPosition position = position();
-        from.flatMap(Durations::warning).ifPresent(warning -> console.printErr("millrace: " + warning));
+        ReadRange range = range();
+        Stream.of(from, until)
+                .flatMap(text -> text.flatMap(Durations::warning).stream())
+                .forEach(warning -> console.printErr("millrace: " + warning));
         ConsumeFilter filter = filters.create(expression, group.isPresent());
         if (group.isPresent()) {
             client.expectChanges(); // It commits offsets.
         }
         client.requireReachable();
         SkippedPartitions skipped = new SkippedPartitions(client.outages(), clock, topics);
-        try (Transactions transactions = new Transactions(client, console, clock, readUncommitted)) {
+        try (Transactions transactions = new Transactions(client, console, clock, readUncommitted);
+                var consumer = new KafkaConsumer<>(
+                        properties(transactions), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             if (group.isPresent()) {
                 new GroupReader(client, skipped, console.records(), topics, group.get(), transactions)
-                        .read(output(filter), maxMessages.orElse(Long.MAX_VALUE), follow);
+                        .read(consumer, output(filter), maxMessages.orElse(Long.MAX_VALUE), follow);
             } else {
-                try (var consumer = new KafkaConsumer<>(
-                        properties(transactions), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
-                    read(consumer, position, skipped, transactions, output(filter));
-                }
+                read(consumer, range, skipped, transactions, output(filter));
             }
         }
         filter.finish(console, decode);
@@ -183,6 +205,21 @@ public final class ConsumeCommand implements Callable<Integer> {
             throw CommandFailure.failed("Some keys or values could not be decoded: " + decodeFailures + ".");
         }
         return ExitCode.OK;
+    }
+
+    private ReadRange range() {
+        if (apiRecords && (readUncommitted || !columns.isEmpty())) {
+            throw CommandFailure.usage("--records cannot be used with --read-uncommitted or --print.");
+        }
+        if (until.isPresent() && (follow || group.isPresent() || tail.isPresent())) {
+            throw CommandFailure.usage("--until cannot be used with --follow, --group or --tail.");
+        }
+        ReadRange range = new ReadRange(
+                position(), until.map(text -> parse("--until", text)).orElse(new StartPosition.End()));
+        if (range.isReversed()) {
+            throw CommandFailure.usage("--until " + until.orElseThrow() + " is before the start position.");
+        }
+        return range;
     }
 
     StartPosition position() {
@@ -206,26 +243,32 @@ public final class ConsumeCommand implements Callable<Integer> {
         if (tail.isPresent()) {
             return new StartPosition.Last(tail.get());
         }
+        return from.map(text -> parse("--from", text))
+                .orElse(follow && !fromBeginning ? new StartPosition.End() : new StartPosition.Beginning());
+    }
+
+    private StartPosition parse(String option, String text) {
         try {
-            return from.map(text -> StartPosition.parse(text, clock.nowMs()))
-                    .orElse(follow && !fromBeginning ? new StartPosition.End() : new StartPosition.Beginning());
+            return StartPosition.parse(text, clock.nowMs());
         } catch (TypeConversionException invalid) {
-            throw CommandFailure.usage("Invalid value for option '--from': " + invalid.getMessage(), invalid);
+            throw CommandFailure.usage("Invalid value for option '" + option + "': " + invalid.getMessage(), invalid);
         }
     }
 
     private Map<String, Object> properties(Transactions transactions) {
-        return client.properties(Map.of(
-                ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG,
-                false,
-                ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG,
-                false,
-                ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
-                "none",
-                ConsumerConfig.ISOLATION_LEVEL_CONFIG,
-                transactions.isolationLevel(),
-                ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG,
-                client.timeoutMs()));
+        Map<String, Object> defaults = new HashMap<>();
+        defaults.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
+        defaults.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
+        defaults.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, group.isPresent() ? "earliest" : "none");
+        defaults.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, transactions.isolationLevel());
+        defaults.put(ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, client.timeoutMs());
+        defaults.put(ConsumerConfig.RECEIVE_BUFFER_CONFIG, Selectable.USE_DEFAULT_BUFFER_SIZE);
+        group.ifPresent(id -> defaults.put(ConsumerConfig.GROUP_ID_CONFIG, id));
+        if (!follow) {
+            // Closing the consumer waits for its last fetch, which waits at the end of the log.
+            defaults.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, 10);
+        }
+        return client.properties(defaults);
     }
 
     private List<TopicPartition> chosenPartitions(KafkaConsumer<?, ?> consumer, String topic) {
@@ -252,10 +295,17 @@ public final class ConsumeCommand implements Callable<Integer> {
         return found.stream().map(PartitionInfo::partition).sorted().toList();
     }
 
-    private RecordOutput output(ConsumeFilter filter) throws IOException {
-        RecordPrinter printer = json
+    private RecordPrinter printer() throws IOException {
+        if (apiRecords) {
+            return new ApiRecordPrinter(apiFormat, console.records());
+        }
+        return json
                 ? new JsonRecordPrinter(console.records())
                 : new TextRecordPrinter(console.records(), columns, separator);
+    }
+
+    private RecordOutput output(ConsumeFilter filter) throws IOException {
+        RecordPrinter printer = printer();
         UnaryOperator<ConsumerRecord<byte[], byte[]>> decoder = decode
                 ? serdes.get().decoder(client.http(http), console, () -> decodeFailures++)
                 : UnaryOperator.identity();
@@ -263,7 +313,7 @@ public final class ConsumeCommand implements Callable<Integer> {
             var decoded = decoder.apply(record);
             boolean matches = expression.isEmpty() || filter.matches(ConsumedRecord.of(decoded), console);
             if (matches) {
-                printer.print(decoded, transactionState);
+                printer.printDecoded(record, decoded, transactionState);
             }
             return matches;
         };
@@ -285,7 +335,7 @@ public final class ConsumeCommand implements Callable<Integer> {
             KafkaConsumer<?, ?> consumer,
             ReadPlan plan,
             List<TopicPartition> added,
-            StartPosition position,
+            ReadRange range,
             Transactions transactions) {
         if (added.isEmpty()) {
             return plan;
@@ -293,27 +343,28 @@ public final class ConsumeCommand implements Callable<Integer> {
         consumer.assign(
                 Stream.concat(plan.starts().keySet().stream(), added.stream()).toList());
         transactions.warnIfOpen(consumer, added);
-        ReadPlan more = ReadPlan.resolve(consumer, added, position);
+        ReadPlan more = range.limit(ReadPlan.resolve(consumer, added, range.from()));
         more.starts().forEach(consumer::seek);
         return plan.plus(more);
     }
 
     private void read(
             KafkaConsumer<byte[], byte[]> consumer,
-            StartPosition position,
+            ReadRange range,
             SkippedPartitions skipped,
             Transactions transactions,
             RecordOutput output)
             throws IOException, InterruptedException {
         // A partition may receive records before this command notices that it is back.
-        StartPosition afterRecovery =
-                position instanceof StartPosition.End ? new StartPosition.Since(clock.nowMs()) : position;
+        ReadRange afterRecovery = range.from() instanceof StartPosition.End
+                ? new ReadRange(new StartPosition.Since(clock.nowMs()), range.until())
+                : range;
         requestMetadataAtBootstrap(consumer);
         List<TopicPartition> chosen = topics.stream()
                 .flatMap(topic -> chosenPartitions(consumer, topic).stream())
                 .toList();
         ReadPlan plan =
-                assign(consumer, new ReadPlan(Map.of(), Map.of()), skipped.skipOffline(chosen), position, transactions);
+                assign(consumer, new ReadPlan(Map.of(), Map.of()), skipped.skipOffline(chosen), range, transactions);
         long remaining = maxMessages.orElse(Long.MAX_VALUE);
         EmptyPollTimeout silence = new EmptyPollTimeout(clock, client.timeoutMs());
         while (remaining > 0 && (follow || !plan.isDone(consumer) || skipped.isAwaited())) {
@@ -325,13 +376,18 @@ public final class ConsumeCommand implements Callable<Integer> {
             }
             var records = RecordPolls.poll(consumer);
             var marks = transactions.marks(records);
-            for (var record : records) {
-                TopicPartition partition = new TopicPartition(record.topic(), record.partition());
-                boolean behindEnd = !follow && plan.isDone(partition, record.offset());
-                boolean tooOld =
-                        position instanceof StartPosition.Since since && record.timestamp() < since.timestampMs();
-                if (remaining > 0 && !behindEnd && !tooOld && output.offer(record, marks.apply(record))) {
-                    remaining--;
+            for (TopicPartition partition : records.partitions()) {
+                long end = follow ? Long.MAX_VALUE : plan.endExclusive(partition);
+                for (var record : records.records(partition)) {
+                    if (record.offset() >= end) {
+                        consumer.pause(List.of(partition));
+                        break;
+                    }
+                    if (remaining > 0
+                            && range.includesTime(record.timestamp())
+                            && output.offer(record, marks.apply(record))) {
+                        remaining--;
+                    }
                 }
             }
             if (console.records().checkError()) {

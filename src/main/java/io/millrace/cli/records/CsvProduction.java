@@ -31,24 +31,15 @@ final class CsvProduction {
     private static final int PREVIEW_ROWS = 5;
     private static final long PROGRESS_INTERVAL_MS = 5_000;
 
-    /** What the command line gives for every record, and how keys and values are serialized. */
-    record Template(
-            String topic,
-            Optional<String> key,
-            Optional<Integer> partition,
-            Optional<Long> timestampMs,
-            List<Header> headers,
-            RecordSerdes.Encoder encoder) {}
-
     private final Console console;
     private final Clock clock;
     private final CsvOptions options;
     private final CsvRecords.Target target;
-    private final Template template;
+    private final RecordTemplate template;
     private long rows;
     private long blankRows;
 
-    CsvProduction(Console console, Clock clock, CsvOptions options, CsvRecords.Target target, Template template) {
+    CsvProduction(Console console, Clock clock, CsvOptions options, CsvRecords.Target target, RecordTemplate template) {
         this.console = console;
         this.clock = clock;
         this.options = options;
@@ -138,7 +129,7 @@ final class CsvProduction {
 
     private ProducerRecord<byte[], byte[]> record(CsvRecord row) {
         KeyValue text = new KeyValue(bytes(row.key().or(template::key)), bytes(Optional.of(row.json())));
-        KeyValue encoded = template.encoder().encode(text, "Line " + row.line());
+        KeyValue encoded = template.encoder().encode(text, InputPlace.line(row.line()));
         List<Header> headers = new ArrayList<>(template.headers());
         row.headers().forEach((name, value) -> headers.add(new RecordHeader(name, bytes(value))));
         return new ProducerRecord<>(

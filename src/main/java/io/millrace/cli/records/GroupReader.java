@@ -9,12 +9,10 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
  * Consumes topics as a group member. It prints before it commits, so a crash may duplicate a record but never skips
@@ -51,63 +49,43 @@ final class GroupReader {
     /**
      * Reads until {@code maxMessages} are printed or, unless following, until all assigned partitions are exhausted.
      */
-    void read(RecordOutput output, long maxMessages, boolean follow) throws IOException {
-        try (var consumer =
-                new KafkaConsumer<>(properties(), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
-            for (String topic : topics) {
-                // A member waits for its only topic to be created, but would finish without one of several.
-                if (!follow
-                        && topics.size() > 1
-                        && consumer.partitionsFor(topic).isEmpty()) {
-                    throw Topics.unknownTopicError(topic, client.bootstrap());
-                }
-            }
-            consumer.subscribe(topics);
-            long remaining = maxMessages;
-            while (remaining > 0 && (follow || !isDone(consumer))) {
-                if (!follow && assigned.isEmpty()) {
-                    client.outages()
-                            .failIfOutageOutlastsTimeout("Cannot join group " + groupId
-                                    + ". To read the available partitions, omit --group.");
-                }
-                Map<TopicPartition, OffsetAndMetadata> printed = new HashMap<>();
-                var records = RecordPolls.poll(consumer);
-                var marks = transactions.marks(records);
-                for (ConsumerRecord<byte[], byte[]> record : records) {
-                    if (remaining > 0) {
-                        remaining -= output.offer(record, marks.apply(record)) ? 1 : 0;
-                        printed.put(
-                                new TopicPartition(record.topic(), record.partition()),
-                                new OffsetAndMetadata(record.offset() + 1, record.leaderEpoch(), ""));
-                    }
-                }
-                if (out.checkError()) {
-                    return; // The reader closed the pipe and may not have seen the last records.
-                }
-                if (!printed.isEmpty()) {
-                    consumer.commitSync(printed);
-                }
-            }
-            if (remaining > 0) {
-                skipped.requireNone();
+    void read(KafkaConsumer<byte[], byte[]> consumer, RecordOutput output, long maxMessages, boolean follow)
+            throws IOException {
+        for (String topic : topics) {
+            // A member waits for its only topic to be created, but would finish without one of several.
+            if (!follow && topics.size() > 1 && consumer.partitionsFor(topic).isEmpty()) {
+                throw Topics.unknownTopicError(topic, client.bootstrap());
             }
         }
-    }
-
-    private Map<String, Object> properties() {
-        return client.properties(Map.of(
-                ConsumerConfig.GROUP_ID_CONFIG,
-                groupId,
-                ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG,
-                false,
-                ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG,
-                false,
-                ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
-                "earliest",
-                ConsumerConfig.ISOLATION_LEVEL_CONFIG,
-                transactions.isolationLevel(),
-                ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG,
-                client.timeoutMs()));
+        consumer.subscribe(topics);
+        long remaining = maxMessages;
+        while (remaining > 0 && (follow || !isDone(consumer))) {
+            if (!follow && assigned.isEmpty()) {
+                client.outages()
+                        .failIfOutageOutlastsTimeout(
+                                "Cannot join group " + groupId + ". To read the available partitions, omit --group.");
+            }
+            Map<TopicPartition, OffsetAndMetadata> printed = new HashMap<>();
+            var records = RecordPolls.poll(consumer);
+            var marks = transactions.marks(records);
+            for (ConsumerRecord<byte[], byte[]> record : records) {
+                if (remaining > 0) {
+                    remaining -= output.offer(record, marks.apply(record)) ? 1 : 0;
+                    printed.put(
+                            new TopicPartition(record.topic(), record.partition()),
+                            new OffsetAndMetadata(record.offset() + 1, record.leaderEpoch(), ""));
+                }
+            }
+            if (out.checkError()) {
+                return; // The reader closed the pipe and may not have seen the last records.
+            }
+            if (!printed.isEmpty()) {
+                consumer.commitSync(printed);
+            }
+        }
+        if (remaining > 0) {
+            skipped.requireNone();
+        }
     }
 
     private boolean isDone(KafkaConsumer<?, ?> consumer) {

@@ -1,15 +1,13 @@
 package io.millrace.cli.records;
 
+import com.google.common.base.Utf8;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.common.text.TranscodingInputStream;
 import io.millrace.common.text.Utf8Transcoder;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.IllegalCharsetNameException;
-import java.nio.charset.StandardCharsets;
 import java.nio.charset.UnsupportedCharsetException;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -57,18 +55,18 @@ final class InputText {
     }
 
     /** Warns once if a line is not valid text. The line is still produced, because a record may contain any bytes. */
-    void warnIfNotText(byte[] line, long number, Console console) {
-        if (raw || warned) {
+    void warnIfNotText(byte[] line, ByteLines source, Console console) {
+        if (raw || warned || source.isPlain()) {
             return;
         }
-        if (!isUtf8(line)) {
+        if (!Utf8.isWellFormed(line)) {
             warned = true;
-            console.printErr("millrace: Line " + number
+            console.printErr("millrace: Line " + source.lineNumber()
                     + " is not valid UTF-8. Its bytes are produced unchanged. If the input is text, specify its"
                     + " --encoding, such as windows-1252. Use --raw to suppress this warning.");
         } else if (hasCarriageReturn(line)) {
             warned = true;
-            console.printErr("millrace: Line " + number
+            console.printErr("millrace: Line " + source.lineNumber()
                     + " contains a carriage return, which is kept in the record. If the input uses classic Mac line"
                     + " endings, convert them first with tr '\\r' '\\n'. Use --raw to suppress this warning.");
         }
@@ -81,21 +79,5 @@ final class InputText {
             }
         }
         return false;
-    }
-
-    private static boolean isUtf8(byte[] line) {
-        int at = 0;
-        while (at < line.length && line[at] >= 0) {
-            at++;
-        }
-        if (at == line.length) {
-            return true;
-        }
-        try {
-            StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(line, at, line.length - at));
-            return true;
-        } catch (CharacterCodingException notUtf8) {
-            return false;
-        }
     }
 }

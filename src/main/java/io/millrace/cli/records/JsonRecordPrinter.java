@@ -2,13 +2,9 @@ package io.millrace.cli.records;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.google.common.base.Utf8;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.CharsetDecoder;
-import java.nio.charset.CodingErrorAction;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
@@ -20,10 +16,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class JsonRecordPrinter implements RecordPrinter {
     private final JsonGenerator json;
-    private final CharsetDecoder strictUtf8 = StandardCharsets.UTF_8
-            .newDecoder()
-            .onMalformedInput(CodingErrorAction.REPORT)
-            .onUnmappableCharacter(CodingErrorAction.REPORT);
 
     JsonRecordPrinter(OutputStream out) throws IOException {
         json = new JsonFactory()
@@ -62,12 +54,10 @@ final class JsonRecordPrinter implements RecordPrinter {
     private void writeBytes(String field, byte @Nullable [] bytes) throws IOException {
         if (bytes == null) {
             json.writeNullField(field);
-            return;
-        }
-        try {
-            json.writeStringField(
-                    field, strictUtf8.decode(ByteBuffer.wrap(bytes)).toString());
-        } catch (CharacterCodingException notText) {
+        } else if (Utf8.isWellFormed(bytes)) {
+            json.writeFieldName(field);
+            json.writeUTF8String(bytes, 0, bytes.length);
+        } else {
             json.writeBinaryField(field + "Base64", bytes);
         }
     }

@@ -27,16 +27,15 @@ public final class LineFormat {
      *
      * @param where the location of the line, used at the start of an error message
      */
-    KeyValue parse(byte[] line, String where) {
+    KeyValue parse(byte[] line, InputPlace where) {
         if (keySeparator.isEmpty()) {
             return new KeyValue(fixedKey.orElse(null), orNull(line));
         }
         byte[] separator = keySeparator.get();
         int at = indexOf(line, separator);
         if (at < 0) {
-            throw CommandFailure.failed(
-                    where + " has no key separator '" + new String(separator, StandardCharsets.UTF_8) + "': "
-                            + shortened(line) + ". This line and the following lines were not produced.");
+            throw CommandFailure.failed(where + " has no key separator '"
+                    + new String(separator, StandardCharsets.UTF_8) + "': " + shortened(line) + ".");
         }
         byte[] key = Arrays.copyOfRange(line, 0, at);
         byte[] value = Arrays.copyOfRange(line, at + separator.length, line.length);

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerConfig;
@@ -31,6 +32,7 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.network.Selectable;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -53,6 +55,7 @@ public final class ProduceCommand implements Callable<Integer> {
     private final Console console;
     private final Clock clock;
     private final Supplier<RecordSerdes> serdes;
+    private final ApiRecordFormat apiFormat;
 
     @Mixin
     private ClientOptions client = new ClientOptions();
@@ -78,6 +81,15 @@ public final class ProduceCommand implements Callable<Integer> {
 
     @Mixin
     private CsvOptions csv = new CsvOptions();
+
+    @Option(
+            names = "--records",
+            description = "Read each line as a JSON record with key, value, headers, timestamp and partition, as"
+                    + " 'consume --records' prints it.")
+    private boolean records;
+
+    @Option(names = "--repartition", description = "With --records, ignore the partitions in the input.")
+    private boolean repartition;
 
     @Option(names = "--key", paramLabel = "key", description = "Key to use for every record.")
     private Optional<String> key = Optional.empty();
@@ -126,7 +138,8 @@ public final class ProduceCommand implements Callable<Integer> {
     private Optional<Long> timestampMs = Optional.empty();
 
     /** Creates the command. It asks for {@code serdes} only if {@code --encode} is given. */
-    public ProduceCommand(Console console, Clock clock, Supplier<RecordSerdes> serdes) {
+    public ProduceCommand(Console console, Clock clock, Supplier<RecordSerdes> serdes, ApiRecordFormat apiFormat) {
+        this.apiFormat = apiFormat;
         this.clock = clock;
         this.console = console;
         this.serdes = serdes;
@@ -157,13 +170,10 @@ public final class ProduceCommand implements Callable<Integer> {
         try (InputStream input = input();
                 var producer = producer()) {
             int partitionCount = requirePartition(producer);
-            RecordSerdes.Encoder encoder = encoder();
-            CsvProduction production = new CsvProduction(
-                    console,
-                    clock,
-                    csv,
-                    new CsvRecords.Target(partitionCount, encoder.columns(), nullMarker),
-                    new CsvProduction.Template(topic, key, partition, timestampMs, recordHeaders, encoder));
+            RecordTemplate template = template(recordHeaders);
+            CsvRecords.Target target =
+                    new CsvRecords.Target(partitionCount, template.encoder().columns(), nullMarker);
+            CsvProduction production = new CsvProduction(console, clock, csv, target, template);
             if (csv.isDryRun()) {
                 production.check(inputText.text(input));
                 return;
@@ -181,21 +191,38 @@ public final class ProduceCommand implements Callable<Integer> {
         return new KafkaProducer<>(properties(), new ByteArraySerializer(), new ByteArraySerializer());
     }
 
-    private RecordSerdes.Encoder encoder() {
-        return encode ? serdes.get().encoder(client.http(http), topic) : (line, where) -> line;
+    private RecordTemplate template(List<Header> recordHeaders) {
+        RecordSerdes.Encoder encoder = encode ? serdes.get().encoder(client.http(http), topic) : (line, where) -> line;
+        return new RecordTemplate(topic, key, partition, timestampMs, recordHeaders, encoder);
+    }
+
+    private LineParser parser(RecordTemplate template, int partitionCount) {
+        if (records) {
+            return new ApiRecordParser(apiFormat, template, partitionCount, encode, repartition);
+        }
+        LineFormat format = new LineFormat(keySeparator, nullMarker, key);
+        List<Header> fixedHeaders = template.headers().isEmpty() ? null : template.headers();
+        return (line, place) -> {
+            LineFormat.KeyValue parsed = template.encoder().encode(format.parse(line, place), place);
+            return new ProducerRecord<>(
+                    topic,
+                    partition.orElse(null),
+                    timestampMs.orElse(null),
+                    parsed.key(),
+                    parsed.value(),
+                    fixedHeaders);
+        };
     }
 
     private void send(List<Header> recordHeaders, SendTracker sendTracker) throws IOException {
         try (InputStream input = input();
                 var producer = producer()) {
-            requirePartition(producer);
-            LineFormat format = new LineFormat(keySeparator, nullMarker, key);
-            RecordSerdes.Encoder encoder = encoder();
+            int partitionCount = requirePartition(producer);
+            LineParser parser = parser(template(recordHeaders), partitionCount);
             int number = 0;
             for (String value : values) {
-                String where = "Value " + ++number;
-                LineFormat.KeyValue parsed = format.parse(value.getBytes(StandardCharsets.UTF_8), where);
-                send(producer, encode(encoder, parsed, where), recordHeaders, sendTracker);
+                InputPlace place = new InputPlace("Value", ++number);
+                sendTracker.send(producer, parse(parser, value.getBytes(StandardCharsets.UTF_8), place));
             }
             ByteLines lines = inputText.lines(input, MAX_RECORD_BYTES);
             long emptyLine = 0; // First empty line since the last record; files often end in some.
@@ -205,9 +232,8 @@ public final class ProduceCommand implements Callable<Integer> {
                     continue;
                 }
                 requireNoneEmpty(emptyLine);
-                inputText.warnIfNotText(line.get(), lines.lineNumber(), console);
-                String where = "Line " + lines.lineNumber();
-                send(producer, encode(encoder, format.parse(line.get(), where), where), recordHeaders, sendTracker);
+                inputText.warnIfNotText(line.get(), lines, console);
+                sendTracker.send(producer, parse(parser, line.get(), InputPlace.line(lines.lineNumber())));
             }
             producer.flush();
         } catch (UnreadableTextException unreadable) {
@@ -216,9 +242,9 @@ public final class ProduceCommand implements Callable<Integer> {
         }
     }
 
-    private static LineFormat.KeyValue encode(RecordSerdes.Encoder encoder, LineFormat.KeyValue line, String where) {
+    private static ProducerRecord<byte[], byte[]> parse(LineParser parser, byte[] line, InputPlace place) {
         try {
-            return encoder.encode(line, where);
+            return parser.parse(line, place);
         } catch (CommandFailure invalid) {
             throw CommandFailure.failed(
                     invalid.message() + " This record and the following records were not produced.", invalid);
@@ -227,7 +253,7 @@ public final class ProduceCommand implements Callable<Integer> {
 
     /** Whether an empty line can be a record. */
     private boolean mayBeEmpty() {
-        return keySeparator.isEmpty() && (!encode || nullMarker.equals(Optional.of("")));
+        return !records && keySeparator.isEmpty() && (!encode || nullMarker.equals(Optional.of("")));
     }
 
     private static void requireNoneEmpty(long emptyLine) {
@@ -238,23 +264,20 @@ public final class ProduceCommand implements Callable<Integer> {
         }
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // The callback reports the result.
-    private void send(
-            Producer<byte[], byte[]> producer,
-            LineFormat.KeyValue line,
-            List<Header> recordHeaders,
-            SendTracker sendTracker) {
-        var record = new ProducerRecord<>(
-                topic, partition.orElse(null), timestampMs.orElse(null), line.key(), line.value(), recordHeaders);
-        producer.send(record, sendTracker.nextCallback());
-        sendTracker.requireNoFailure();
-    }
-
     private void requireOneSource() {
         csv.check(key.isPresent(), partition.isPresent(), timestampMs.isPresent());
         if (csv.isEnabled() && (!values.isEmpty() || keySeparator.isPresent() || inputText.isRaw())) {
             throw CommandFailure.usage("--csv reads text from --file or standard input. It cannot be used with value"
                     + " arguments, --key-separator or --raw.");
+        }
+        if (records
+                && (csv.isEnabled()
+                        || Stream.of(key, keySeparator, nullMarker, timestampMs).anyMatch(Optional::isPresent))) {
+            throw CommandFailure.usage("--records reads keys, values and timestamps from its input. It cannot be used"
+                    + " with --csv, --key, --key-separator, --null-marker or --timestamp.");
+        }
+        if (repartition && !records) {
+            throw CommandFailure.usage("--repartition needs --records.");
         }
         if (file.isPresent() && !values.isEmpty()) {
             throw CommandFailure.usage("Value arguments and --file cannot be used together.");
@@ -270,9 +293,20 @@ public final class ProduceCommand implements Callable<Integer> {
     private Map<String, Object> properties() {
         Map<String, Object> defaults = producing.properties(client.timeoutMs());
         defaults.put(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, MAX_RECORD_BYTES);
+        defaults.put(ProducerConfig.SEND_BUFFER_CONFIG, Selectable.USE_DEFAULT_BUFFER_SIZE);
+        if (values.isEmpty()) {
+            client.outages()
+                    .partitionCount(topic)
+                    .ifPresent(count -> defaults.put(ProducerConfig.BATCH_SIZE_CONFIG, batchBytes(count)));
+        }
         Map<String, Object> properties = client.properties(defaults);
         ProducerOptions.requireNotTransactional(properties);
         return properties;
+    }
+
+    /** Each partition's open batch takes its full size from the producer's 32 MB. These may use a quarter of that. */
+    private static int batchBytes(int partitionCount) {
+        return Math.max(16 << 10, Math.min(256 << 10, (8 << 20) / partitionCount));
     }
 
     private InputStream input() throws IOException {

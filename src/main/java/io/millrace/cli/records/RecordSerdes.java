@@ -35,7 +35,7 @@ public interface RecordSerdes {
     interface Encoder {
 
         /** Encodes one line. An error message starts with {@code where}, the location of the line. */
-        KeyValue encode(KeyValue line, String where);
+        KeyValue encode(KeyValue line, InputPlace where);
 
         /** Returns the types in which {@link #encode} expects the cells of CSV input. */
         default SchemaColumns columns() {

@@ -19,20 +19,23 @@ final class RowTracker {
     /** A row that the producer could not deliver, and the line on which it starts. */
     record Failure(long line, Exception cause) {}
 
+    private final SendWindow window = new SendWindow();
     private final AtomicLong written = new AtomicLong();
     private final ConcurrentNavigableMap<Long, Failure> failuresByRow = new ConcurrentSkipListMap<>();
     private long sent;
     private long lastLine;
 
-    /** Returns the callback for the next row. Call {@link #sent} once the producer has accepted the row. */
+    /** Waits until the next row may be sent, and returns its callback. Call {@link #sent} once the producer has accepted the row. */
     Callback callback(long line) {
         long row = sent;
+        window.awaitRoom();
         return (metadata, failure) -> {
             if (failure == null) {
                 written.incrementAndGet();
             } else {
                 failuresByRow.put(row, new Failure(line, failure));
             }
+            window.complete();
         };
     }
 

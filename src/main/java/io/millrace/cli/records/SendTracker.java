@@ -6,20 +6,21 @@ import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.common.logging.ProducerErrorCapture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import org.apache.kafka.clients.producer.Callback;
-import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the results of the records sent to a producer. The producer's I/O thread writes and the command reads.
- * Thread-safe because all state is atomic.
+ * Tracks the results of the records sent to a producer. The producer's I/O thread records them in atomic
+ * fields; the rest is confined to the command's thread.
  */
 final class SendTracker {
-    private final AtomicLong sent = new AtomicLong();
+    private final SendWindow window = new SendWindow();
     private final AtomicLong written = new AtomicLong();
     private final AtomicReference<@Nullable Failure> firstFailure = new AtomicReference<>();
 
     private final ProducerErrorCapture producerErrors;
+    private long sent;
 
     private record Failure(long recordNumber, Exception cause) {}
 
@@ -32,16 +33,20 @@ final class SendTracker {
         this.producerErrors = producerErrors;
     }
 
-    /** Returns the callback for the next record sent. */
-    Callback nextCallback() {
-        long recordNumber = sent.incrementAndGet();
-        return (RecordMetadata metadata, Exception failure) -> {
+    /** Sends a record once there is room for it. Throws if an earlier one has failed. */
+    @SuppressWarnings("FutureReturnValueIgnored") // The callback reports the result.
+    void send(Producer<byte[], byte[]> producer, ProducerRecord<byte[], byte[]> record) {
+        long recordNumber = ++sent;
+        window.awaitRoom();
+        producer.send(record, (metadata, failure) -> {
             if (failure == null) {
                 written.incrementAndGet();
             } else {
                 firstFailure.compareAndSet(null, new Failure(recordNumber, failure));
             }
-        };
+            window.complete();
+        });
+        requireNoFailure();
     }
 
     long written() {

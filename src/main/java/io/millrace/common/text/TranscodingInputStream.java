@@ -30,6 +30,11 @@ public final class TranscodingInputStream extends InputStream {
         if (length == 0) {
             return 0;
         }
+        if (position == ready.length && !ended && transcoder.isPassingThrough()) {
+            int count = source.read(target, offset, length);
+            ended = count < 0;
+            return count;
+        }
         if (!fill()) {
             return -1;
         }

@@ -63,10 +63,15 @@ public final class Utf8Transcoder {
      * @throws UnreadableTextException if the input is not valid in its encoding
      */
     public byte[] next(byte[] piece) throws UnreadableTextException {
-        if (started && decoder == null) {
+        if (isPassingThrough()) {
             return piece;
         }
         return transcode(withPending(piece), false);
+    }
+
+    /** Returns whether the input has turned out to be UTF-8, so that the rest of it remains unchanged. */
+    boolean isPassingThrough() {
+        return started && decoder == null;
     }
 
     /** Transcodes input that has only one chunk. */

@@ -26,6 +26,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,8 +87,43 @@ public final class AppRecordWriter {
 
     /** Returns the record's JSON form, which {@link ApiJson} writes on one line. */
     public AppRecord convert(OutgoingRecord record) {
-        String key = json(record.key(), record, PayloadRole.KEY);
-        String value = json(record.value(), record, PayloadRole.VALUE);
+        return withPayloads(
+                record, json(record.key(), record, PayloadRole.KEY), json(record.value(), record, PayloadRole.VALUE));
+    }
+
+    /**
+     * Returns a form from which {@link BatchParser} restores the same bytes. JSON with line breaks or surrounding
+     * whitespace is therefore a string.
+     *
+     * @param decoded the parts of the record that are already the JSON form of a payload with a schema
+     */
+    public static AppRecord convertExactly(OutgoingRecord record, Set<PayloadRole> decoded) {
+        return withPayloads(
+                record,
+                exactJson(record.key(), PayloadRole.KEY, decoded),
+                exactJson(record.value(), PayloadRole.VALUE, decoded));
+    }
+
+    private static @Nullable String exactJson(
+            @Nullable ByteBuffer payload, PayloadRole role, Set<PayloadRole> decoded) {
+        if (payload == null) {
+            return "null";
+        }
+        String text = text(payload);
+        if (text == null) {
+            return null;
+        }
+        return json(
+                text,
+                decoded.contains(role) || (role == PayloadRole.VALUE && startsStructure(text) && isOneLine(text)));
+    }
+
+    private static boolean isOneLine(String text) {
+        return text.indexOf('\n') < 0 && text.indexOf('\r') < 0 && text.strip().length() == text.length();
+    }
+
+    /** @param key JSON text, or null for base64, like {@code value} */
+    private static AppRecord withPayloads(OutgoingRecord record, @Nullable String key, @Nullable String value) {
         return new AppRecord(
                 record.topic(),
                 record.partition(),
@@ -114,6 +150,10 @@ public final class AppRecordWriter {
         }
         boolean embedded = decoded.isDecoded()
                 || (encoding == Encoding.AUTO && role == PayloadRole.VALUE && startsStructure(text));
+        return json(text, embedded);
+    }
+
+    private static String json(String text, boolean embedded) {
         return embedded && isJson(text) ? onOneLine(text) : ApiJson.text(text);
     }
 

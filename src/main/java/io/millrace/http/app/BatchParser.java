@@ -11,17 +11,23 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.google.common.base.Utf8;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
+import io.millrace.http.decoding.PayloadRole;
 import io.millrace.http.records.IncomingRecord;
 import io.millrace.http.records.RecordSyntax;
 import io.millrace.log.record.RecordHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
-/** Parses a {@link ProduceShapes.NewRecords}. Keys and values remain slices of the body where possible. Confined to one request. */
-final class BatchParser {
+/**
+ * Parses a {@link ProduceShapes.NewRecords}, or one record for {@code millrace produce}. Keys and values remain slices of
+ * the input where possible. Confined to one input.
+ */
+public final class BatchParser {
     /** These limits keep the parsed form of a body from taking many times its size. */
     static final int MAX_RECORDS = 10_000;
 
@@ -34,22 +40,48 @@ final class BatchParser {
 
     private final byte[] body;
     private final JsonParser parser;
-    private final boolean encode;
+    private final Set<PayloadRole> encoded;
     private int headerCount;
     private int repeatedNameChars;
 
-    private BatchParser(byte[] body, JsonParser parser, boolean encode) {
+    /** Whether the input may be an {@link AppRecord}, with the topic and offset that it was read from. */
+    private boolean allowsOrigin;
+
+    private boolean hasOrigin;
+    private long firstLine = 1;
+
+    private BatchParser(byte[] body, JsonParser parser, Set<PayloadRole> encoded) {
         this.body = body;
         this.parser = parser;
-        this.encode = encode;
+        this.encoded = encoded;
     }
 
     /** With {@code encode}, keys and values are returned as JSON, for serialization with a schema. */
     static List<IncomingRecord> parse(byte[] body, boolean encode) {
         try (JsonParser parser = open(body)) {
-            return new BatchParser(body, parser, encode).records();
+            return new BatchParser(body, parser, encode ? EnumSet.allOf(PayloadRole.class) : Set.of()).records();
         } catch (IOException invalid) {
             throw malformed(invalid, 1);
+        }
+    }
+
+    /**
+     * Parses a line that is one record, as clients send it or as readers get it.
+     *
+     * @param encoded the parts that are returned as JSON, for serialization with a schema
+     */
+    public static RecordLine parseLine(byte[] line, long lineNumber, Set<PayloadRole> encoded) {
+        require(Utf8.isWellFormed(line), "The record is not valid UTF-8.");
+        try (JsonParser parser = RecordSyntax.parser(line, 0, line.length)) {
+            BatchParser fields = new BatchParser(line, parser, encoded);
+            fields.allowsOrigin = true;
+            fields.firstLine = lineNumber;
+            parser.nextToken();
+            IncomingRecord record = fields.record();
+            end(parser, lineNumber);
+            return new RecordLine(record, fields.hasOrigin);
+        } catch (IOException invalid) {
+            throw malformed(invalid, lineNumber);
         }
     }
 
@@ -91,7 +123,7 @@ final class BatchParser {
     }
 
     private IncomingRecord record() throws IOException {
-        expect(parser, parser.currentToken(), JsonToken.START_OBJECT, "a record", 1);
+        expect(parser, parser.currentToken(), JsonToken.START_OBJECT, "a record", firstLine);
         ByteBuffer key = null;
         ByteBuffer value = null;
         List<RecordHeader> headers = List.of();
@@ -100,6 +132,12 @@ final class BatchParser {
         int seen = 0;
         while (parser.nextToken() == JsonToken.FIELD_NAME) {
             String field = parser.currentName();
+            if (allowsOrigin && (field.equals("topic") || field.equals("offset"))) {
+                hasOrigin = true;
+                parser.nextToken();
+                parser.skipChildren();
+                continue;
+            }
             seen = withField(seen, field);
             if (parser.nextToken() == JsonToken.VALUE_NULL) {
                 continue;
@@ -137,8 +175,9 @@ final class BatchParser {
 
     private ByteBuffer payload(String field) throws IOException {
         JsonToken token = parser.currentToken();
+        boolean encode = encoded.contains(field.startsWith("key") ? PayloadRole.KEY : PayloadRole.VALUE);
         if (field.endsWith("_base64")) {
-            require(!encode, "With encode=true, keys and values must be JSON, not base64.");
+            require(!encode, "To be encoded with a schema, keys and values must be JSON, not base64.");
             return base64(field);
         }
         if (token == JsonToken.VALUE_STRING && !encode) {
@@ -162,12 +201,17 @@ final class BatchParser {
     }
 
     private ByteBuffer base64(String field) throws IOException {
-        expect(parser, parser.currentToken(), JsonToken.VALUE_STRING, field, 1);
+        expect(parser, parser.currentToken(), JsonToken.VALUE_STRING, field, firstLine);
         return RecordSyntax.base64(parser.getText(), field);
     }
 
     private List<RecordHeader> headers() throws IOException {
-        expect(parser, parser.currentToken(), JsonToken.START_OBJECT, "headers, such as {\"region\": \"eu\"},", 1);
+        expect(
+                parser,
+                parser.currentToken(),
+                JsonToken.START_OBJECT,
+                "headers, such as {\"region\": \"eu\"},",
+                firstLine);
         List<RecordHeader> headers = new ArrayList<>();
         while (parser.nextToken() == JsonToken.FIELD_NAME) {
             String name = RecordSyntax.wellFormed(parser.currentName(), "header name");

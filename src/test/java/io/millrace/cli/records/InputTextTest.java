@@ -26,7 +26,7 @@ class InputTextTest {
         ByteLines lines = text.lines(new ByteArrayInputStream(file), 100);
         List<String> read = new ArrayList<>();
         for (Optional<byte[]> line = lines.next(); line.isPresent(); line = lines.next()) {
-            text.warnIfNotText(line.get(), lines.lineNumber(), console.console());
+            text.warnIfNotText(line.get(), lines, console.console());
             read.add(new String(line.get(), StandardCharsets.UTF_8));
         }
         return read;

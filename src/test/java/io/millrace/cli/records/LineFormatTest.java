@@ -13,7 +13,7 @@ class LineFormatTest {
     void takesTheWholeLineAsValueWithoutASeparator() {
         LineFormat format = new LineFormat(Optional.empty(), Optional.empty(), Optional.of("k"));
 
-        LineFormat.KeyValue parsed = format.parse(bytes("a:b"), "Line 3");
+        LineFormat.KeyValue parsed = format.parse(bytes("a:b"), InputPlace.line(3));
 
         assertThat(parsed.key()).isEqualTo(bytes("k"));
         assertThat(parsed.value()).isEqualTo(bytes("a:b"));
@@ -23,7 +23,7 @@ class LineFormatTest {
     void splitsAtTheFirstSeparator() {
         LineFormat format = new LineFormat(Optional.of("->"), Optional.empty(), Optional.empty());
 
-        LineFormat.KeyValue parsed = format.parse(bytes("k->v->w"), "Line 3");
+        LineFormat.KeyValue parsed = format.parse(bytes("k->v->w"), InputPlace.line(3));
 
         assertThat(parsed.key()).isEqualTo(bytes("k"));
         assertThat(parsed.value()).isEqualTo(bytes("v->w"));
@@ -33,8 +33,8 @@ class LineFormatTest {
     void turnsTheMarkerIntoNullButAnEmptyTextIntoNoBytes() {
         LineFormat format = new LineFormat(Optional.of(":"), Optional.of("NULL"), Optional.empty());
 
-        LineFormat.KeyValue tombstone = format.parse(bytes("k:NULL"), "Line 3");
-        LineFormat.KeyValue empty = format.parse(bytes("k:"), "Line 3");
+        LineFormat.KeyValue tombstone = format.parse(bytes("k:NULL"), InputPlace.line(3));
+        LineFormat.KeyValue empty = format.parse(bytes("k:"), InputPlace.line(3));
 
         assertThat(tombstone.value()).isNull();
         assertThat(empty.value()).isEmpty();
@@ -44,7 +44,7 @@ class LineFormatTest {
     void refusesALineWithoutTheSeparator() {
         LineFormat format = new LineFormat(Optional.of(":"), Optional.empty(), Optional.empty());
 
-        assertThatThrownBy(() -> format.parse(bytes("no key here"), "Line 3"))
+        assertThatThrownBy(() -> format.parse(bytes("no key here"), InputPlace.line(3)))
                 .isInstanceOf(CommandFailure.class)
                 .hasMessageContaining("no key here");
     }

@@ -107,6 +107,10 @@ final class AvroJsonReader {
                 return time.get();
             }
         }
+        if (value.isInt() || value.isLong()) {
+            expect(value.longValue() >= least && value.longValue() <= most, schema, value);
+            return value.longValue();
+        }
         expect(value.isNumber(), schema, value);
         BigDecimal exact = value.decimalValue();
         boolean inRange =

@@ -1,6 +1,8 @@
 package io.millrace.feature.schemas.cli;
 
+import com.google.common.base.Utf8;
 import io.millrace.cli.csv.SchemaColumns;
+import io.millrace.cli.records.InputPlace;
 import io.millrace.cli.records.LineFormat;
 import io.millrace.cli.records.LineFormat.KeyValue;
 import io.millrace.cli.records.RecordSerdes;
@@ -11,8 +13,8 @@ import io.millrace.common.text.JsonNotation;
 import io.millrace.feature.schemas.type.ParsedSchema;
 import io.millrace.feature.schemas.type.WireFormat;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,8 +39,8 @@ final class SchemaEncoder implements RecordSerdes.Encoder {
 
     private static Optional<RegisteredSchema> latestSchema(SchemaClient registry, String subject) {
         return registry.latest(subject)
-                .map(latest ->
-                        new RegisteredSchema(latest.id(), orFailure(latest.schema(), "Subject " + subject + ": ")));
+                .map(latest -> new RegisteredSchema(
+                        latest.id(), orFailure(latest.schema(), () -> "Subject " + subject + ": ")));
     }
 
     @Override
@@ -49,31 +51,32 @@ final class SchemaEncoder implements RecordSerdes.Encoder {
     }
 
     @Override
-    public KeyValue encode(KeyValue json, String where) {
+    public KeyValue encode(KeyValue json, InputPlace where) {
         return new KeyValue(encode(json.key(), key, where), encode(json.value(), value, where));
     }
 
     private static byte @Nullable [] encode(
-            byte @Nullable [] json, Optional<RegisteredSchema> latestSchema, String where) {
+            byte @Nullable [] json, Optional<RegisteredSchema> latestSchema, InputPlace where) {
         if (json == null || latestSchema.isEmpty()) {
             return json;
         }
         String text = new String(json, StandardCharsets.UTF_8);
-        if (!Arrays.equals(json, text.getBytes(StandardCharsets.UTF_8))) {
+        // Malformed bytes are decoded as the replacement character.
+        if (text.indexOf('\uFFFD') >= 0 && !Utf8.isWellFormed(json)) {
             throw CommandFailure.failed(where + ": the JSON is not valid UTF-8. Convert the input to UTF-8.");
         }
         byte[] encoded = orFailure(
                 latestSchema.get().schema().encode(text, JsonNotation.PLAIN),
-                where + ": cannot serialize " + LineFormat.shortened(json) + ". ");
+                () -> where + ": cannot serialize " + LineFormat.shortened(json) + ". ");
         return WireFormat.withId(latestSchema.get().id(), encoded);
     }
 
-    private static <T> T orFailure(Outcome<T> outcome, String before) {
+    private static <T> T orFailure(Outcome<T> outcome, Supplier<String> before) {
         if (outcome instanceof Done<T> done) {
             return done.value();
         }
         // Each document is one line, and the message already starts with the input line number.
         String why = outcome.error().message().replace("(line 1, column ", "(column ");
-        throw CommandFailure.failed(before + why);
+        throw CommandFailure.failed(before.get() + why);
     }
 }

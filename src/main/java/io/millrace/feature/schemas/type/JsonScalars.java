@@ -27,7 +27,7 @@ public final class JsonScalars {
 
     /** JSON has no NaN or infinity, so they are given as strings. */
     public static boolean isNotFinite(JsonNode value) {
-        return NOT_FINITE.contains(value.asText());
+        return value.isTextual() && NOT_FINITE.contains(value.textValue());
     }
 
     /** Returns the nearest float or double. */
@@ -35,7 +35,7 @@ public final class JsonScalars {
         if (isNotFinite(value)) {
             return Double.parseDouble(value.asText());
         }
-        if (number(value.asText()).isEmpty()) {
+        if (!value.isNumber() && number(value.asText()).isEmpty()) {
             throw new SchemaMismatchException("expected a number, but found " + JsonTrees.describe(value));
         }
         double nearest = nearest(value.asText(), isFloat);
@@ -59,8 +59,10 @@ public final class JsonScalars {
 
     /** Rejects half of a surrogate pair, which JSON can escape but UTF-8 would replace with a question mark. */
     public static String text(String text) throws SchemaMismatchException {
-        if (text.codePoints().anyMatch(each -> each >= Character.MIN_SURROGATE && each <= Character.MAX_SURROGATE)) {
-            throw new SchemaMismatchException("the string has an unpaired surrogate, which is not valid Unicode");
+        for (int at = 0; at < text.length(); at++) {
+            if (Character.isSurrogate(text.charAt(at)) && !Character.isSupplementaryCodePoint(text.codePointAt(at++))) {
+                throw new SchemaMismatchException("the string has an unpaired surrogate, which is not valid Unicode");
+            }
         }
         return text;
     }

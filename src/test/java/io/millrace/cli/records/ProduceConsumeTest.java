@@ -1,0 +1,211 @@
+package io.millrace.cli.records;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.millrace.cli.terminal.CapturedConsole;
+import io.millrace.cli.terminal.ExitCode;
+import io.millrace.testkit.HttpNode;
+import io.millrace.testkit.RequiresFeature;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ProduceConsumeTest {
+    private static @Nullable HttpNode started;
+    private final long nowMs = System.currentTimeMillis();
+    private CapturedConsole last = new CapturedConsole("");
+
+    @BeforeAll
+    static void start(@TempDir Path dir) throws IOException {
+        started = HttpNode.start(dir);
+        node().http().createTopic("any", 1);
+    }
+
+    @AfterAll
+    static void stop() {
+        node().close();
+    }
+
+    private static HttpNode node() {
+        return Objects.requireNonNull(started);
+    }
+
+    private int run(String input, String commandLine) {
+        last = new CapturedConsole(input);
+        String kafka = commandLine.startsWith("schema") ? "" : " -b " + node().bootstrap();
+        String http = commandLine.startsWith("topic")
+                ? ""
+                : " --http " + node().http().uri();
+        return last.runner().run((commandLine + kafka + http).split(" ", -1));
+    }
+
+    private String output(String input, String commandLine) {
+        assertThat(run(input, commandLine)).as(last.err()).isZero();
+        return last.out();
+    }
+
+    private List<String> lines(String commandLine) {
+        return output("", commandLine).lines().toList();
+    }
+
+    @Test
+    void copiesEveryByteThroughTheRecordFormat() throws Exception {
+        output("", "topic create source copy -p 2");
+        List<String> texts = List.of(
+                "",
+                "null",
+                "12",
+                "\"quoted\"",
+                "{\"a\": 1.50}",
+                " [1]",
+                "[1]\n",
+                "{\n}",
+                "{\r}",
+                "{broken",
+                "[1] [2]",
+                "\uFEFF{}",
+                "Zo\u00eb \uD83D\uDE00 \\ \u2028",
+                "[\"\uD83D\uDE00\"]",
+                "a\0b",
+                "[".repeat(500) + "]".repeat(500));
+        byte[] binary = {(byte) 0xff, 0, (byte) 0xc0};
+        List<Header> headers = List.of(
+                new RecordHeader("twice", binary),
+                new RecordHeader("twice", null),
+                new RecordHeader("", new byte[0]),
+                new RecordHeader("\u00e9", "{}".getBytes(UTF_8)));
+        try (var producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", node().bootstrap()),
+                new ByteArraySerializer(),
+                new ByteArraySerializer())) {
+            for (String text : texts) {
+                byte[] bytes = text.getBytes(UTF_8);
+                producer.send(new ProducerRecord<>("source", 1, nowMs - text.length(), bytes, bytes))
+                        .get();
+            }
+            producer.send(new ProducerRecord<>("source", 0, nowMs, binary, null, headers))
+                    .get();
+            producer.send(new ProducerRecord<>("source", 0, nowMs, null, binary))
+                    .get();
+        }
+
+        output(output("", "consume source --records"), "produce copy --records");
+
+        assertThat(lines("consume copy --json"))
+                .hasSize(texts.size() + 2)
+                .map(line -> line.replaceFirst("copy", "source"))
+                .containsExactlyInAnyOrderElementsOf(lines("consume source --json"));
+    }
+
+    @Test
+    void printsTheRecordFormatOfTheApi() {
+        output("", "topic create format -p 1");
+        String fields = "\"timestamp\":" + nowMs
+                + ",\"key\":\"c1\",\"value\":{\"total\":19.90},\"headers\":{\"region\":\"eu\"}}";
+        output("\uFEFF{" + fields + "\r\n\r\n", "produce format --records");
+
+        assertThat(lines("consume format --records"))
+                .containsExactly("{\"topic\":\"format\",\"partition\":0,\"offset\":0," + fields);
+    }
+
+    @Test
+    @RequiresFeature("schemas")
+    void decodesAndEncodesValuesInTheRecordFormat(@TempDir Path dir) throws IOException {
+        output("", "topic create typed -p 1");
+        output(
+                "",
+                "schema register typed-value " + Files.writeString(dir.resolve("value.avsc"), "{\"type\":\"string\"}"));
+        output("{\"key\":\"k\",\"value\":\"text\"}", "produce typed --records --encode");
+
+        output(output("", "consume typed --records --decode"), "produce typed --records --encode");
+
+        assertThat(lines("consume typed --decode --print key")).containsExactly("k\t\"text\"", "k\t\"text\"");
+        assertThat(new JsonObject(lines("consume typed --records").get(1)).fieldNames())
+                .contains("value_base64");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            text                                  | not valid JSON
+            {"key":"k"}                           | no 'value'
+            {"value":1,"valeu":2}                 | valeu
+            {"value":1} {"value":2}               | line 2
+            {"value_base64":"?"}                  | base64
+            {"value":1,"partition":1}             | --repartition
+            {"value":1,"timestamp":1767225600}    | seconds
+            """)
+    void namesTheLineOfAnInvalidRecord(String line, String cause) {
+        int exitCode = run("{\"value\":0}\n" + line, "produce any --records");
+
+        assertThat(exitCode).isEqualTo(ExitCode.FAILED);
+        assertThat(last.err()).contains("Line 2", cause, "were not produced");
+    }
+
+    @Test
+    void ignoresThePartitionsOfTheInputOnRequest() {
+        assertThat(output("{\"value\":1,\"partition\":9}", "produce any --records --repartition"))
+                .contains("1 record");
+    }
+
+    @Test
+    void stopsBeforeAnOffsetAndSelectsTimesThatAreOutOfOrder() {
+        output("", "topic create times -p 1");
+        for (int ageMs : List.of(30, 0, 20, 10)) {
+            output("", "produce times " + ageMs + " --timestamp " + (nowMs - ageMs));
+        }
+
+        assertThat(lines("consume times --until 2")).containsExactly("30", "0");
+        assertThat(lines("consume times --from 3 --until 99")).containsExactly("10");
+        assertThat(lines("consume times --until 0")).isEmpty();
+        assertThat(lines("consume times --until @" + (nowMs - 10))).containsExactly("30", "20");
+        assertThat(lines("consume times --from @" + (nowMs - 20) + " --until @" + nowMs))
+                .containsExactly("20", "10");
+        assertThat(lines("consume times --until 1d")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "consume any --from 5 --until 4, --until",
+        "consume any --from 1h --until 2h, --until",
+        "consume any --until soon, --until",
+        "consume any --until 1 --group g, --group",
+        "consume any --records --read-uncommitted, --records",
+        "produce any --records --key k, --key",
+        "produce any --repartition, --records"
+    })
+    void rejectsOptionsThatContradictEachOther(String commandLine, String option) {
+        assertThat(run("", commandLine)).isEqualTo(ExitCode.USAGE);
+        assertThat(last.err()).contains(option);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"wide, 1048588", "narrow, 20000"})
+    void keepsTheOrderOfManyRecordsWhateverTheBatchLimitOfTheTopic(String topic, int maxBatchBytes) {
+        output("", "topic create " + topic + " -p 1 -c max.message.bytes=" + maxBatchBytes);
+        List<String> values = IntStream.range(0, 2 * SendWindow.MAX_RECORDS)
+                .mapToObj(Integer::toString)
+                .toList();
+
+        output(String.join("\n", values), "produce " + topic);
+
+        assertThat(lines("consume " + topic)).isEqualTo(values);
+    }
+}
