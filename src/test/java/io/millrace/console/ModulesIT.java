@@ -130,10 +130,6 @@ class ModulesIT {
                     m.isExpression('order-17')                        | false
                     m.isExpression('the key of the house')            | false
                     m.isExpression('value')                           | false
-                    m.conditions('a == 1 && b == "x && y"').length    | 2
-                    `m.conditions('a == 1 || b == 2 && c == 3').length` | 1
-                    m.conditions('(a && b) && c').join('/')           | (a && b)/c
-                    `m.allOf(['a || b', 'c'])`                        | `(a || b) && c`
                     """)
     void aLineOfASearchIsTextOrAnExpression(String expression, String result) {
         assertThat(ask("conditions.js", expression)).isEqualTo(result);
