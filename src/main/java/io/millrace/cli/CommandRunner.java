@@ -25,6 +25,7 @@ import io.millrace.cli.start.DevClusterCommand;
 import io.millrace.cli.start.LoadClassesCommand;
 import io.millrace.cli.start.NodeStarter;
 import io.millrace.cli.start.StartCommand;
+import io.millrace.cli.terminal.ChangeRunner;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DurationText;
@@ -156,6 +157,7 @@ public final class CommandRunner {
             }
         });
         WaitPolicy.addOption(line);
+        ChangeRunner.addJsonOption(line);
         line.registerConverter(Duration.class, DurationText::parse);
         line.registerConverter(Path.class, PathText::parse);
         line.setOut(console.helpWriter());
@@ -198,7 +200,7 @@ public final class CommandRunner {
         }
         try (OutageWarnings warnings = new OutageWarnings(warningConsole)) {
             warnings.attachTo(command);
-            int exitCode = new CommandLine.RunLast().execute(parsed);
+            int exitCode = ChangeRunner.run(command, console, () -> new CommandLine.RunLast().execute(parsed));
             clientOf(command).ifPresent(client -> client.outages().warnIfQuorumIsLost());
             return exitCode;
         } catch (LinkageError unusable) { // Picocli passes only exceptions to its handler.

@@ -1,6 +1,7 @@
 package io.millrace.cli.acl;
 
 import io.millrace.cli.client.ClientOptions;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
@@ -51,6 +52,9 @@ final class AclGrantCommand implements Callable<Integer> {
                     "Apply the ACL only to this IP address or CIDR range, such as 10.0.0.0/8. Default: all hosts.")
     private String host = "*";
 
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
+
     AclGrantCommand(Console console) {
         this.console = console;
     }
@@ -71,6 +75,9 @@ final class AclGrantCommand implements Callable<Integer> {
                         subject.operation(),
                         deny ? AclPermissionType.DENY : AclPermissionType.ALLOW));
         try (Admin admin = client.admin()) {
+            boolean exists = change.dryRun()
+                    && !admin.describeAcls(rule.toFilter()).values().get().isEmpty();
+            change.stopIfDryRun((exists ? "Keep existing ACL: " : "Add ACL: ") + AclSyntax.describe(rule) + ".");
             admin.createAcls(List.of(rule)).all().get();
             console.printErr(AclSyntax.describe(rule) + ".");
             if (Roles.isRole(subject.principal())) {

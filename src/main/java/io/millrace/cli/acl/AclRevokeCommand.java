@@ -1,6 +1,7 @@
 package io.millrace.cli.acl;
 
 import io.millrace.cli.client.ClientOptions;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
@@ -32,6 +33,9 @@ final class AclRevokeCommand implements Callable<Integer> {
     @Mixin
     private AclArguments subject = new AclArguments();
 
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
+
     AclRevokeCommand(Console console) {
         this.console = console;
     }
@@ -42,12 +46,16 @@ final class AclRevokeCommand implements Callable<Integer> {
                 subject.pattern().toFilter(),
                 new AccessControlEntryFilter(subject.principal(), null, subject.operation(), AclPermissionType.ANY));
         try (Admin admin = client.admin()) {
-            Collection<AclBinding> removed =
-                    admin.deleteAcls(List.of(filter)).all().get();
+            Collection<AclBinding> removed = change.dryRun()
+                    ? admin.describeAcls(filter).values().get()
+                    : admin.deleteAcls(List.of(filter)).all().get();
             if (removed.isEmpty()) {
                 throw CommandFailure.failed(
                         "No matching ACL found. Nothing was removed. Run 'millrace acl list' to list all ACLs.");
             }
+            change.stopIfDryRun(removed.stream()
+                    .map(rule -> "Remove ACL: " + AclSyntax.describe(rule) + ".")
+                    .toList());
             removed.forEach(rule -> console.printErr("Removed ACL: " + AclSyntax.describe(rule) + "."));
         }
         return ExitCode.OK;

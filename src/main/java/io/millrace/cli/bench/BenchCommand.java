@@ -4,8 +4,10 @@ import io.millrace.cli.client.ByteCount;
 import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.client.ProducerOptions;
 import io.millrace.cli.client.Topics;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.DurationText;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.JsonOption;
@@ -18,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.common.errors.TopicExistsException;
@@ -109,6 +112,9 @@ public final class BenchCommand implements Callable<Integer> {
     @Mixin
     private JsonOption json = new JsonOption();
 
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
+
     public BenchCommand(Console console, Clock clock) {
         this.console = console;
         this.clock = clock;
@@ -139,18 +145,35 @@ public final class BenchCommand implements Callable<Integer> {
 
     private void prepareTopic() throws InterruptedException, ExecutionException {
         try (Topics topics = Topics.connect(client)) {
-            if (createPartitions.isPresent()) {
-                NewTopic wanted =
-                        new NewTopic(topic, createPartitions, Optional.empty()).configs(Quantity.normalize(configs));
-                topics.admin().createTopics(List.of(wanted)).all().get();
+            boolean created = createPartitions.isPresent() && create(topics);
+            if (created) {
+                change.addToPlan(List.of("Create topic " + topic + " with "
+                        + DisplayFormat.count(createPartitions.get(), "partition") + "."));
             }
+            if (!created || !change.dryRun()) {
+                topics.describe(List.of(topic));
+            }
+        }
+        change.stopIfDryRun(
+                mode == Mode.CONSUME
+                        ? "Read topic " + topic + "."
+                        : "Append test records of " + valueBytes + " bytes to topic " + topic + ". They stay there.");
+    }
+
+    /** Returns false if the topic exists. */
+    private boolean create(Topics topics) throws InterruptedException, ExecutionException {
+        NewTopic wanted = new NewTopic(topic, createPartitions, Optional.empty()).configs(Quantity.normalize(configs));
+        try {
+            topics.admin()
+                    .createTopics(List.of(wanted), new CreateTopicsOptions().validateOnly(change.dryRun()))
+                    .all()
+                    .get();
+            return true;
         } catch (ExecutionException e) {
             if (!(e.getCause() instanceof TopicExistsException)) {
                 throw e;
             }
-        }
-        try (Topics topics = Topics.connect(client)) {
-            topics.describe(List.of(topic));
+            return false;
         }
     }
 

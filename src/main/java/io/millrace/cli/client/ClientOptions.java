@@ -145,6 +145,15 @@ public final class ClientOptions implements ConnectionOptions {
                 address, foreign ? ClientSettings.normalize(properties) : userSettings(), warnings, waitPolicy);
     }
 
+    /** Like {@link #http(Optional)}, for an option that must not reach the default address if that is another cluster's. */
+    public BrokerHttpClient http(Optional<String> given, String option) {
+        if (given.isEmpty() && !hasHttpAddress() && !usesDefaultBootstrap()) {
+            throw CommandFailure.usage(
+                    option + " uses the HTTP API. Add --http with the HTTP address of " + bootstrap() + ".");
+        }
+        return http(given);
+    }
+
     /** Returns whether a profile with an HTTP address is in use. */
     public boolean hasHttpAddress() {
         return profile.flatMap(Profile::http).isPresent();

@@ -113,7 +113,8 @@ public final class ProfileStore {
         return new Profile(name, file, ClientSettings.load(file));
     }
 
-    private Path existingFile(String name) {
+    /** Returns the file of a profile, and fails the command if there is none. */
+    public Path existingFile(String name) {
         if (!contains(name)) {
             String origin = nameInEnvironment().equals(Optional.of(name)) ? " (from " + PROFILE_VARIABLE + ")" : "";
             throw CommandFailure.usage("Profile '" + name + "'" + origin + " does not exist in " + requireDirectory()

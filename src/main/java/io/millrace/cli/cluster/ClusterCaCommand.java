@@ -1,5 +1,6 @@
 package io.millrace.cli.cluster;
 
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -43,6 +45,9 @@ final class ClusterCaCommand implements Callable<Integer> {
                     + " file to all brokers. They reload it within 10 seconds.")
     private boolean renew;
 
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
+
     ClusterCaCommand(Console console, Clock clock) {
         this.console = console;
         this.clock = clock;
@@ -53,6 +58,7 @@ final class ClusterCaCommand implements Callable<Integer> {
         Instant now = Instant.ofEpochMilli(clock.nowMs());
         if (renew) {
             ClusterCaFile.RotationStep step = read().rotate(now);
+            change.stopIfDryRun("Update " + file + ", " + step.description() + ".");
             PrivateFiles.write(file, step.file().secretPem());
             console.printlnAndFlush("Updated " + file + ", " + step.description() + ".");
             console.printErr("Copy the file to every broker. Before the next step, wait until every broker logs that it"
@@ -61,6 +67,7 @@ final class ClusterCaCommand implements Callable<Integer> {
             throw CommandFailure.failed(
                     file + " already exists. Specify another file, or rotate its key with --renew.");
         } else {
+            change.stopIfDryRun("Write a new CA to " + file + ".");
             PrivateFiles.write(file, ClusterCaFile.create(now).secretPem());
             console.printlnAndFlush("Wrote " + file + ".");
             console.printErr(

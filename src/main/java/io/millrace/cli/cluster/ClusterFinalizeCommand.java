@@ -2,8 +2,8 @@ package io.millrace.cli.cluster;
 
 import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.client.Topics;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
-import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.kafka.api.Features;
@@ -22,7 +22,6 @@ import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.apache.kafka.common.Node;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Raises the feature level to the highest that the brokers support, which ends the way back to the previous release. */
 @Command(
@@ -34,13 +33,8 @@ final class ClusterFinalizeCommand implements Callable<Integer> {
     @Mixin
     private ClientOptions client = new ClientOptions();
 
-    @Option(names = "--dry-run", description = "Show what would be enabled, and change nothing.")
-    private boolean dryRun;
-
-    @Option(
-            names = {"-y", "--yes"},
-            description = "Skip the confirmation prompt.")
-    private boolean yes;
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
 
     ClusterFinalizeCommand(Console console) {
         this.console = console;
@@ -80,13 +74,7 @@ final class ClusterFinalizeCommand implements Callable<Integer> {
                                         .collect(Collectors.joining(", ")) + ".");
             }
             update(admin, target, true);
-            List<String> plan = plan(level.current(), target);
-            if (dryRun) {
-                plan.forEach(console::println);
-                console.printlnAndFlush("This was a dry run. Nothing was changed.");
-                return ExitCode.OK;
-            }
-            Confirmation.require(console, plan, yes);
+            change.confirm(console, plan(level.current(), target));
             update(admin, target, false);
             console.printlnAndFlush("Finalized the upgrade. The feature level is " + target + ".");
             return ExitCode.OK;

@@ -1,7 +1,7 @@
 package io.millrace.cli.cluster;
 
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
-import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
@@ -28,6 +28,7 @@ import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Recovers a cluster that has permanently lost its majority. No broker may decide this on its own. */
@@ -59,10 +60,8 @@ final class ClusterRecoverCommand implements Callable<Integer> {
             description = "Comma-separated IDs of the brokers whose disks are permanently lost.")
     private Set<Integer> lost = new TreeSet<>();
 
-    @Option(
-            names = {"-y", "--yes"},
-            description = "Skip the confirmation prompt.")
-    private boolean yes;
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
 
     ClusterRecoverCommand(Console console) {
         this.console = console;
@@ -75,7 +74,7 @@ final class ClusterRecoverCommand implements Callable<Integer> {
             Set<Integer> left =
                     survivors(state.voters(), state.state().image().brokers().keySet());
             Decision<Losses> decision = QuorumLossDecisions.recover(state.state(), lost, new SecureRandom());
-            Confirmation.require(console, plan(journal, left, decision.reply()), yes);
+            change.confirm(console, plan(journal, left, decision.reply()));
             journal.removeLostVoters(lost, decision.changes());
             console.printlnAndFlush(
                     "Recovered the cluster with " + nodes(left) + ". Start " + (left.size() == 1 ? "it" : "them")

@@ -3,8 +3,8 @@ package io.millrace.cli.cluster;
 import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.client.NodeOptions;
 import io.millrace.cli.client.Topics;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
-import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
@@ -51,10 +51,8 @@ final class NodeDrainCommand implements Callable<Integer> {
                     + " moved back.")
     private boolean undo;
 
-    @Option(
-            names = {"-y", "--yes"},
-            description = "Skip the confirmation prompt.")
-    private boolean yes;
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
 
     @Option(names = "--wait", description = "Show progress until other brokers have all replicas and table files.")
     private boolean wait;
@@ -103,21 +101,22 @@ final class NodeDrainCommand implements Callable<Integer> {
     /** Requests the drain from the broker itself, which continues until it has no replicas left. */
     private void requestDrain(Topics topics, Collection<Node> nodes)
             throws InterruptedException, ExecutionException, IOException {
-        if (!undo) {
+        if (undo) {
+            change.stopIfDryRun("Stop draining broker " + node + ".");
+        } else {
             ReplicaDrainPlan replicas = replicas(topics, nodes);
-            Confirmation.require(
+            change.confirm(
                     console,
                     plan(
                             "Replicas to move off broker " + node + ": "
                                     + DisplayFormat.count(replicas.moves().size(), "partition"),
-                            replicas),
-                    yes);
+                            replicas));
         }
         ConfigEntry draining = new ConfigEntry(DRAINING, "true");
-        AlterConfigOp change = new AlterConfigOp(draining, undo ? OpType.DELETE : OpType.SET);
+        AlterConfigOp operation = new AlterConfigOp(draining, undo ? OpType.DELETE : OpType.SET);
         ConfigResource resource = new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(node));
         topics.admin()
-                .incrementalAlterConfigs(Map.of(resource, List.of(change)))
+                .incrementalAlterConfigs(Map.of(resource, List.of(operation)))
                 .all()
                 .get();
         console.printlnAndFlush(
@@ -146,11 +145,12 @@ final class NodeDrainCommand implements Callable<Integer> {
             plan.add("  This covers the topics that you may describe. Add --wait to verify that there are no others.");
         }
         if (replicas.moves().isEmpty()) {
+            change.stopIfDryRun(plan);
             plan.forEach(console::printErr);
             console.printlnAndFlush("No more replicas can be moved at this time.");
             return;
         }
-        Confirmation.require(console, plan, yes);
+        change.confirm(console, plan);
         topics.admin().alterPartitionReassignments(replicas.moves()).all().get();
         console.printlnAndFlush("Rebuilding the replicas of broker " + node
                 + " on other brokers. Run 'millrace cluster status' to check progress. When it has no replicas"

@@ -4,7 +4,7 @@ import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.client.NodeOptions;
 import io.millrace.cli.client.Topics;
-import io.millrace.cli.terminal.Confirmation;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import java.io.IOException;
@@ -35,16 +35,15 @@ final class NodeRemoveCommand implements Callable<Integer> {
                     "Remove the broker even if it may hold the only copy of table files. Prompts for confirmation.")
     private boolean acceptDataLoss;
 
-    @Option(
-            names = {"-y", "--yes"},
-            description = "Skip the confirmation prompt.")
-    private boolean yes;
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
 
     @Option(
             names = "--http",
             paramLabel = "host:port",
-            description = "HTTP address of any broker, for --accept-data-loss. Default: that of the profile, or "
-                    + NodeOptions.DEFAULT_ADDRESS + ".")
+            description =
+                    "HTTP address of any broker, for --accept-data-loss and --dry-run. Default: that of the profile, or "
+                            + NodeOptions.DEFAULT_ADDRESS + ".")
     private Optional<String> http = Optional.empty();
 
     NodeRemoveCommand(Console console) {
@@ -56,6 +55,10 @@ final class NodeRemoveCommand implements Callable<Integer> {
         if (acceptDataLoss) {
             removeUnchecked();
         } else {
+            if (change.dryRun()) { // Kafka's UnregisterBroker request cannot validate.
+                client.http(http, "--dry-run").delete("/admin/brokers/" + node + "?dry_run=true");
+            }
+            change.stopIfDryRun("Remove broker " + node + " from the cluster.");
             try (Topics topics = Topics.connect(client)) {
                 topics.admin().unregisterBroker(node).all().get();
             }
@@ -70,7 +73,9 @@ final class NodeRemoveCommand implements Callable<Integer> {
         List<String> plan = new ArrayList<>();
         plan.add("Remove broker " + node + ". Files that no other broker has are lost.");
         new DrainProgress(broker, node).remaining().forEach(line -> plan.add("  " + line));
-        Confirmation.require(console, plan, yes);
-        broker.delete("/admin/brokers/" + node + "?accept_data_loss=true");
+        String path = "/admin/brokers/" + node + "?accept_data_loss=true";
+        broker.delete(path + "&dry_run=true");
+        change.confirm(console, plan);
+        broker.delete(path);
     }
 }

@@ -3,8 +3,8 @@ package io.millrace.cli.cluster;
 import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.client.NodeOptions;
 import io.millrace.cli.client.Topics;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
-import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.DurationText;
@@ -66,13 +66,8 @@ final class NodeReplaceDiskCommand implements Callable<Integer> {
             description = "Fail after this long without progress. Default: ${DEFAULT-VALUE}.")
     private int maxWaitSeconds;
 
-    @Option(names = "--dry-run", description = "Show the plan and change nothing.")
-    private boolean dryRun;
-
-    @Option(
-            names = {"-y", "--yes"},
-            description = "Skip the confirmation prompt.")
-    private boolean yes;
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
 
     @Option(
             names = "--http",
@@ -103,16 +98,14 @@ final class NodeReplaceDiskCommand implements Callable<Integer> {
                 console.printErr("Broker " + node + " is not running. If it refuses to start because its old disks"
                         + " held the only replica of a partition, run this command without --replaced.");
             }
-            if (!dryRun) {
+            if (!change.dryRun()) {
                 steps.awaitBroker(true);
             }
-            if (!directories.isEmpty() && (running ? replaced : !dryRun)) {
+            if (!directories.isEmpty() && (running ? replaced : !change.dryRun())) {
                 // Only a running broker lists its directories, so this may be the first chance to notice a typo.
                 steps.requireDirectories(directories);
             }
-            if (replaced || !dryRun) {
-                rebuild(topics, steps);
-            }
+            rebuild(topics, steps);
         }
         return ExitCode.OK;
     }
@@ -142,13 +135,12 @@ final class NodeReplaceDiskCommand implements Callable<Integer> {
                 "Rebuild from the other replicas, once these are in sync: ",
                 select(affected, partition -> partition.replicas().size() > 1));
         files.forEach(reason -> plan.add("  Wait for table files to be copied: " + reason));
-        if (confirm(plan)) {
-            topics.admin().alterPartitionReassignments(moves).all().get();
-            steps.awaitOtherReplicas(affected.keySet(), singles);
-            steps.awaitFileCopies();
-            console.printlnAndFlush("Stop broker " + node + ", replace the disk, and start the broker.");
-            steps.awaitBroker(false);
-        }
+        change.confirm(console, plan);
+        topics.admin().alterPartitionReassignments(moves).all().get();
+        steps.awaitOtherReplicas(affected.keySet(), singles);
+        steps.awaitFileCopies();
+        console.printlnAndFlush("Stop broker " + node + ", replace the disk, and start the broker.");
+        steps.awaitBroker(false);
     }
 
     /** Which replicas were in which directory is known only once the broker runs, so no replica is given up for {@code --dir}. */
@@ -176,13 +168,12 @@ final class NodeReplaceDiskCommand implements Callable<Integer> {
         if (!files.isEmpty()) {
             requireAcceptedLoss(plan, "Tables may lose data files.");
         }
-        if (confirm(plan)) {
-            if (!singles.isEmpty()) {
-                topics.admin().alterPartitionReassignments(moves).all().get();
-                steps.elect(singles);
-            }
-            console.printlnAndFlush("Replace the disk and start broker " + node + ".");
+        change.confirm(console, plan);
+        if (!singles.isEmpty()) {
+            topics.admin().alterPartitionReassignments(moves).all().get();
+            steps.elect(singles);
         }
+        console.printlnAndFlush("Replace the disk and start broker " + node + ".");
     }
 
     private void rebuild(Topics topics, DiskReplacement steps)
@@ -197,19 +188,12 @@ final class NodeReplaceDiskCommand implements Callable<Integer> {
                     new ArrayList<>(List.of("No replica of these partitions is known to have every committed record:"));
             plan.addAll(UncleanElectionPlan.of(topics.admin(), offline));
             requireAcceptedLoss(plan, offline);
-            if (confirm(plan)) {
-                steps.elect(offline);
-            }
+            change.confirm(console, plan);
+            steps.elect(offline);
         }
-        if (dryRun) {
-            console.printlnAndFlush("Broker " + node + " has yet to rebuild "
-                    + DisplayFormat.count(
-                            select(replicas, partition -> !partition.isr().contains(node))
-                                    .size(),
-                            "replica")
-                    + ".");
-            return;
-        }
+        int missing =
+                select(replicas, partition -> !partition.isr().contains(node)).size();
+        change.stopIfDryRun("Broker " + node + " has yet to rebuild " + DisplayFormat.count(missing, "replica") + ".");
         steps.awaitInSync(replicas.keySet());
         console.printlnAndFlush("All replicas of broker " + node + " are in sync.");
     }
@@ -221,18 +205,12 @@ final class NodeReplaceDiskCommand implements Callable<Integer> {
     }
 
     private void requireAcceptedLoss(List<String> plan, String loss) {
-        if (!acceptDataLoss && !dryRun) {
+        if (!acceptDataLoss && !change.dryRun()) {
             plan.forEach(console::printErr);
             throw CommandFailure.failed(loss + " Start broker " + node
                     + " with the old disk if it is readable. Otherwise, run this command with"
                     + " --accept-data-loss, and with --replaced if the broker already runs with the new disk.");
         }
-    }
-
-    /** Shows the plan, and returns whether to carry it out. */
-    private boolean confirm(List<String> plan) throws IOException {
-        Confirmation.require(console, plan, yes || dryRun);
-        return !dryRun;
     }
 
     private List<String> heading() {

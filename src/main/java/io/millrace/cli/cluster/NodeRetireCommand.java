@@ -2,7 +2,7 @@ package io.millrace.cli.cluster;
 
 import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.client.NodeOptions;
-import io.millrace.cli.terminal.Confirmation;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
@@ -16,7 +16,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Shows a plan and removes the ID of a lost broker from all replica assignments. */
@@ -35,13 +34,8 @@ final class NodeRetireCommand implements Callable<Integer> {
     @Parameters(paramLabel = "broker-id", description = "ID of the lost broker.")
     private int node;
 
-    @Option(names = "--dry-run", description = "Show the plan and change nothing.")
-    private boolean dryRun;
-
-    @Option(
-            names = {"-y", "--yes"},
-            description = "Skip the confirmation prompt.")
-    private boolean yes;
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
 
     NodeRetireCommand(Console console) {
         this.console = console;
@@ -52,11 +46,8 @@ final class NodeRetireCommand implements Callable<Integer> {
         BrokerHttpClient http = connection.httpClient().withTimeout(TIMEOUT);
         String path = "/admin/brokers/" + node + "/retire";
         List<String> plan = describe(http.post(path + "?dry_run=true", Map.of(), RetirementPlan.class));
-        if (dryRun) {
-            plan.forEach(console::printlnAndFlush);
-            return ExitCode.OK;
-        }
-        Confirmation.require(console, plan, yes);
+
+        change.confirm(console, plan);
         int rebuilding = http.post(path, Map.of(), RetirementPlan.class).replacedPartitions();
         console.printlnAndFlush("Retired broker " + node + ".");
         if (rebuilding > 0) {

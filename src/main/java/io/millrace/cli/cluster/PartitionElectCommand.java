@@ -2,8 +2,8 @@ package io.millrace.cli.cluster;
 
 import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.client.Topics;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
-import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
@@ -54,10 +54,8 @@ final class PartitionElectCommand implements Callable<Integer> {
                     + " does not have are lost.")
     private boolean unclean;
 
-    @Option(
-            names = {"-y", "--yes"},
-            description = "Skip the confirmation prompt.")
-    private boolean yes;
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
 
     PartitionElectCommand(Console console) {
         this.console = console;
@@ -72,9 +70,7 @@ final class PartitionElectCommand implements Callable<Integer> {
             @Nullable Set<TopicPartition> chosen = selectedPartitions(topics);
             if (unclean) {
                 String which = chosen == null ? "every partition without a leader" : chosen.toString();
-                Map<TopicPartition, PartitionRegistration> offline = topic.isEmpty()
-                        ? DescribedPartitions.all(topics)
-                        : DescribedPartitions.of(topics, List.of(topic.get()));
+                Map<TopicPartition, PartitionRegistration> offline = partitions(topics);
                 offline.values().removeIf(PartitionRegistration::hasLeader);
                 if (chosen != null) {
                     offline.keySet().retainAll(chosen);
@@ -87,7 +83,9 @@ final class PartitionElectCommand implements Callable<Integer> {
                 plan.add("An unclean leader election for " + which
                         + " permanently loses the records that the new leader does not have.");
                 plan.addAll(UncleanElectionPlan.of(topics.admin(), offline.keySet()));
-                Confirmation.require(console, plan, yes);
+                change.confirm(console, plan);
+            } else if (change.dryRun()) {
+                change.stopIfDryRun(preferredElectionPlan(topics, chosen));
             }
             ElectionType type = unclean ? ElectionType.UNCLEAN : ElectionType.PREFERRED;
             ElectLeadersOptions options = new ElectLeadersOptions().timeoutMs(client.timeoutMs());
@@ -96,6 +94,30 @@ final class PartitionElectCommand implements Callable<Integer> {
                     .partitions()
                     .get());
         }
+    }
+
+    private List<String> preferredElectionPlan(Topics topics, @Nullable Set<TopicPartition> chosen)
+            throws InterruptedException, ExecutionException {
+        List<String> moves = new ArrayList<>();
+        partitions(topics).forEach((key, partition) -> {
+            int preferred = partition.replicas().get(0);
+            if ((chosen == null || chosen.contains(key)) && partition.leader() != preferred) {
+                moves.add("  " + key + ": broker " + preferred
+                        + (partition.isr().contains(preferred)
+                                ? " becomes the leader"
+                                : " is not in sync, and cannot be elected"));
+            }
+        });
+        moves.sort(null);
+        moves.add(
+                0,
+                "The preferred replica is not the leader of " + DisplayFormat.count(moves.size(), "partition") + ".");
+        return moves;
+    }
+
+    private Map<TopicPartition, PartitionRegistration> partitions(Topics topics)
+            throws InterruptedException, ExecutionException {
+        return topic.isEmpty() ? DescribedPartitions.all(topics) : DescribedPartitions.of(topics, List.of(topic.get()));
     }
 
     /** Returns null, as the admin client expects, to select all partitions of all topics. */

@@ -3,8 +3,8 @@ package io.millrace.cli.cluster;
 import io.millrace.cli.client.ByteCount;
 import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.client.Topics;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
-import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
@@ -25,6 +25,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.PartitionReassignment;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -80,10 +81,8 @@ final class PartitionReassignCommand implements Callable<Integer> {
     @Option(names = "--cancel", description = "Cancel the reassignments in progress.")
     private boolean cancel;
 
-    @Option(
-            names = {"-y", "--yes"},
-            description = "Skip the confirmation prompt.")
-    private boolean yes;
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
 
     @Mixin
     private JsonOption json = new JsonOption();
@@ -145,6 +144,10 @@ final class PartitionReassignCommand implements Callable<Integer> {
             throws InterruptedException, ExecutionException {
         if (inProgress.isEmpty()) {
             console.printErr("No reassignments are in progress for topic " + name + ".");
+            change.stopIfDryRun(
+                    only.isEmpty()
+                            ? List.of("Remove the replication throttle of topic " + name + ", if it has one.")
+                            : List.of());
             removeThrottle(topics);
             return;
         }
@@ -158,6 +161,8 @@ final class PartitionReassignCommand implements Callable<Integer> {
             throws InterruptedException, ExecutionException {
         Map<TopicPartition, Optional<NewPartitionReassignment>> changes = new HashMap<>();
         inProgress.keySet().forEach(partition -> changes.put(partition, Optional.empty()));
+        change.stopIfDryRun(
+                "Cancel " + DisplayFormat.count(changes.size(), "reassignment") + " of topic " + name + ".");
         topics.admin().alterPartitionReassignments(changes).all().get();
         json.messages(console)
                 .printlnAndFlush(
@@ -234,7 +239,10 @@ final class PartitionReassignCommand implements Callable<Integer> {
         throttle.ifPresent(rate -> plan.add("  Replication is throttled to " + rate
                 + " bytes per second per broker. When the reassignment is complete, run 'millrace partition"
                 + " reassign " + name + "' to remove the throttle."));
-        Confirmation.require(console, plan, yes);
+        if (change.dryRun()) {
+            requireValidReplicas(topics);
+        }
+        change.confirm(console, plan);
         if (throttle.isPresent()) {
             new ReassignmentThrottle(topics.admin(), name).set(chosen, replicas, running, throttle.get());
         }
@@ -249,5 +257,23 @@ final class PartitionReassignCommand implements Callable<Integer> {
         json.messages(console)
                 .printlnAndFlush("Started reassigning " + DisplayFormat.count(changes.size(), "partition")
                         + " of topic " + name + ". Run 'millrace partition reassign " + name + "' to check progress.");
+    }
+
+    /** Kafka's request cannot validate without reassigning. */
+    private void requireValidReplicas(Topics topics) throws InterruptedException, ExecutionException {
+        List<Integer> known =
+                topics
+                        .admin()
+                        .describeCluster(new DescribeClusterOptions().includeFencedBrokers(true))
+                        .nodes()
+                        .get()
+                        .stream()
+                        .map(Node::id)
+                        .sorted()
+                        .toList();
+        if (!known.containsAll(replicas) || Set.copyOf(replicas).size() < replicas.size()) {
+            throw CommandFailure.failed(
+                    "--replicas must name distinct brokers of this cluster, which has " + known + ".");
+        }
     }
 }

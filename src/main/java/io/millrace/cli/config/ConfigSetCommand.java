@@ -1,8 +1,8 @@
 package io.millrace.cli.config;
 
 import io.millrace.cli.client.ClientOptions;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
-import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.JsonOption;
@@ -56,10 +56,8 @@ final class ConfigSetCommand implements Callable<Integer> {
             description = "Dynamic config to remove, so that the next source applies. Repeatable.")
     private List<String> deleted = List.of();
 
-    @Option(
-            names = {"-y", "--yes"},
-            description = "Skip the confirmation prompt for changes that can delete records.")
-    private boolean yes;
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
 
     ConfigSetCommand(Console console) {
         this.console = console;
@@ -94,13 +92,18 @@ final class ConfigSetCommand implements Callable<Integer> {
     private void alter(Admin admin, ConfigResource resource)
             throws InterruptedException, ExecutionException, IOException {
         if (resource.type() == ConfigResource.Type.TOPIC) {
-            TopicAlterCommand.ofConfigs(json.messages(console), client, resource.name(), values, deleted, yes)
+            TopicAlterCommand.ofConfigs(json.messages(console), client, resource.name(), values, deleted, change)
                     .call();
             return;
         }
+        if (change.dryRun()) {
+            ConfigTarget.alter(admin, resource, values, deleted, true);
+        }
+        change.addToPlan(TopicAlterCommand.describe(Quantity.normalize(values), deleted));
         if (resource.type() == ConfigResource.Type.BROKER) {
             confirmRetention(ConfigTarget.describe(admin, target.runningBroker(admin)));
         }
+        change.stopIfDryRun(List.of());
         ConfigTarget.alter(admin, resource, values, deleted, false);
     }
 
@@ -122,7 +125,7 @@ final class ConfigSetCommand implements Callable<Integer> {
         }
         if (!plan.isEmpty()) {
             plan.add(0, "This change can permanently delete records of every topic that uses the default:");
-            Confirmation.require(console, plan, yes);
+            change.confirm(console, plan);
         }
     }
 }

@@ -1,11 +1,13 @@
 package io.millrace.cli.csv;
 
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import java.time.ZoneId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of {@code produce} for CSV input. Confined to its command. */
@@ -74,8 +76,8 @@ public final class CsvOptions {
             description = "Time zone of --timestamp-column values without an offset, such as UTC or Europe/Berlin.")
     Optional<ZoneId> timeZone = Optional.empty();
 
-    @Option(names = "--dry-run", description = "Check the CSV input and print its first records, but produce nothing.")
-    private boolean dryRun;
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
 
     enum DecimalSeparator {
         POINT,
@@ -87,12 +89,12 @@ public final class CsvOptions {
     }
 
     public boolean isDryRun() {
-        return dryRun;
+        return change.dryRun();
     }
 
     /** Fails the command if these options contradict each other, or the given options that apply to every record. */
     public void check(boolean fixedKey, boolean fixedPartition, boolean fixedTimestamp) {
-        boolean anyGiven = dryRun
+        boolean anyGiven = change.dryRun()
                 || skipLines != 0
                 || !types.isEmpty()
                 || !List.of(columns, headerColumns, omittedColumns).stream().allMatch(List::isEmpty)

@@ -3,6 +3,7 @@ package io.millrace.cli.debug;
 import io.millrace.cli.client.NodeOptions;
 import io.millrace.cli.debug.BundleSource.BrokerFiles;
 import io.millrace.cli.terminal.BuildVersion;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
@@ -71,6 +72,9 @@ final class BundleCommand implements Callable<Integer> {
             description = "How long to wait for each broker. Default: ${DEFAULT-VALUE}.")
     private int timeoutSeconds = 20;
 
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
+
     BundleCommand(Console console, Clock clock) {
         this.console = console;
         this.clock = clock;
@@ -87,6 +91,11 @@ final class BundleCommand implements Callable<Integer> {
         BundleSource source = new BundleSource(
                 node.httpClient().withTimeout(Duration.ofSeconds(timeoutSeconds + GRACE_SECONDS)),
                 timeoutSeconds * 1_000L);
+        if (change.dryRun()) {
+            change.stopIfDryRun("Write the diagnostics of "
+                    + DisplayFormat.count(
+                            source.cluster().getJsonArray("brokers").size(), "broker") + " to " + file + ".");
+        }
         try (BundleArchive archive = new BundleArchive(file, name)) {
             JsonObject cluster = source.cluster();
             archive.add("cluster.json", cluster.encodePrettily());

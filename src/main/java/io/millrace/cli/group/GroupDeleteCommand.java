@@ -1,8 +1,8 @@
 package io.millrace.cli.group;
 
 import io.millrace.cli.client.ClientOptions;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
-import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
@@ -16,7 +16,6 @@ import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.common.errors.GroupNotEmptyException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Deletes groups and their committed offsets, after showing the plan and asking for confirmation. */
@@ -30,10 +29,8 @@ final class GroupDeleteCommand implements Callable<Integer> {
     @Parameters(arity = "1..*", paramLabel = "group", description = "Group ID.")
     private List<String> groupIds = List.of();
 
-    @Option(
-            names = {"-y", "--yes"},
-            description = "Skip the confirmation prompt.")
-    private boolean yes;
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
 
     GroupDeleteCommand(Console console) {
         this.console = console;
@@ -50,6 +47,9 @@ final class GroupDeleteCommand implements Callable<Integer> {
             List<String> plan =
                     new ArrayList<>(List.of("These groups and their committed offsets will be permanently deleted:"));
             for (ConsumerGroupDescription group : groups.describe(groupIds).values()) {
+                if (!group.members().isEmpty() && change.dryRun()) {
+                    throw inUse(group.groupId());
+                }
                 int offsets = groups.committedOffsets(group.groupId()).size();
                 plan.add("  " + group.groupId() + ": " + DisplayFormat.count(offsets, "committed offset"));
                 StreamsState kept = StreamsState.of(group.groupId(), List.of(), groups.admin());
@@ -59,7 +59,7 @@ final class GroupDeleteCommand implements Callable<Integer> {
                             + " of the old state.");
                 }
             }
-            Confirmation.require(console, plan, yes);
+            change.confirm(console, plan);
             for (String groupId : groupIds) {
                 try {
                     groups.delete(groupId);

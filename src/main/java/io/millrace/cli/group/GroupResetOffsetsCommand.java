@@ -5,6 +5,7 @@ import io.millrace.cli.client.StartPosition;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
+import io.millrace.cli.terminal.ExecuteOption;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.JsonOption;
 import io.millrace.cli.terminal.Table;
@@ -98,8 +99,8 @@ final class GroupResetOffsetsCommand implements Callable<Integer> {
             description = "With --state, exclude this topic because it belongs to another application.")
     private List<String> keptTopics = List.of();
 
-    @Option(names = "--execute", description = "Apply the plan. Without this option, the command is a dry run.")
-    private boolean execute;
+    @Mixin
+    private ExecuteOption execute = new ExecuteOption();
 
     record Result(String groupId, boolean dryRun, List<Change> offsets) {}
 
@@ -130,7 +131,7 @@ final class GroupResetOffsetsCommand implements Callable<Integer> {
                         + " has no committed offsets. Use --topic to select the partitions to reset.");
             }
             ResetPlan plan = plan(groups, partitions, committed, target);
-            Result result = new Result(groupId, !execute, plan.changes());
+            Result result = new Result(groupId, !execute.enabled(), plan.changes());
             if (!json.enabled()) {
                 print(result);
                 printEffect(plan, true, "be skipped");
@@ -141,19 +142,19 @@ final class GroupResetOffsetsCommand implements Callable<Integer> {
             }
             Console messages = json.messages(console);
             toDelete.ifPresent(deleted -> deleted.plan().forEach(messages::printlnAndFlush));
-            if (execute) {
+            if (execute.enabled()) {
                 groups.alterOffsets(groupId, plan);
             }
             json.print(
                     console,
                     result,
                     printed -> console.printlnAndFlush(
-                            execute
+                            execute.enabled()
                                     ? "Reset "
                                             + DisplayFormat.count(plan.changes().size(), "offset") + " of group "
                                             + groupId + "."
-                                    : "Nothing was changed. Add --execute to apply this plan."));
-            if (execute && toDelete.isPresent()) {
+                                    : execute.hint()));
+            if (execute.enabled() && toDelete.isPresent()) {
                 toDelete.get().delete().forEach(messages::printlnAndFlush);
             }
         }

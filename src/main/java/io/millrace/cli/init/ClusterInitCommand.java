@@ -2,6 +2,7 @@ package io.millrace.cli.init;
 
 import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.client.ProfileStore;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
@@ -24,6 +25,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.SslConfigs;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -69,6 +71,9 @@ public final class ClusterInitCommand implements Callable<Integer> {
             paramLabel = "old-host",
             description = "Give the broker ID of this lost machine to the host.")
     private Optional<String> replaced = Optional.empty();
+
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
 
     public ClusterInitCommand(Console console, Clock clock, ProfileStore profiles) {
         this.console = console;
@@ -140,6 +145,8 @@ public final class ClusterInitCommand implements Callable<Integer> {
                             + " Nothing was changed. Choose another name with --dir, or run 'millrace profile delete "
                             + profile + "'.");
         }
+        change.stopIfDryRun("Write the configuration and new secrets for " + hosts + " to " + root
+                + ", and create profile '" + profile + "'.");
         try {
             directory.create(hosts, dataDirectory, Instant.ofEpochMilli(clock.nowMs()));
             profiles.save(profile, ClientOptions.load(directory.adminFile()));
@@ -164,6 +171,7 @@ public final class ClusterInitCommand implements Callable<Integer> {
 
     private void add(ClusterDirectory directory, Collection<Host> existing, List<Host> hosts) throws IOException {
         validate(existing, hosts);
+        change.stopIfDryRun("Add " + hosts + " to the cluster in " + root + ".");
         directory.add(hosts);
         printBrokers(directory, hosts);
         printRestart(directory, hosts.get(0));
@@ -177,6 +185,7 @@ public final class ClusterInitCommand implements Callable<Integer> {
     private void replace(ClusterDirectory directory, Collection<Host> existing, Host old, List<Host> hosts)
             throws IOException {
         validate(existing.stream().filter(host -> !host.equals(old)).toList(), hosts);
+        change.stopIfDryRun("Give the broker ID of " + old + " to " + hosts.get(0) + " in " + root + ".");
         directory.replace(old, hosts.get(0));
         printBrokers(directory, hosts);
         if (existing.size() > 1) {

@@ -2,6 +2,7 @@ package io.millrace.cli.profile;
 
 import io.millrace.cli.client.Profile;
 import io.millrace.cli.client.ProfileStore;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
@@ -165,6 +166,9 @@ public final class ProfileCommand implements Runnable {
         @Option(names = "--none", description = "Use no profile by default.")
         private boolean none;
 
+        @Mixin
+        private ChangeOptions change = new ChangeOptions();
+
         UseCommand(Console console, ProfileStore store) {
             this.console = console;
             this.store = store;
@@ -175,6 +179,9 @@ public final class ProfileCommand implements Runnable {
             if (none == name.isPresent()) {
                 throw CommandFailure.usage("Specify either a profile or --none.");
             }
+            name.ifPresent(store::existingFile);
+            change.stopIfDryRun(name.map(chosen -> "Make '" + chosen + "' the current profile.")
+                    .orElse("Use no profile by default."));
             if (name.isPresent()) {
                 store.use(name.get());
                 console.println("The current profile is '" + name.get() + "'.");
@@ -198,6 +205,9 @@ public final class ProfileCommand implements Runnable {
         @Parameters(paramLabel = "profile", description = "Name of the profile.")
         private String name = "";
 
+        @Mixin
+        private ChangeOptions change = new ChangeOptions();
+
         DeleteCommand(Console console, ProfileStore store) {
             this.console = console;
             this.store = store;
@@ -206,6 +216,7 @@ public final class ProfileCommand implements Runnable {
         @Override
         public Integer call() throws IOException {
             boolean wasCurrent = store.current().equals(Optional.of(name));
+            change.stopIfDryRun("Delete profile '" + name + "' in " + store.existingFile(name) + ".");
             store.delete(name);
             console.println(
                     "Deleted profile '" + name + "'." + (wasCurrent ? " There is no current profile now." : ""));

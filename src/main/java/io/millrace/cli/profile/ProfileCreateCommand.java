@@ -6,6 +6,7 @@ import static org.apache.kafka.clients.CommonClientConfigs.SECURITY_PROTOCOL_CON
 import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.client.Profile;
 import io.millrace.cli.client.ProfileStore;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
@@ -23,6 +24,7 @@ import org.apache.kafka.common.config.SaslConfigs;
 import org.apache.kafka.common.config.SslConfigs;
 import org.apache.kafka.common.security.scram.ScramLoginModule;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -78,6 +80,9 @@ final class ProfileCreateCommand implements Callable<Integer> {
     @Option(names = "--replace", description = "Replace an existing profile of this name.")
     private boolean replace;
 
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
+
     ProfileCreateCommand(Console console, ProfileStore store) {
         this.console = console;
         this.store = store;
@@ -88,7 +93,10 @@ final class ProfileCreateCommand implements Callable<Integer> {
         if (store.contains(name) && !replace) {
             throw CommandFailure.failed("Profile '" + name + "' already exists. Use --replace to overwrite it.");
         }
-        Profile profile = store.save(name, settings());
+        Map<String, String> settings = settings();
+        change.stopIfDryRun((store.contains(name) ? "Replace" : "Create") + " profile '" + name
+                + (use ? "', and make it the current one." : "'."));
+        Profile profile = store.save(name, settings);
         if (use) {
             store.use(name);
         }

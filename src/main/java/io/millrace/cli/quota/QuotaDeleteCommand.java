@@ -1,14 +1,17 @@
 package io.millrace.cli.quota;
 
 import io.millrace.cli.client.ClientOptions;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterClientQuotasOptions;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
@@ -25,6 +28,9 @@ final class QuotaDeleteCommand implements Callable<Integer> {
 
     @Mixin
     private QuotaEntityOptions owner = new QuotaEntityOptions();
+
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
 
     QuotaDeleteCommand(Console console) {
         this.console = console;
@@ -45,9 +51,13 @@ final class QuotaDeleteCommand implements Callable<Integer> {
             List<ClientQuotaAlteration.Op> changes = quotas.keySet().stream()
                     .map(name -> new ClientQuotaAlteration.Op(name, null))
                     .toList();
-            admin.alterClientQuotas(List.of(new ClientQuotaAlteration(entity, changes)))
+            admin.alterClientQuotas(
+                            List.of(new ClientQuotaAlteration(entity, changes)),
+                            new AlterClientQuotasOptions().validateOnly(change.dryRun()))
                     .all()
                     .get();
+            change.stopIfDryRun("Delete the quotas of " + QuotaEntityOptions.describe(entity) + ": "
+                    + String.join(", ", new TreeSet<>(quotas.keySet())));
         }
         console.printErr("Deleted the quotas of " + QuotaEntityOptions.describe(entity) + ".");
         return ExitCode.OK;

@@ -1,6 +1,7 @@
 package io.millrace.cli.quota;
 
 import io.millrace.cli.client.ClientOptions;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
@@ -12,6 +13,7 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterClientQuotasOptions;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import picocli.CommandLine.Command;
@@ -40,6 +42,9 @@ final class QuotaSetCommand implements Callable<Integer> {
     @Parameters(arity = "1..*", paramLabel = "QUOTA=RATE", description = "Quota name and its limit.")
     private List<String> limits = new ArrayList<>();
 
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
+
     QuotaSetCommand(Console console) {
         this.console = console;
     }
@@ -57,10 +62,14 @@ final class QuotaSetCommand implements Callable<Integer> {
         List<ClientQuotaAlteration.Op> changes =
                 limits.stream().map(QuotaSetCommand::change).toList();
         try (Admin admin = client.admin()) {
-            admin.alterClientQuotas(List.of(new ClientQuotaAlteration(entity, changes)))
+            admin.alterClientQuotas(
+                            List.of(new ClientQuotaAlteration(entity, changes)),
+                            new AlterClientQuotasOptions().validateOnly(change.dryRun()))
                     .all()
                     .get();
         }
+        change.stopIfDryRun(
+                "Set the quotas of " + QuotaEntityOptions.describe(entity) + ": " + String.join(", ", limits));
         console.printErr(
                 "Updated the quotas of " + QuotaEntityOptions.describe(entity) + ": " + String.join(", ", limits));
         return ExitCode.OK;

@@ -90,7 +90,7 @@ public final class ClusterShrinkCommand implements Callable<Integer> {
     }
 
     private void requireRemovable(List<Integer> leaving, int connectedTo) {
-        if (leaving.contains(connectedTo) && !options.dryRun) {
+        if (leaving.contains(connectedTo) && !options.change.dryRun()) {
             throw CommandFailure.usage("This command is connected to broker " + connectedTo
                     + ", which is to be removed. Set --http to a broker that remains.");
         }

@@ -1,5 +1,6 @@
 package io.millrace.cli.resize;
 
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.DurationText;
 import io.millrace.cli.terminal.JsonOption;
 import java.time.Duration;
@@ -9,8 +10,8 @@ import picocli.CommandLine.Option;
 
 /** The options that all resize commands share. Confined to its command. */
 final class ResizeOptions {
-    @Option(names = "--dry-run", description = "Show the plan and change nothing.")
-    boolean dryRun;
+    @Mixin
+    ChangeOptions change = new ChangeOptions();
 
     @Option(
             names = "--max-moves",
@@ -25,11 +26,6 @@ final class ResizeOptions {
             description =
                     "Fail if the change is not complete after this time, such as 30m. Default: wait while it can make progress.")
     Optional<Duration> timeout = Optional.empty();
-
-    @Option(
-            names = {"-y", "--yes"},
-            description = "Skip the confirmation prompt.")
-    boolean yes;
 
     @Mixin
     JsonOption json = new JsonOption();

@@ -2,7 +2,6 @@ package io.millrace.cli.resize;
 
 import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.terminal.CommandFailure;
-import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.common.Backoff;
@@ -48,11 +47,11 @@ final class ResizeRun {
     /** Completes the resize, or only shows its plan in a dry run. */
     void execute(String title, String path, Record body, FinalStep finalStep) throws InterruptedException, IOException {
         ResizeStep plan = http.post(path + "?dry_run=true", body, ResizeStep.class);
-        if (options.dryRun) {
+        if (options.change.dryRun()) {
             options.json.print(console, plan, result -> describe(title, plan).forEach(console::println));
             return;
         }
-        Confirmation.require(console, describe(title, plan), options.yes);
+        options.change.confirm(console, describe(title, plan));
         startedMs = clock.monotonicMs();
         complete(path, body);
         finalStep.run();
@@ -63,7 +62,8 @@ final class ResizeRun {
 
     /** Reports that the cluster is already in the requested state. */
     void nothingToDo(String message) {
-        var empty = new ResizeStep(options.dryRun, true, 0, 0, 0, 0, List.of(), List.of(), List.of(), List.of());
+        var empty =
+                new ResizeStep(options.change.dryRun(), true, 0, 0, 0, 0, List.of(), List.of(), List.of(), List.of());
         options.json.print(console, empty, result -> console.println(message));
     }
 

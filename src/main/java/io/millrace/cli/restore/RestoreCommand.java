@@ -3,8 +3,8 @@ package io.millrace.cli.restore;
 import io.millrace.cli.CommandContext;
 import io.millrace.cli.start.StartCommand;
 import io.millrace.cli.start.StartRequest;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
-import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.common.config.BrokerConfig;
@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Rebuilds a broker's directories from a backup. */
@@ -66,10 +67,8 @@ public final class RestoreCommand implements Callable<Integer> {
             description = "ID of the cluster to restore, if the bucket contains several.")
     private String cluster = "";
 
-    @Option(
-            names = {"-y", "--yes"},
-            description = "Skip the confirmation prompt.")
-    private boolean yes;
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
 
     @Option(
             names = "--allow-missing",
@@ -147,7 +146,7 @@ public final class RestoreCommand implements Callable<Integer> {
                                     + " objects, or use --allow-missing to restore the remaining data.");
                 }
             }
-            Confirmation.require(console, plan, yes);
+            change.confirm(console, plan);
             restoration.execute(allowMissing).forEach(console::printlnAndFlush);
             console.printlnAndFlush("Restore complete. You can now start the broker.");
             return ExitCode.OK;

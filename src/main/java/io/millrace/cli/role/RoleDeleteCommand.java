@@ -2,8 +2,8 @@ package io.millrace.cli.role;
 
 import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.role.KnownRoles.Role;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
-import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
@@ -24,7 +24,6 @@ import org.apache.kafka.common.resource.ResourcePatternFilter;
 import org.apache.kafka.common.resource.ResourceType;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
@@ -41,10 +40,8 @@ final class RoleDeleteCommand implements Callable<Integer> {
     @Parameters(paramLabel = "role", description = "Name of the role.")
     private String typed = "";
 
-    @Option(
-            names = {"-y", "--yes"},
-            description = "Skip the confirmation prompt.")
-    private boolean yes;
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
 
     RoleDeleteCommand(Console console) {
         this.console = console;
@@ -59,7 +56,7 @@ final class RoleDeleteCommand implements Callable<Integer> {
                 throw CommandFailure.failed(
                         "Role " + name + " does not exist. Run 'millrace role list' to list roles.");
             }
-            Confirmation.require(console, plan(name, role), yes);
+            change.confirm(console, plan(name, role));
             admin.deleteAcls(filters(name)).all().get();
         }
         console.printErr("Deleted role " + name + ".");

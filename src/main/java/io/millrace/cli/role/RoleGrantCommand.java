@@ -2,6 +2,7 @@ package io.millrace.cli.role;
 
 import io.millrace.cli.acl.AclConversions;
 import io.millrace.cli.client.ClientOptions;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.security.access.RoleMember;
@@ -28,6 +29,9 @@ final class RoleGrantCommand implements Callable<Integer> {
     @Mixin
     private RoleArguments subject = new RoleArguments();
 
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
+
     RoleGrantCommand(Console console) {
         this.console = console;
     }
@@ -36,6 +40,12 @@ final class RoleGrantCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException, ExecutionException {
         List<RoleMember> members = subject.membersToAdd();
         try (Admin admin = client.admin()) {
+            if (change.dryRun()) {
+                KnownRoles.fetch(admin); // Fails if the broker has no authorizer.
+            }
+            change.stopIfDryRun(members.stream()
+                    .map(member -> "Grant role " + member.role() + " to " + member.member() + ".")
+                    .toList());
             admin.createAcls(members.stream()
                             .map(member -> AclConversions.of(member.toAcl()))
                             .toList())

@@ -2,6 +2,7 @@ package io.millrace.cli.role;
 
 import io.millrace.cli.acl.AclConversions;
 import io.millrace.cli.client.ClientOptions;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
@@ -13,6 +14,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -29,6 +31,9 @@ final class RoleRevokeCommand implements Callable<Integer> {
     @Mixin
     private RoleArguments subject = new RoleArguments();
 
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
+
     RoleRevokeCommand(Console console) {
         this.console = console;
     }
@@ -37,23 +42,32 @@ final class RoleRevokeCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException, ExecutionException {
         List<RoleMember> members = subject.membersToRemove();
         try (Admin admin = client.admin()) {
-            Set<AclBinding> removed = new HashSet<>(admin.deleteAcls(members.stream()
-                            .map(member -> AclConversions.of(member.toAcl()).toFilter())
-                            .toList())
-                    .all()
-                    .get());
-            members.stream()
+            Set<AclBinding> removed = new HashSet<>(
+                    change.dryRun()
+                            ? admin.describeAcls(AclBindingFilter.ANY).values().get()
+                            : admin.deleteAcls(members.stream()
+                                            .map(member -> AclConversions.of(member.toAcl())
+                                                    .toFilter())
+                                            .toList())
+                                    .all()
+                                    .get());
+            List<String> revoked = members.stream()
                     .filter(member -> removed.contains(AclConversions.of(member.toAcl())))
-                    .forEach(member ->
-                            console.printErr("Revoked role " + member.role() + " from " + member.member() + "."));
+                    .map(member -> "role " + member.role() + " from " + member.member() + ".")
+                    .toList();
+            if (!change.dryRun()) {
+                revoked.forEach(what -> console.printErr("Revoked " + what));
+            }
             List<String> without = members.stream()
                     .filter(member -> !removed.contains(AclConversions.of(member.toAcl())))
                     .map(RoleMember::member)
                     .toList();
             if (!without.isEmpty()) {
-                throw CommandFailure.failed(String.join(", ", without) + " did not have the role "
-                        + members.get(0).role() + ". Run 'millrace role list' to list its members.");
+                throw CommandFailure.failed(
+                        String.join(", ", without) + (change.dryRun() ? " does" : " did") + " not have the role "
+                                + members.get(0).role() + ". Run 'millrace role list' to list its members.");
             }
+            change.stopIfDryRun(revoked.stream().map(what -> "Revoke " + what).toList());
         }
         return ExitCode.OK;
     }

@@ -1,7 +1,7 @@
 package io.millrace.cli.storage;
 
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
-import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.common.text.FileErrorMessages;
@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -38,10 +39,8 @@ final class RecoverLogCommand implements Callable<Integer> {
             description = "Log directory with the broker's metadata log. Default: the one that contains the first log.")
     private Optional<Path> primary = Optional.empty();
 
-    @Option(
-            names = {"-y", "--yes"},
-            description = "Skip the confirmation prompt.")
-    private boolean yes;
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
 
     RecoverLogCommand(Console console, LogDirRepairs repairs) {
         this.console = console;
@@ -55,7 +54,7 @@ final class RecoverLogCommand implements Callable<Integer> {
                     logs,
                     topic,
                     primary.orElse(logs.get(0).toAbsolutePath().resolve("..").normalize()));
-            Confirmation.require(console, repair.plan(), yes);
+            change.confirm(console, repair.plan());
             repair.action().run();
         } catch (IOException unusable) {
             throw CommandFailure.failed(FileErrorMessages.describe(unusable), unusable);

@@ -1,7 +1,7 @@
 package io.millrace.cli.storage;
 
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
-import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.common.text.FileErrorMessages;
@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Accepts the loss of a metadata log. A broker cannot tell that loss from a disk that is not mounted, so it never decides this itself. */
@@ -24,10 +24,8 @@ final class ResetMetadataCommand implements Callable<Integer> {
     @Parameters(paramLabel = "dir", description = "Any surviving log directory of the stopped broker.")
     private Path directory = Path.of("");
 
-    @Option(
-            names = {"-y", "--yes"},
-            description = "Skip the confirmation prompt.")
-    private boolean yes;
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
 
     ResetMetadataCommand(Console console, LogDirRepairs repairs) {
         this.console = console;
@@ -38,7 +36,7 @@ final class ResetMetadataCommand implements Callable<Integer> {
     public Integer call() {
         try {
             LogDirRepairs.Repair repair = repairs.resetMetadata(directory);
-            Confirmation.require(console, repair.plan(), yes);
+            change.confirm(console, repair.plan());
             repair.action().run();
         } catch (IOException unusable) {
             throw CommandFailure.failed(FileErrorMessages.describe(unusable), unusable);

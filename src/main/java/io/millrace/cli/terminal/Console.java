@@ -15,11 +15,14 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
  * The standard streams of a command. Results go to one stream and diagnostics to the other, so a pipe carries only
- * results. All text is escaped to a single line without terminal control codes. Immutable; the streams are owned by the
+ * results. All text is escaped to a single line without terminal control codes. Thread-safe; the streams are owned by the
  * caller.
  */
 public final class Console {
@@ -29,6 +32,7 @@ public final class Console {
     private final PrintStream out;
     private final PrintStream err;
     private final PrintStream records;
+    private volatile Optional<Diversion> diversion = Optional.empty();
 
     /** @param read whether the results go to a terminal */
     public Console(InputStream in, PrintStream out, PrintStream err, boolean read) {
@@ -91,7 +95,9 @@ public final class Console {
 
     /** Prints one result line. */
     public void println(String println) {
-        out.println(OneLine.of(println));
+        Optional<Diversion> diverted = diversion;
+        diverted.ifPresent(active -> active.lines.add(println));
+        (diverted.isPresent() ? err : out).println(OneLine.of(println));
     }
 
     /** Prints one result line and flushes. */
@@ -103,6 +109,27 @@ public final class Console {
     /** Prints a value as one line of JSON. The components of a record get snake_case names. */
     public void printJson(Object value) {
         out.println(JsonLine.of(value));
+    }
+
+    /** Keeps the result lines, and prints them as diagnostics, until it is closed. */
+    final class Diversion implements AutoCloseable {
+        private final Queue<String> lines = new ConcurrentLinkedQueue<>();
+
+        List<String> lines() {
+            return List.copyOf(lines);
+        }
+
+        @Override
+        public void close() {
+            diversion = Optional.empty();
+        }
+    }
+
+    /** Starts a diversion, which has no effect unless it is {@code enabled}. */
+    Diversion divertResults(boolean enabled) {
+        Diversion started = new Diversion();
+        diversion = enabled ? Optional.of(started) : Optional.empty();
+        return started;
     }
 
     /** Returns a console that prints results as diagnostics. */

@@ -1,6 +1,7 @@
 package io.millrace.cli.token;
 
 import io.millrace.cli.client.NodeOptions;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.JsonOption;
@@ -64,6 +65,9 @@ final class TokenCreateCommand implements Callable<Integer> {
     @Option(names = "--owner", paramLabel = "user", description = "User on whose behalf the token acts. Default: you.")
     private @Nullable String owner;
 
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
+
     TokenCreateCommand(Console console) {
         this.console = console;
     }
@@ -77,6 +81,11 @@ final class TokenCreateCommand implements Callable<Integer> {
                 groups,
                 lifetime.map(Duration::toString).orElse(null),
                 owner);
+        if (change.dryRun()) {
+            node.httpClient().get(TokenCommand.ROUTE); // The broker cannot validate a token without creating it.
+        }
+        change.stopIfDryRun("Create token " + name + " that may " + String.join(" and ", operations) + " these topics: "
+                + String.join(", ", topics) + ".");
         json.print(
                 console, node.httpClient().post(TokenCommand.ROUTE, request, ApiTokenDescription.class), this::print);
         return ExitCode.OK;

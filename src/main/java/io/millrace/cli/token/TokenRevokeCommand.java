@@ -2,6 +2,7 @@ package io.millrace.cli.token;
 
 import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.client.NodeOptions;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.http.user.ApiTokenJson.ApiTokenDescription;
@@ -22,6 +23,9 @@ final class TokenRevokeCommand implements Callable<Integer> {
     @Parameters(paramLabel = "id", description = "ID of the token, or the token itself.")
     private String id = "";
 
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
+
     TokenRevokeCommand(Console console) {
         this.console = console;
     }
@@ -29,8 +33,11 @@ final class TokenRevokeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         String path = TokenCommand.ROUTE + "/" + BrokerHttpClient.urlEncode(ApiTokenSecret.idOf(id));
-        ApiTokenDescription token = node.httpClient().delete(path, ApiTokenDescription.class);
-        console.printErr("Revoked token " + token.id() + " (" + token.name() + ") of " + token.owner() + ".");
+        ApiTokenDescription token =
+                node.httpClient().delete(path + "?" + change.dryRunParameter(), ApiTokenDescription.class);
+        String subject = "token " + token.id() + " (" + token.name() + ") of " + token.owner() + ".";
+        change.stopIfDryRun("Revoke " + subject);
+        console.printErr("Revoked " + subject);
         return ExitCode.OK;
     }
 }

@@ -4,6 +4,7 @@ import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.common.RecordAmount;
+import io.millrace.http.ProblemCode;
 import io.millrace.http.admin.RetentionEffects.DataLoss;
 import io.millrace.http.admin.RetentionEffects.DataLosses;
 import io.millrace.http.admin.TopicDeletionResource.TopicDeletion;
@@ -54,11 +55,12 @@ final class BrokerDependents {
         return address.isPresent() || client.hasHttpAddress() ? client.http(address) : discover(admin);
     }
 
-    Plan plan(ClientOptions client, Admin admin, Collection<TopicDescription> topics, boolean purge)
+    Plan plan(ClientOptions client, Admin admin, Collection<TopicDescription> topics, boolean purge, boolean dryRun)
             throws InterruptedException {
         List<String> plan = new ArrayList<>();
         Map<String, Optional<Restorable>> restorable = new HashMap<>();
         Map<String, RecordAmount> records = new HashMap<>();
+        List<String> refusals = new ArrayList<>();
         try {
             BrokerHttpClient http = http(client, admin).withTimeout(TIMEOUT);
             for (TopicDescription topic : topics) {
@@ -66,7 +68,7 @@ final class BrokerDependents {
                 plan.addAll(ActiveClients.plan(http, topic.name()));
                 plan.addAll(linesOf(found, !purge && found.restorable() != null));
                 restorable.put(topic.name(), Optional.ofNullable(found.restorable()));
-                addDryRun(http, topic.name(), purge, plan, records);
+                addDryRun(http, topic.name(), purge, plan, records).ifPresent(refusals::add);
             }
         } catch (CommandFailure | ExecutionException unavailable) {
             topics.forEach(topic -> InternalTopicDefinition.of(topic.name())
@@ -75,15 +77,24 @@ final class BrokerDependents {
             plan.add("Groups, producers, schemas, tables and pending deliveries were not checked. "
                     + (address.isPresent() ? unavailable.getMessage() : "To list them, specify --http."));
         }
+        if (dryRun && !refusals.isEmpty()) {
+            throw CommandFailure.failed(String.join(" ", refusals));
+        }
         return new Plan(plan, restorable, records);
     }
 
-    /** The HTTP user may lack the permission to delete, which only the Kafka user needs. */
-    private static void addDryRun(
+    /** The HTTP user may lack the permission to delete, which only the Kafka user needs. Returns why a policy rejects the deletion. */
+    private static Optional<String> addDryRun(
             BrokerHttpClient http, String topic, boolean purge, List<String> plan, Map<String, RecordAmount> records)
             throws InterruptedException {
         try {
-            TopicDeletion planned = http.delete(pathOf(topic) + "?dry_run=true&purge=" + purge, TopicDeletion.class);
+            BrokerHttpClient.Response response =
+                    http.send("DELETE", pathOf(topic) + "?dry_run=true&purge=" + purge, "");
+            if (response.errorCode() == ProblemCode.POLICY_VIOLATION.code()) {
+                plan.add(response.errorMessage());
+                return Optional.of(response.errorMessage());
+            }
+            TopicDeletion planned = http.read(response, TopicDeletion.class);
             plan.addAll(planned.warnings());
             if (planned.use() != null && planned.use().records() != null) {
                 records.put(
@@ -94,6 +105,7 @@ final class BrokerDependents {
         } catch (CommandFailure refused) {
             plan.add("The open transactions of " + topic + " were not checked. " + refused.getMessage());
         }
+        return Optional.empty();
     }
 
     /** Returns what the broker says about the records that a config change deletes. */

@@ -2,14 +2,16 @@ package io.millrace.cli.topic;
 
 import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.client.Topics;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
-import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.common.config.key.ConfigKey;
 import io.millrace.common.config.key.ConfigTable;
 import io.millrace.common.config.source.Quantity;
 import io.millrace.common.config.topic.RetentionChange;
+import io.millrace.common.text.Redaction;
 import io.millrace.metadata.TopicChangeWarnings;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -23,9 +25,11 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
+import org.apache.kafka.clients.admin.AlterConfigsOptions;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
+import org.apache.kafka.clients.admin.CreatePartitionsOptions;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.errors.AuthorizationException;
@@ -67,10 +71,8 @@ public final class TopicAlterCommand implements Callable<Integer> {
             description = "Topic config to reset to its default. Repeatable.")
     private List<String> deletedConfigs = List.of();
 
-    @Option(
-            names = {"-y", "--yes"},
-            description = "Skip the confirmation prompt for changes that can delete records or move compacted keys.")
-    private boolean yes;
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
 
     TopicAlterCommand(Console console) {
         this.console = console;
@@ -83,13 +85,13 @@ public final class TopicAlterCommand implements Callable<Integer> {
             String name,
             Map<String, String> configs,
             List<String> deleted,
-            boolean yes) {
+            ChangeOptions change) {
         TopicAlterCommand command = new TopicAlterCommand(console);
         command.client = client;
         command.name = name;
         command.configs = configs;
         command.deletedConfigs = deleted;
-        command.yes = yes;
+        command.change = change;
         return command;
     }
 
@@ -102,19 +104,30 @@ public final class TopicAlterCommand implements Callable<Integer> {
         try (Topics topics = Topics.connect(client)) {
             TopicDescription topic =
                     Objects.requireNonNull(topics.describe(List.of(name)).get(name));
+            if (change.dryRun()) {
+                alterConfigs(topics, true);
+                addPartitions(topics, true);
+            }
+            change.addToPlan(describe(configs, deletedConfigs));
+            partitions.ifPresent(count -> change.addToPlan(
+                    List.of("Increase the partitions from " + topic.partitions().size() + " to " + count + ".")));
             List<String> plan = new ArrayList<>(configPlan(topics, topic));
             plan.addAll(partitionPlan(topics, topic));
-            if (!plan.isEmpty()) {
-                Confirmation.require(console, plan, yes);
+            if (plan.isEmpty()) {
+                change.stopIfDryRun(plan);
+            } else {
+                change.confirm(console, plan);
             }
             if (!configs.isEmpty() || !deletedConfigs.isEmpty()) {
                 Config before = topics.config(name);
-                alterConfigs(topics);
+                alterConfigs(topics, false);
+                console.printlnAndFlush(
+                        "Updated " + DisplayFormat.count(configs.size() + deletedConfigs.size(), "config")
+                                + " of topic " + name + ".");
                 new TopicWarningPrinter(console, topics).afterChange(name, before, configs, deletedConfigs);
             }
             if (partitions.isPresent()) {
-                NewPartitions total = NewPartitions.increaseTo(partitions.get());
-                topics.admin().createPartitions(Map.of(name, total)).all().get();
+                addPartitions(topics, false);
                 console.printlnAndFlush(
                         "Topic " + name + " now has " + DisplayFormat.count(partitions.get(), "partition") + ".");
             }
@@ -163,16 +176,43 @@ public final class TopicAlterCommand implements Callable<Integer> {
         }
     }
 
-    private void alterConfigs(Topics topics) throws InterruptedException, ExecutionException {
+    /** Returns the lines of a plan for config changes. It omits the values of secrets. */
+    public static List<String> describe(Map<String, String> configs, List<String> deleted) {
+        List<String> lines = new ArrayList<>();
+        configs.forEach((key, value) ->
+                lines.add("Set " + key + "=" + (isSecret(key) ? Redaction.HIDDEN : Redaction.ofAddress(value)) + "."));
+        deleted.forEach(key -> lines.add("Remove the override of " + key + "."));
+        return lines;
+    }
+
+    private static boolean isSecret(String key) {
+        return Redaction.isSecretName(key)
+                || ConfigTable.BROKER.find(key).filter(ConfigKey::sensitive).isPresent();
+    }
+
+    private void addPartitions(Topics topics, boolean validateOnly) throws InterruptedException, ExecutionException {
+        if (partitions.isPresent()) {
+            topics.admin()
+                    .createPartitions(
+                            Map.of(name, NewPartitions.increaseTo(partitions.get())),
+                            new CreatePartitionsOptions().validateOnly(validateOnly))
+                    .all()
+                    .get();
+        }
+    }
+
+    private void alterConfigs(Topics topics, boolean validateOnly) throws InterruptedException, ExecutionException {
         List<AlterConfigOp> operations = new ArrayList<>();
         configs.forEach((key, value) -> operations.add(new AlterConfigOp(new ConfigEntry(key, value), OpType.SET)));
         deletedConfigs.forEach(key -> operations.add(new AlterConfigOp(new ConfigEntry(key, ""), OpType.DELETE)));
-        topics.admin()
-                .incrementalAlterConfigs(Map.of(Topics.resource(name), operations))
-                .all()
-                .get();
-        console.printlnAndFlush(
-                "Updated " + DisplayFormat.count(operations.size(), "config") + " of topic " + name + ".");
+        if (!operations.isEmpty()) {
+            topics.admin()
+                    .incrementalAlterConfigs(
+                            Map.of(Topics.resource(name), operations),
+                            new AlterConfigsOptions().validateOnly(validateOnly))
+                    .all()
+                    .get();
+        }
     }
 
     private List<String> dataLossWarnings(Config current) {

@@ -2,6 +2,7 @@ package io.millrace.cli.topic;
 
 import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.client.Topics;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.CreateTopicsResult;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.errors.TopicExistsException;
@@ -55,6 +57,9 @@ final class TopicCreateCommand implements Callable<Integer> {
     @Option(names = "--if-not-exists", description = "Do not fail if the topic already exists.")
     private boolean ifNotExists;
 
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
+
     TopicCreateCommand(Console console) {
         this.console = console;
     }
@@ -71,7 +76,8 @@ final class TopicCreateCommand implements Callable<Integer> {
             List<NewTopic> wanted = names.stream()
                     .map(name -> new NewTopic(name, partitions, replicationFactor).configs(configs))
                     .toList();
-            CreateTopicsResult result = topics.admin().createTopics(wanted);
+            CreateTopicsResult result =
+                    topics.admin().createTopics(wanted, new CreateTopicsOptions().validateOnly(change.dryRun()));
             // Report every topic that was created before the first failure ends the command.
             List<String> rejected = new ArrayList<>();
             for (String name : names) {
@@ -85,6 +91,8 @@ final class TopicCreateCommand implements Callable<Integer> {
             for (String name : rejected) {
                 report(name, result);
             }
+            change.stopIfDryRun(
+                    rejected.containsAll(names) ? List.of() : TopicAlterCommand.describe(configs, List.of()));
             for (String name : names) {
                 if (!rejected.contains(name)) {
                     new TopicWarningPrinter(console, topics)
@@ -98,6 +106,12 @@ final class TopicCreateCommand implements Callable<Integer> {
     private void report(String name, CreateTopicsResult result) throws InterruptedException, ExecutionException {
         try {
             int count = result.numPartitions(name).get();
+            change.addToPlan(
+                    List.of("Create topic " + name + " with " + DisplayFormat.count(count, "partition") + " and "
+                            + DisplayFormat.count(result.replicationFactor(name).get(), "replica") + " of each."));
+            if (change.dryRun()) {
+                return;
+            }
             console.printlnAndFlush("Created topic " + name + " with " + DisplayFormat.count(count, "partition") + ".");
             if (names.indexOf(name) > 0 && name.matches("\\d+")) {
                 console.printErr("If you meant " + name + " as the partition count, use --partitions " + name

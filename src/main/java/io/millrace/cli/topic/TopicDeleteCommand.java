@@ -3,8 +3,8 @@ package io.millrace.cli.topic;
 import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.client.Topics;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
-import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
@@ -50,10 +50,8 @@ final class TopicDeleteCommand implements Callable<Integer> {
     @Parameters(arity = "1..*", paramLabel = "topic", description = "Name of the topic.")
     private List<String> names = List.of();
 
-    @Option(
-            names = {"-y", "--yes"},
-            description = "Skip the confirmation prompt.")
-    private boolean yes;
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
 
     @Option(
             names = "--purge",
@@ -73,8 +71,8 @@ final class TopicDeleteCommand implements Callable<Integer> {
             } else {
                 Map<String, TopicDescription> described = topics.describe(names);
                 BrokerDependents.Plan reported =
-                        brokerDependents.plan(client, topics.admin(), described.values(), false);
-                Confirmation.require(console, plan(topics, described, reported), yes);
+                        brokerDependents.plan(client, topics.admin(), described.values(), false, change.dryRun());
+                change.confirm(console, plan(topics, described, reported));
                 topics.admin().deleteTopics(described.keySet()).all().get();
                 for (String name : described.keySet()) {
                     console.printlnAndFlush("Deleted topic " + name + ".");
@@ -105,7 +103,8 @@ final class TopicDeleteCommand implements Callable<Integer> {
                 .toList();
         Map<String, TopicDescription> described =
                 topics.describe(names.stream().filter(existing::contains).toList());
-        BrokerDependents.Plan reported = brokerDependents.plan(client, topics.admin(), described.values(), true);
+        BrokerDependents.Plan reported =
+                brokerDependents.plan(client, topics.admin(), described.values(), true, change.dryRun());
         if (reported.restorable().size() < described.size()) {
             throw CommandFailure.failed("Nothing was changed: --purge needs the HTTP API of this cluster. "
                     + String.join(" ", reported.lines()));
@@ -120,7 +119,7 @@ final class TopicDeleteCommand implements Callable<Integer> {
                 }
             }
         }
-        Confirmation.require(console, plan, yes);
+        change.confirm(console, plan);
         // Views come first, because they are deleted with their topic.
         DependentTopics dependents = DependentTopics.find(topics.admin());
         for (String name : described.keySet().stream()

@@ -2,6 +2,7 @@ package io.millrace.cli.topic;
 
 import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.client.NodeOptions;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
@@ -57,8 +58,8 @@ final class TopicRestoreCommand implements Callable<Integer> {
             description = "Restore the topic even if records are missing, or a committed transaction may be aborted.")
     private boolean allowMissing;
 
-    @Option(names = "--dry-run", description = "Show the plan and change nothing.")
-    private boolean dryRun;
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
 
     @Mixin
     private JsonOption json = new JsonOption();
@@ -78,7 +79,7 @@ final class TopicRestoreCommand implements Callable<Integer> {
         }
         List<String> query = Stream.of(
                         allowMissing ? Stream.of("allow_missing=true") : Stream.<String>empty(),
-                        dryRun ? Stream.of("dry_run=true") : Stream.<String>empty(),
+                        change.dryRun() ? Stream.of("dry_run=true") : Stream.<String>empty(),
                         id.stream().map(text -> "id=" + BrokerHttpClient.urlEncode(text)),
                         newName.stream().map(text -> "as=" + BrokerHttpClient.urlEncode(text)))
                 .flatMap(parameter -> parameter)

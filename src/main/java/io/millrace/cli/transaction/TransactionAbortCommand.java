@@ -1,8 +1,8 @@
 package io.millrace.cli.transaction;
 
 import io.millrace.cli.client.ClientOptions;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
-import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
@@ -46,10 +46,8 @@ final class TransactionAbortCommand implements Callable<Integer> {
     @Option(names = "--producer-id", paramLabel = "id", description = "Producer ID of the hanging transaction.")
     private Optional<Long> producerId = Optional.empty();
 
-    @Option(
-            names = {"-y", "--yes"},
-            description = "Skip the confirmation prompt.")
-    private boolean yes;
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
 
     TransactionAbortCommand(Console console) {
         this.console = console;
@@ -79,7 +77,7 @@ final class TransactionAbortCommand implements Callable<Integer> {
             plan.add("  " + described.getKey() + ": " + described.getValue().state() + ", "
                     + DisplayFormat.count(described.getValue().topicPartitions().size(), "partition"));
         }
-        Confirmation.require(console, plan, yes);
+        change.confirm(console, plan);
         admin.fenceProducers(ids).all().get();
         ids.forEach(id -> console.printlnAndFlush("Aborted any ongoing transaction of " + id + "."));
     }
@@ -94,13 +92,12 @@ final class TransactionAbortCommand implements Callable<Integer> {
                         "Producer ID " + producer + " has no open transaction on " + partition + "."));
         transactions.requireVisibleCoordinators();
         requireHanging(transactions, open);
-        Confirmation.require(
+        change.confirm(
                 console,
                 List.of(
                         "The transaction of producer ID " + producer + " on " + partition + ", open since offset "
                                 + open.startOffset() + ", will be aborted.",
-                        "No coordinator tracks it."),
-                yes);
+                        "No coordinator tracks it."));
         requireHanging(transactions, open); // The prompt may have been open for a long time.
         admin.abortTransaction(open.abortSpec()).all().get();
         console.printlnAndFlush("Aborted the transaction of producer ID " + producer + " on " + partition + ".");

@@ -1,6 +1,7 @@
 package io.millrace.cli.user;
 
 import io.millrace.cli.client.ClientOptions;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
@@ -27,6 +28,9 @@ final class UserCreateCommand implements Callable<Integer> {
     @Parameters(paramLabel = "name", description = "Name of the user.")
     private String name = "";
 
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
+
     UserCreateCommand(Console console) {
         this.console = console;
     }
@@ -44,6 +48,7 @@ final class UserCreateCommand implements Callable<Integer> {
                         + " already exists. To change the password, run: millrace user password " + name);
             }
             unrestricted = users.aclCount(name).isEmpty();
+            change.stopIfDryRun("Create user " + name + ".");
             users.setPassword(name, password);
         }
         console.printErr("Created user " + name + ".");

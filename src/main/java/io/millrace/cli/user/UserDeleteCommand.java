@@ -1,6 +1,7 @@
 package io.millrace.cli.user;
 
 import io.millrace.cli.client.ClientOptions;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import java.util.concurrent.Callable;
@@ -21,6 +22,9 @@ final class UserDeleteCommand implements Callable<Integer> {
     @Parameters(paramLabel = "name", description = "Name of the user.")
     private String name = "";
 
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
+
     UserDeleteCommand(Console console) {
         this.console = console;
     }
@@ -29,6 +33,8 @@ final class UserDeleteCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException, ExecutionException {
         try (UserAccounts users = UserAccounts.connect(client)) {
             UserScramCredentialsDescription user = users.find(name);
+            change.stopIfDryRun(
+                    "Delete user " + name + ", and close its connections. Its ACLs and role memberships are kept.");
             users.delete(user);
             console.printErr("Deleted user " + name + ".");
             int rules = users.aclCount(name).orElse(0);

@@ -2,8 +2,8 @@ package io.millrace.cli.user;
 
 import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.client.ClientOptions;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
-import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.http.user.PasswordJson.NewPassword;
@@ -56,13 +56,8 @@ final class UserPasswordCommand implements Callable<Integer> {
                     "HTTP address of any broker, which the plan and --keep-old need. Default: that of the profile.")
     private Optional<String> http = Optional.empty();
 
-    @Option(names = "--dry-run", description = "Show the clients that would be cut off, and change nothing.")
-    private boolean dryRun;
-
-    @Option(
-            names = {"-y", "--yes"},
-            description = "Skip the confirmation prompt if clients are cut off at once.")
-    private boolean yes;
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
 
     UserPasswordCommand(Console console) {
         this.console = console;
@@ -71,7 +66,7 @@ final class UserPasswordCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException, ExecutionException, IOException {
         boolean hasHttp = http.isPresent() || client.hasHttpAddress();
-        boolean needsHttp = dryRun || keepOld.isPresent();
+        boolean needsHttp = change.dryRun() || keepOld.isPresent();
         if (needsHttp && !hasHttp && !client.usesDefaultBootstrap()) {
             throw CommandFailure.usage("--keep-old and --dry-run use the HTTP API. Add --http with the HTTP address of "
                     + client.bootstrap() + ".");
@@ -91,12 +86,15 @@ final class UserPasswordCommand implements Callable<Integer> {
         NewPassword request =
                 new NewPassword(password, keepOld.map(Duration::toString).orElse(null));
         PasswordPlan plan = broker.post(route + "?dry_run=true", request, PasswordPlan.class);
-        if (dryRun) {
+        if (change.dryRun()) {
             source.showPlan(console, plan);
             return;
         }
-        Confirmation.require(
-                console, PasswordClientText.plan(plan), yes || plan.cutOffNow().isEmpty());
+        if (plan.cutOffNow().isEmpty()) {
+            PasswordClientText.plan(plan).forEach(console::printErr);
+        } else {
+            change.confirm(console, PasswordClientText.plan(plan));
+        }
         PasswordPlan done = broker.post(route, request, PasswordPlan.class);
         console.printErr("Changed the password of " + name + "."
                 + (done.oldPasswordUntilMs() == null

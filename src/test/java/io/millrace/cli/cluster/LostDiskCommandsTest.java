@@ -144,7 +144,7 @@ class LostDiskCommandsTest {
         Await.untilAsserted(line, () -> {
             CapturedConsole console = new CapturedConsole("");
             run(nodes, console, line);
-            assertThat(console.err()).contains(expected);
+            assertThat(console.out() + console.err()).contains(expected);
         });
     }
 

@@ -2,6 +2,7 @@ package io.millrace.feature.backup.cli;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.millrace.cli.client.NodeOptions;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
@@ -26,6 +27,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -91,6 +93,9 @@ public final class BackupCommand implements Callable<Integer> {
 
     record Verified(@JsonUnwrapped Summary backup, List<String> defects, List<String> omissions) {}
 
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
+
     public BackupCommand(Console console, Clock clock) {
         this.console = console;
         this.clock = clock;
@@ -110,6 +115,9 @@ public final class BackupCommand implements Callable<Integer> {
         if (keep.isPresent() && (verify || keep.get() < 1)) {
             throw CommandFailure.usage("--keep must be at least 1, and cannot be used with --verify.");
         }
+        if (change.dryRun() && !verify) {
+            change.stopIfDryRun(plan(root));
+        }
         try (BackupDirectory backup = verify ? BackupDirectory.openToRead(root) : BackupDirectory.openToWrite(root)) {
             if (verify) {
                 verify(backup);
@@ -128,6 +136,25 @@ public final class BackupCommand implements Callable<Integer> {
                                     : ". Check the disk and its free space."),
                     failed);
         }
+    }
+
+    /** The broker releases the snapshot at once, and does not count it as a backup. */
+    private String plan(Path root) throws InterruptedException {
+        RemoteSnapshot snapshot;
+        try {
+            snapshot = new RemoteSnapshot(node.httpClient(), Set.of());
+        } catch (RemoteSnapshot.RetriableException busy) {
+            throw CommandFailure.failed(busy.getMessage() + " Run the command again.", busy);
+        }
+        snapshot.end(false);
+        var files = snapshot.listing().files();
+        return (BackupDirectory.isBackup(root) ? "Update the backup in " : "Create a backup in ") + root
+                + ". It will have "
+                + Amounts.bytes(
+                        files.stream().mapToLong(file -> file.sizeBytes()).sum()) + " in "
+                + Amounts.count(files.size(), "file") + "."
+                + keep.map(count -> " All but the latest " + Amounts.count(count, "state") + " will be deleted.")
+                        .orElse("");
     }
 
     private void verify(BackupDirectory backup) throws IOException {

@@ -1,7 +1,7 @@
 package io.millrace.feature.backup.cli;
 
 import io.millrace.cli.client.NodeOptions;
-import io.millrace.cli.terminal.Confirmation;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.feature.backup.restore.ExpiryHold;
@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Ends the hold on what had expired when a backup was restored. */
 @Command(
@@ -19,10 +18,8 @@ import picocli.CommandLine.Option;
 public final class ReleaseCommand implements Callable<Integer> {
     private final Console console;
 
-    @Option(
-            names = {"-y", "--yes"},
-            description = "Skip the confirmation prompt.")
-    private boolean yes;
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
 
     @Mixin
     private NodeOptions node = new NodeOptions();
@@ -33,14 +30,21 @@ public final class ReleaseCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        Confirmation.require(
-                console,
-                List.of("The restored records and committed offsets that are past their retention will be deleted."),
-                yes);
-        String released = node.httpClient()
-                .delete(ExpiryHold.PATH, ExpiryHold.Released.class)
-                .released();
-        console.println(released.isEmpty() ? "Nothing is being kept from a restore." : "Released " + released + ".");
+        String held = release("?dry_run=true");
+        if (held.isEmpty()) {
+            console.println("Nothing is being kept from a restore.");
+            return ExitCode.OK;
+        }
+        change.confirm(
+                console, List.of(held + " of the restored backup are past their retention, and will be deleted."));
+        String released = release("");
+        console.println("Released " + (released.isEmpty() ? held : released) + ".");
         return ExitCode.OK;
+    }
+
+    private String release(String query) throws InterruptedException {
+        return node.httpClient()
+                .delete(ExpiryHold.PATH + query, ExpiryHold.Released.class)
+                .released();
     }
 }

@@ -2,7 +2,7 @@ package io.millrace.feature.iceberg.cli;
 
 import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.client.NodeOptions;
-import io.millrace.cli.terminal.Confirmation;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Drops a table, after showing the plan and asking for confirmation. The topic is kept. */
@@ -27,10 +26,8 @@ final class TableDropCommand implements Callable<Integer> {
     @Mixin
     private NodeOptions options = new NodeOptions();
 
-    @Option(
-            names = {"-y", "--yes"},
-            description = "Skip the confirmation prompt.")
-    private boolean yes;
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
 
     TableDropCommand(Console console) {
         this.console = console;
@@ -45,7 +42,7 @@ final class TableDropCommand implements Callable<Integer> {
         if (plan.recreated()) {
             lines.add("The topic still has table.enable=true, so a new table will be built from its current records.");
         }
-        Confirmation.require(console, lines, yes);
+        change.confirm(console, lines);
         node.delete(TableCommand.path(name), DroppedTable.class);
         console.printlnAndFlush("Dropped table " + name + ".");
         return ExitCode.OK;

@@ -1,10 +1,12 @@
 package io.millrace.feature.iceberg.cli;
 
 import io.millrace.cli.client.NodeOptions;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.JsonOption;
+import io.millrace.feature.iceberg.http.TableDetails;
 import io.millrace.feature.iceberg.http.TableRetry;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -29,12 +31,23 @@ final class TableRetryCommand implements Callable<Integer> {
     @Mixin
     private JsonOption json = new JsonOption();
 
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
+
     TableRetryCommand(Console console) {
         this.console = console;
     }
 
     @Override
     public Integer call() throws InterruptedException {
+        if (change.dryRun()) {
+            long rejected = options.httpClient()
+                    .get(TableCommand.path(name), TableDetails.class)
+                    .summary()
+                    .rejected();
+            change.stopIfDryRun(
+                    "Convert " + DisplayFormat.count(rejected, "rejected record") + " of table " + name + " again.");
+        }
         TableRetry done = options.httpClient().post(TableCommand.path(name) + "/retry", Map.of(), TableRetry.class);
         json.print(console, done, this::print);
         return done.rejected() != null && done.rejected() > 0 ? ExitCode.FAILED : ExitCode.OK;

@@ -12,7 +12,9 @@ import io.millrace.feature.mirror.http.LinkVerification;
 import io.millrace.feature.mirror.http.MirrorResource.DeletedLink;
 import io.millrace.feature.mirror.http.NewLink;
 import io.millrace.feature.mirror.http.PromotedTopics;
+import io.millrace.feature.mirror.http.PromotionPlan;
 import io.millrace.http.json.ApiJson;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -83,12 +85,13 @@ final class LinkClient {
         node.post(PATH, link, LinkPlan.class);
     }
 
-    void delete(String link) throws InterruptedException {
-        node.delete(path(link), DeletedLink.class);
+    void delete(String link, boolean dryRun) throws InterruptedException {
+        node.delete(path(link) + "?dry_run=" + dryRun, DeletedLink.class);
     }
 
-    LinkSettings update(String link, LinkUpdate changes) throws InterruptedException {
-        return node.read(node.send("PATCH", path(link), ApiJson.text(changes)), LinkSettings.class);
+    LinkSettings update(String link, LinkUpdate changes, boolean dryRun) throws InterruptedException {
+        return node.read(
+                node.send("PATCH", path(link) + "?dry_run=" + dryRun, ApiJson.text(changes)), LinkSettings.class);
     }
 
     LinkVerification verify(String link, LinkVerification.Request scope) throws InterruptedException {
@@ -98,6 +101,27 @@ final class LinkClient {
     /** Promotes topics. Rejected while the verification fails, unless it is a failover. */
     BrokerHttpClient.Response promote(String link, PromotedTopics.Request request) throws InterruptedException {
         return node.send("POST", path(link) + "/promote", ApiJson.text(request));
+    }
+
+    /** Returns the lines of a plan for a promotion without data loss. */
+    List<String> planPromotion(String link, List<String> topics) throws InterruptedException {
+        PromotionPlan found = node.post(
+                path(link) + "/promote?dry_run=true",
+                new PromotedTopics.Request(topics, false, List.of(), null),
+                PromotionPlan.class);
+        NamePatterns wanted = new NamePatterns(topics);
+        List<String> names = describe(link).topics().stream()
+                .filter(topic -> topic.isMirroring() && wanted.matches(topic.topic()))
+                .map(topic -> topic.topic())
+                .toList();
+        List<String> plan = new ArrayList<>();
+        plan.add(DisplayFormat.count(names.size(), "topic") + " will become writable once caught up and verified"
+                + (names.isEmpty() ? "." : ": " + DisplayFormat.names(names)));
+        found.missing()
+                .forEach((topic, records) ->
+                        plan.add("  " + topic + ": " + DisplayFormat.count(records, "record") + " not mirrored yet"));
+        found.unknown().forEach(reason -> plan.add("  " + reason));
+        return plan;
     }
 
     PromotedTopics expect(BrokerHttpClient.Response response) {

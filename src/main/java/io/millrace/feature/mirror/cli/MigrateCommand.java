@@ -2,8 +2,8 @@ package io.millrace.feature.mirror.cli;
 
 import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.client.NodeOptions;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
-import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
@@ -66,13 +66,8 @@ public final class MigrateCommand implements Callable<Integer> {
     @Mixin
     private CheckOptions checks = new CheckOptions();
 
-    @Option(names = "--dry-run", description = "Show the plan without applying it.")
-    private boolean dryRun;
-
-    @Option(
-            names = {"-y", "--yes"},
-            description = "Skip the confirmation prompt.")
-    private boolean yes;
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
 
     @Mixin
     private NodeOptions options = new NodeOptions();
@@ -90,10 +85,7 @@ public final class MigrateCommand implements Callable<Integer> {
         if (Stream.of(cutOver, undo, verify).filter(given -> given).count() > 1) {
             throw CommandFailure.usage("--cut-over, --undo and --verify are mutually exclusive.");
         }
-        if (dryRun && (cutOver || undo)) {
-            throw CommandFailure.usage("--dry-run cannot be used with --cut-over or --undo."
-                    + " To check a cut-over in advance, use --verify.");
-        }
+
         Set<Check> skipped = checks.skipped();
         LinkClient linkClient = new LinkClient(options.httpClient());
         boolean begun = linkClient.all().stream()
@@ -108,7 +100,7 @@ public final class MigrateCommand implements Callable<Integer> {
             }
         } else {
             begin(linkClient);
-            if (dryRun) {
+            if (change.dryRun()) {
                 return ExitCode.OK;
             }
         }
@@ -140,15 +132,18 @@ public final class MigrateCommand implements Callable<Integer> {
         NewLink link = source.link(LINK, false);
         LinkPlan found = linkClient.plan(link);
         List<String> plan = SourcePlan.of(found).lines(link);
-        if (dryRun) {
+        if (change.dryRun()) {
             json.print(console, found, result -> plan.forEach(console::printErr));
         } else {
-            Confirmation.require(console, plan, yes);
+            change.confirm(console, plan);
             linkClient.create(link);
         }
     }
 
     private int cutOver(LinkClient linkClient, Set<Check> skipped) throws InterruptedException {
+        if (change.dryRun()) {
+            change.stopIfDryRun(linkClient.planPromotion(LINK, List.of("*")));
+        }
         List<String> promoted =
                 new CutOverRunner(console, clock, linkClient).finish(LINK, List.of("*"), cutOverOptions, skipped);
         if (promoted.isEmpty() && linkClient.describe(LINK).promotedTopics() == 0) {
@@ -179,15 +174,14 @@ public final class MigrateCommand implements Callable<Integer> {
                 .filter(Topic::isMirroring)
                 .map(Topic::topic)
                 .toList();
-        Confirmation.require(
+        change.confirm(
                 console,
                 List.of(DisplayFormat.count(copies.size(), "mirror topic")
-                        + " will be deleted from this cluster and kept at the source: " + DisplayFormat.names(copies)),
-                yes);
+                        + " will be deleted from this cluster and kept at the source: " + DisplayFormat.names(copies)));
         for (String topic : copies) {
             options.httpClient().delete("/admin/topics/" + BrokerHttpClient.urlEncode(topic));
         }
-        linkClient.delete(LINK);
+        linkClient.delete(LINK, false);
         console.printErr("Deleted the mirror topics and the link. Any ACLs, quotas and group configs that were"
                 + " mirrored remain on this cluster.");
         if (json.enabled()) {

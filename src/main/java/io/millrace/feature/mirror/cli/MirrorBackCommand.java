@@ -2,8 +2,8 @@ package io.millrace.feature.mirror.cli;
 
 import io.millrace.cli.client.ClientErrors;
 import io.millrace.cli.client.ClientOptions;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
-import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
@@ -96,10 +96,8 @@ final class MirrorBackCommand implements Callable<Integer> {
     @Mixin
     private CheckOptions checks = new CheckOptions();
 
-    @Option(
-            names = {"-y", "--yes"},
-            description = "Skip the confirmation prompt.")
-    private boolean yes;
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
 
     @Mixin
     private ClientOptions options = new ClientOptions();
@@ -126,7 +124,7 @@ final class MirrorBackCommand implements Callable<Integer> {
                 Admin other = Admin.create(there)) {
             FailbackTopics selection =
                     new FailbackTopics(here, other, name -> wanted.matches(name) && !unwanted.matches(name));
-            Confirmation.require(console, plan(selection.find()), yes);
+            change.confirm(console, plan(selection.find()));
             keepWriting(new FailbackVerifier(selection, options.properties(Map.of()), there), skipped);
             return ExitCode.OK;
         } catch (ExecutionException | KafkaException failed) {

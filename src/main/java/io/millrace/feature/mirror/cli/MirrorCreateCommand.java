@@ -1,7 +1,7 @@
 package io.millrace.feature.mirror.cli;
 
 import io.millrace.cli.client.NodeOptions;
-import io.millrace.cli.terminal.Confirmation;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.JsonOption;
@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Creates a link and starts mirroring topics from another cluster. */
@@ -32,13 +31,8 @@ final class MirrorCreateCommand implements Callable<Integer> {
     @Mixin
     private SourceOptions source = new SourceOptions();
 
-    @Option(names = "--dry-run", description = "Show the plan without applying it.")
-    private boolean dryRun;
-
-    @Option(
-            names = {"-y", "--yes"},
-            description = "Skip the confirmation prompt.")
-    private boolean yes;
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
 
     @Mixin
     private NodeOptions options = new NodeOptions();
@@ -56,11 +50,11 @@ final class MirrorCreateCommand implements Callable<Integer> {
         NewLink link = source.link(name, false);
         LinkPlan found = linkClient.plan(link);
         List<String> plan = SourcePlan.of(found).lines(link);
-        if (dryRun) {
+        if (change.dryRun()) {
             json.print(console, found, result -> plan.forEach(console::printErr));
             return ExitCode.OK;
         }
-        Confirmation.require(console, plan, yes);
+        change.confirm(console, plan);
         linkClient.create(link);
         json.print(
                 console,

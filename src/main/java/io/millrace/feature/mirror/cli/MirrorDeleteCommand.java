@@ -1,7 +1,7 @@
 package io.millrace.feature.mirror.cli;
 
 import io.millrace.cli.client.NodeOptions;
-import io.millrace.cli.terminal.Confirmation;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Deletes a link. */
@@ -26,10 +25,8 @@ final class MirrorDeleteCommand implements Callable<Integer> {
     @Parameters(paramLabel = "link", description = "Link name.")
     private String name = "";
 
-    @Option(
-            names = {"-y", "--yes"},
-            description = "Skip the confirmation prompt.")
-    private boolean yes;
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
 
     @Mixin
     private NodeOptions options = new NodeOptions();
@@ -42,14 +39,13 @@ final class MirrorDeleteCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException, IOException {
         LinkClient linkClient = new LinkClient(options.httpClient());
         LinkStatus link = linkClient.describe(linkClient.name(Optional.of(name)));
-        if (link.mirroringTopics() == 0) { // Otherwise the broker rejects the deletion, so there is nothing to confirm.
-            List<String> plan = new ArrayList<>(MirrorDescribeCommand.errors(link, "left_behind"));
-            plan.add("The address and credentials of " + link.settings().source() + " will be deleted. "
-                    + DisplayFormat.count(link.promotedTopics(), "promoted topic") + " will be kept.");
-            plan.add("The source will no longer be checked for records that were written after the cut-over.");
-            Confirmation.require(console, plan, yes);
-        }
-        linkClient.delete(name);
+        linkClient.delete(name, true);
+        List<String> plan = new ArrayList<>(MirrorDescribeCommand.errors(link, "left_behind"));
+        plan.add("The address and credentials of " + link.settings().source() + " will be deleted. "
+                + DisplayFormat.count(link.promotedTopics(), "promoted topic") + " will be kept.");
+        plan.add("The source will no longer be checked for records that were written after the cut-over.");
+        change.confirm(console, plan);
+        linkClient.delete(name, false);
         console.printErr("Deleted link " + name + ". Its topics were kept.");
         return ExitCode.OK;
     }

@@ -1,8 +1,8 @@
 package io.millrace.feature.mirror.cli;
 
 import io.millrace.cli.client.NodeOptions;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
-import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
@@ -19,7 +19,6 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Promotes mirror topics immediately, in their current state. */
 @Command(
@@ -38,10 +37,8 @@ final class MirrorFailoverCommand implements Callable<Integer> {
     @Mixin
     private MirrorTopicOptions copies = new MirrorTopicOptions();
 
-    @Option(
-            names = {"-y", "--yes"},
-            description = "Skip the confirmation prompt.")
-    private boolean yes;
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
 
     @Mixin
     private CheckOptions checks = new CheckOptions();
@@ -60,7 +57,7 @@ final class MirrorFailoverCommand implements Callable<Integer> {
         Set<Check> skipped = checks.skipped();
         LinkClient linkClient = new LinkClient(options.httpClient());
         String link = linkClient.name(copies.link());
-        Confirmation.require(console, plan(linkClient.describe(link), topics), yes);
+        change.confirm(console, plan(linkClient.describe(link), topics));
         PromotedTopics done = linkClient.expect(
                 linkClient.promote(link, new PromotedTopics.Request(topics, true, Verification.labels(skipped), null)));
         List<String> promoted = done.promoted();

@@ -1,6 +1,7 @@
 package io.millrace.feature.mirror.cli;
 
 import io.millrace.cli.client.NodeOptions;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.feature.mirror.http.LinkUpdate;
@@ -24,6 +25,9 @@ final class MirrorPauseCommand implements Callable<Integer> {
     @Mixin
     private NodeOptions options = new NodeOptions();
 
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
+
     MirrorPauseCommand(Console console) {
         this.console = console;
     }
@@ -32,7 +36,8 @@ final class MirrorPauseCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         LinkClient linkClient = new LinkClient(options.httpClient());
         String link = linkClient.name(name);
-        linkClient.update(link, LinkUpdate.pause(true));
+        linkClient.update(link, LinkUpdate.pause(true), change.dryRun());
+        change.stopIfDryRun("Pause link " + link + ".");
         console.printErr("Paused link " + link
                 + ". Resume it before retention at the source deletes records that are not yet mirrored.");
         return ExitCode.OK;

@@ -1,6 +1,7 @@
 package io.millrace.feature.mirror.cli;
 
 import io.millrace.cli.client.NodeOptions;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Promotes mirror topics once they have caught up. */
 @Command(
@@ -33,11 +33,8 @@ final class MirrorPromoteCommand implements Callable<Integer> {
     @Mixin
     private CheckOptions checks = new CheckOptions();
 
-    @Option(
-            names = {"-y", "--yes"},
-            description = "Accepted for consistency with the other mirror commands. This command never prompts.")
-    @SuppressWarnings("UnusedVariable")
-    private boolean yes;
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
 
     @Mixin
     private NodeOptions options = new NodeOptions();
@@ -51,8 +48,12 @@ final class MirrorPromoteCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         List<String> topics = copies.topics();
         LinkClient linkClient = new LinkClient(options.httpClient());
-        List<String> promoted = new CutOverRunner(console, clock, linkClient)
-                .finish(linkClient.name(copies.link()), topics, cutOver, checks.skipped());
+        String link = linkClient.name(copies.link());
+        if (change.dryRun()) {
+            change.stopIfDryRun(linkClient.planPromotion(link, topics));
+        }
+        List<String> promoted =
+                new CutOverRunner(console, clock, linkClient).finish(link, topics, cutOver, checks.skipped());
         if (promoted.isEmpty()) {
             throw CommandFailure.failed(
                     "None of these topics is a mirror topic of the link. Run 'millrace mirror describe' to list"

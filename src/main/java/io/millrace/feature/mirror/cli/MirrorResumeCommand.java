@@ -1,6 +1,7 @@
 package io.millrace.feature.mirror.cli;
 
 import io.millrace.cli.client.NodeOptions;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.feature.mirror.http.LinkUpdate;
@@ -21,6 +22,9 @@ final class MirrorResumeCommand implements Callable<Integer> {
     @Mixin
     private NodeOptions options = new NodeOptions();
 
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
+
     MirrorResumeCommand(Console console) {
         this.console = console;
     }
@@ -29,7 +33,8 @@ final class MirrorResumeCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         LinkClient linkClient = new LinkClient(options.httpClient());
         String link = linkClient.name(name);
-        linkClient.update(link, LinkUpdate.pause(false));
+        linkClient.update(link, LinkUpdate.pause(false), change.dryRun());
+        change.stopIfDryRun("Resume link " + link + ".");
         console.printErr("Resumed link " + link + ". Run 'millrace mirror describe " + link + "' to see its lag.");
         return ExitCode.OK;
     }

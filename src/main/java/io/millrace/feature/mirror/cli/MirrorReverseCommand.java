@@ -1,8 +1,8 @@
 package io.millrace.feature.mirror.cli;
 
 import io.millrace.cli.client.NodeOptions;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
-import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.common.Clock;
@@ -15,7 +15,6 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Turns this cluster's topics into mirrors of the cluster that took over. */
@@ -39,10 +38,8 @@ final class MirrorReverseCommand implements Callable<Integer> {
     @Mixin
     private SourceOptions source = new SourceOptions();
 
-    @Option(
-            names = {"-y", "--yes"},
-            description = "Skip the confirmation prompt.")
-    private boolean yes;
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
 
     @Mixin
     private NodeOptions options = new NodeOptions();
@@ -71,7 +68,7 @@ final class MirrorReverseCommand implements Callable<Integer> {
         plan.add("Topic configs, group configs and committed offsets will be replaced with those of the new"
                 + " source.");
         Set<Check> skipped = checks.skipped();
-        Confirmation.require(console, plan, yes);
+        change.confirm(console, plan);
         linkClient.create(link);
         new MigrationTable(console, clock, linkClient, name).awaitVerified(skipped);
         console.printErr(

@@ -3,6 +3,7 @@ package io.millrace.feature.mirror.cli;
 import io.millrace.cli.client.ByteCount;
 import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.client.NodeOptions;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
@@ -86,6 +87,9 @@ final class MirrorUpdateCommand implements Callable<Integer> {
     @Mixin
     private NodeOptions options = new NodeOptions();
 
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
+
     MirrorUpdateCommand(Console console) {
         this.console = console;
     }
@@ -94,7 +98,8 @@ final class MirrorUpdateCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         LinkUpdate changes = changes();
         LinkClient linkClient = new LinkClient(options.httpClient());
-        LinkSettings link = linkClient.update(linkClient.name(name), changes);
+        LinkSettings link = linkClient.update(linkClient.name(name), changes, change.dryRun());
+        change.stopIfDryRun(MirrorDescribeCommand.settings(link));
         MirrorDescribeCommand.settings(link).forEach(console::printErr);
         return ExitCode.OK;
     }

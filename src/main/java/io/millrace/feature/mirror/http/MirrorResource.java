@@ -101,7 +101,7 @@ public final class MirrorResource {
                 .destructive()
                 .accepts(PromotedTopics.Request.class)
                 .returns(PromotedTopics.class)
-                .returns(Promotion.PromotionPlan.class)
+                .returns(PromotionPlan.class)
                 .handleRaw(this::promote);
         routes.delete(link, onCluster(ALTER), "Deletes a link whose topics have been promoted")
                 .destructive()

@@ -13,7 +13,6 @@ import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
-import io.millrace.http.json.Doc;
 import io.millrace.metadata.MirrorLink;
 import io.millrace.metadata.NameFilter;
 import io.vertx.core.Future;
@@ -42,13 +41,6 @@ final class Promotion {
 
     private final MirrorService mirrors;
     private final NodeReports nodes;
-
-    /** The response to a dry run. */
-    record PromotionPlan(
-            @Doc("Number of records per topic that are not mirrored yet")
-            Map<String, Long> missing,
-
-            @Doc("What could not be compared") List<String> unknown) {}
 
     Promotion(MirrorService mirrors, NodeReports nodes) {
         this.mirrors = mirrors;

@@ -1,5 +1,6 @@
 package io.millrace.feature.queues.cli;
 
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
@@ -26,13 +27,21 @@ final class DeadLetterCancelCommand implements Callable<Integer> {
     @Parameters(paramLabel = "topic", description = "Name of the DLQ topic.")
     private String topic = "";
 
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
+
     DeadLetterCancelCommand(Console console) {
         this.console = console;
     }
 
     @Override
     public Integer call() throws InterruptedException {
-        json.print(console, http.node().delete(HttpOption.path(topic, "/redrive"), RedriveStatus.class), this::print);
+        RedriveStatus status =
+                http.node().delete(HttpOption.path(topic, "/redrive?" + change.dryRunParameter()), RedriveStatus.class);
+        json.print(console, status, this::print);
+        if (change.dryRun() && !json.enabled()) {
+            change.stopIfDryRun("Cancel the redrive if it is running.");
+        }
         return ExitCode.OK;
     }
 

@@ -2,6 +2,7 @@ package io.millrace.feature.queues.cli;
 
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
+import io.millrace.cli.terminal.ExecuteOption;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.JsonOption;
 import io.millrace.feature.queues.http.model.DiscardResult;
@@ -9,7 +10,6 @@ import io.millrace.feature.queues.http.model.DlqSelection;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Marks DLQ records as resolved without redriving them. */
 @Command(
@@ -30,8 +30,8 @@ final class DeadLetterDiscardCommand implements Callable<Integer> {
     @Mixin
     private DeadLetterOptions selection = new DeadLetterOptions();
 
-    @Option(names = "--execute", description = "Discard the records. Without this option, the command is a dry run.")
-    private boolean execute;
+    @Mixin
+    private ExecuteOption execute = new ExecuteOption();
 
     DeadLetterDiscardCommand(Console console) {
         this.console = console;
@@ -39,15 +39,15 @@ final class DeadLetterDiscardCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        String path = HttpOption.path(selection.topic(), "/discard" + (execute ? "" : "?dry_run=true"));
+        String path = HttpOption.path(selection.topic(), "/discard" + (execute.enabled() ? "" : "?dry_run=true"));
         long count = 0;
         DiscardResult latest;
         do { // The broker limits the work per request.
             DlqSelection remaining = selection.toRequest(false, count);
             latest = http.node().post(path, remaining, DiscardResult.class);
             count += latest.records();
-        } while (execute && !latest.complete());
-        json.print(console, new DiscardResult(!execute, count, latest.complete()), this::print);
+        } while (execute.enabled() && !latest.complete());
+        json.print(console, new DiscardResult(!execute.enabled(), count, latest.complete()), this::print);
         return ExitCode.OK;
     }
 
@@ -58,8 +58,6 @@ final class DeadLetterDiscardCommand implements Callable<Integer> {
         }
         String records = (result.complete() ? "" : "More than ") + DisplayFormat.count(result.records(), "record");
         console.printlnAndFlush(
-                execute
-                        ? "Discarded " + records + "."
-                        : records + " would be discarded. Add --execute to discard them.");
+                execute.enabled() ? "Discarded " + records + "." : records + " would be discarded. " + execute.hint());
     }
 }

@@ -2,6 +2,7 @@ package io.millrace.feature.queues.cli;
 
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
+import io.millrace.cli.terminal.ExecuteOption;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.JsonOption;
 import io.millrace.cli.terminal.Table;
@@ -50,8 +51,8 @@ final class DeadLetterRedriveCommand implements Callable<Integer> {
     @Option(names = "--force", description = "Include records that have already been redriven three times.")
     private boolean again;
 
-    @Option(names = "--execute", description = "Apply the plan. Without this option, the command is a dry run.")
-    private boolean execute;
+    @Mixin
+    private ExecuteOption execute = new ExecuteOption();
 
     DeadLetterRedriveCommand(Console console) {
         this.console = console;
@@ -81,9 +82,9 @@ final class DeadLetterRedriveCommand implements Callable<Integer> {
             json.print(console, plan, empty -> console.printlnAndFlush(selection.noneOpen()));
             return ExitCode.OK;
         }
-        if (!execute) {
+        if (!execute.enabled()) {
             json.print(console, plan, this::print);
-            json.messages(console).printlnAndFlush("Nothing was changed. Add --execute to apply this plan.");
+            json.messages(console).printlnAndFlush(execute.hint());
             return ExitCode.OK;
         }
         print(plan);

@@ -5,6 +5,7 @@ import io.millrace.cli.client.NodeOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
+import io.millrace.cli.terminal.ExecuteOption;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.JsonOption;
 import io.millrace.feature.queues.http.model.GroupDlqRequest;
@@ -57,8 +58,8 @@ public final class GroupDeadLetterCommand implements Callable<Integer> {
     @Mixin
     private NodeOptions http = new NodeOptions();
 
-    @Option(names = "--execute", description = "Apply the plan. Without this option, the command is a dry run.")
-    private boolean execute;
+    @Mixin
+    private ExecuteOption execute = new ExecuteOption();
 
     public GroupDeadLetterCommand(Console console) {
         this.console = console;
@@ -74,16 +75,16 @@ public final class GroupDeadLetterCommand implements Callable<Integer> {
         GroupDlqRequest request = new GroupDlqRequest(
                 place.substring(0, colon), Integer.parseInt(place.substring(colon + 1)), offsets, error, null, !stay);
         String path = "/admin/groups/" + BrokerHttpClient.urlEncode(groupId) + "/dead-letters"
-                + (execute ? "" : "?dry_run=true");
+                + (execute.enabled() ? "" : "?dry_run=true");
         GroupDlqResult result = http.httpClient().post(path, request, GroupDlqResult.class);
         json.print(console, result, this::print);
         if (!result.missing().isEmpty()) {
             console.printErr("No records found at offsets " + ApiJson.text(result.missing()) + ".");
         }
-        if (!execute) {
-            json.messages(console).printlnAndFlush("Nothing was changed. Add --execute to apply this plan.");
+        if (!execute.enabled()) {
+            json.messages(console).printlnAndFlush(execute.hint());
         }
-        return execute && !result.missing().isEmpty() ? ExitCode.FAILED : ExitCode.OK;
+        return execute.enabled() && !result.missing().isEmpty() ? ExitCode.FAILED : ExitCode.OK;
     }
 
     private void print(GroupDlqResult result) {

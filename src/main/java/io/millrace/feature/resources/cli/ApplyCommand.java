@@ -1,8 +1,8 @@
 package io.millrace.feature.resources.cli;
 
 import io.millrace.cli.client.NodeOptions;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
-import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
@@ -52,13 +52,8 @@ public final class ApplyCommand implements Callable<Integer> {
     @Option(names = "--prune", description = "Also delete what the sections of the file do not list.")
     private boolean prune;
 
-    @Option(names = "--dry-run", description = "Show the plan without applying it.")
-    private boolean dryRun;
-
-    @Option(
-            names = {"-y", "--yes"},
-            description = "Skip the confirmation prompt.")
-    private boolean yes;
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
 
     private int applied;
 
@@ -83,11 +78,11 @@ public final class ApplyCommand implements Callable<Integer> {
         if (changes.isEmpty()) {
             json.print(
                     console,
-                    dryRun ? plan : ApplyResponse.completed(0, changes, plan.notices()),
+                    change.dryRun() ? plan : ApplyResponse.completed(0, changes, plan.notices()),
                     result -> console.println("No changes. The cluster matches " + resources.name() + "."));
             return ExitCode.OK;
         }
-        if (dryRun) {
+        if (change.dryRun()) {
             json.print(console, plan, result -> console.printErr("Nothing was changed, because of --dry-run."));
             return ExitCode.OK;
         }
@@ -195,7 +190,7 @@ public final class ApplyCommand implements Callable<Integer> {
     /** Repeats the distinct warnings next to the prompt, because a long plan scrolls out of view. */
     private void confirm(List<PlannedChange> changes) throws IOException {
         List<PlannedChange> dangerous =
-                changes.stream().filter(change -> change.needsConfirmation()).toList();
+                changes.stream().filter(PlannedChange::needsConfirmation).toList();
         if (dangerous.isEmpty()) {
             return;
         }
@@ -205,6 +200,6 @@ public final class ApplyCommand implements Callable<Integer> {
                 .flatMap(change -> change.warnings().stream())
                 .distinct()
                 .forEach(warning -> summary.add("  " + warning));
-        Confirmation.require(console, summary, yes);
+        change.confirm(console, summary);
     }
 }

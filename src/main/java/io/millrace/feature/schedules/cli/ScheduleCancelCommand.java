@@ -2,6 +2,7 @@ package io.millrace.feature.schedules.cli;
 
 import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.client.NodeOptions;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
@@ -41,6 +42,9 @@ final class ScheduleCancelCommand implements Callable<Integer> {
     @Option(names = "--offset", paramLabel = "n", description = "The record's offset.")
     private Optional<Long> offset = Optional.empty();
 
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
+
     ScheduleCancelCommand(Console console) {
         this.console = console;
     }
@@ -50,18 +54,19 @@ final class ScheduleCancelCommand implements Callable<Integer> {
         if (partition.isPresent() != offset.isPresent() || id.isPresent() == offset.isPresent()) {
             throw CommandFailure.usage("Specify either --id, or both --partition and --offset.");
         }
-        String selector = id.map(name -> "?id=" + BrokerHttpClient.urlEncode(name))
-                .orElseGet(() -> "/" + partition.orElseThrow() + "/" + offset.orElseThrow());
+        String selector = id.map(name -> "?id=" + BrokerHttpClient.urlEncode(name) + "&")
+                .orElseGet(() -> "/" + partition.orElseThrow() + "/" + offset.orElseThrow() + "?");
         ScheduleCancellation response = options.httpClient()
                 .withTimeout(ScheduleCommand.TIMEOUT)
-                .delete(ScheduleCommand.path(topic) + selector, ScheduleCancellation.class);
+                .delete(ScheduleCommand.path(topic) + selector + change.dryRunParameter(), ScheduleCancellation.class);
         json.print(console, response, this::print);
         return ExitCode.OK;
     }
 
     private void print(ScheduleCancellation cancellation) {
         for (Canceled record : cancellation.canceled()) {
-            console.println("Canceled offset " + record.offset() + " of " + topic + "-"
+            console.println((change.dryRun() ? "Would cancel" : "Canceled") + " offset " + record.offset() + " of "
+                    + topic + "-"
                     + record.partition() + ", which was due at "
                     + ScheduleCommand.time(record.dueMs()) + ".");
         }

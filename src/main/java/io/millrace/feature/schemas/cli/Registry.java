@@ -2,6 +2,8 @@ package io.millrace.feature.schemas.cli;
 
 import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.client.NodeOptions;
+import io.millrace.feature.schemas.http.SchemaJson.SchemaCompatibility;
+import io.millrace.feature.schemas.http.SchemaJson.SchemaSubmission;
 import io.vertx.core.json.JsonArray;
 import java.util.List;
 import picocli.CommandLine.Mixin;
@@ -31,5 +33,13 @@ final class Registry {
                 ? List.of()
                 : ((JsonArray) client().requireSuccess(answer))
                         .stream().map(Integer.class::cast).toList();
+    }
+
+    /** Checks a schema against the versions that a registration would check. */
+    SchemaCompatibility compatibility(SchemaFile schema, SchemaSubmission body) throws InterruptedException {
+        return client().post(
+                        "/compatibility" + path(schema.subject()) + "/versions" + schema.query() + "&verbose=true",
+                        body,
+                        SchemaCompatibility.class);
     }
 }

@@ -39,9 +39,7 @@ final class SchemaCheckCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException, IOException {
         BrokerHttpClient node = registry.client();
-        String path =
-                "/compatibility" + Registry.path(schema.subject()) + "/versions" + schema.query() + "&verbose=true";
-        SchemaCompatibility checked = node.post(path, schema.body(console), SchemaCompatibility.class);
+        SchemaCompatibility checked = registry.compatibility(schema, schema.body(console));
         String level = node.get("/config/" + BrokerHttpClient.urlEncode(schema.subject()) + "?defaultToGlobal=true")
                 .getString("compatibilityLevel");
         json.print(console, checked, result -> {

@@ -1,8 +1,8 @@
 package io.millrace.feature.schemas.cli;
 
 import io.millrace.cli.client.BrokerHttpClient;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
-import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
@@ -42,10 +42,8 @@ final class SchemaDeleteCommand implements Callable<Integer> {
                     "Delete permanently (hard delete). Records that use the schema can no longer be deserialized.")
     private boolean permanent;
 
-    @Option(
-            names = {"-y", "--yes"},
-            description = "Skip the confirmation prompt.")
-    private boolean yes;
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
 
     SchemaDeleteCommand(Console console) {
         this.console = console;
@@ -65,10 +63,16 @@ final class SchemaDeleteCommand implements Callable<Integer> {
                             ? "."
                             : " that is still active. Use --permanent to remove soft-deleted versions."));
         }
-        Confirmation.require(console, plan(concerned), yes);
         String path = Registry.path(subject)
                 + version.map(number -> "/versions/" + number).orElse("");
-        if (concerned.stream().anyMatch(seen::contains)) {
+        boolean active = concerned.stream().anyMatch(seen::contains);
+        // Another vendor's registry would ignore the parameter, and delete.
+        if (change.dryRun()
+                && registry.client().send("GET", "/admin/cluster", "").isOk()) {
+            delete(path + "?dry_run=true&permanent=" + !active);
+        }
+        change.confirm(console, plan(concerned));
+        if (active) {
             delete(path);
         }
         if (permanent) {

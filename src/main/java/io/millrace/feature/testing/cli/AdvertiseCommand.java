@@ -1,6 +1,7 @@
 package io.millrace.feature.testing.cli;
 
 import io.millrace.cli.client.NodeOptions;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.JsonOption;
@@ -31,12 +32,20 @@ final class AdvertiseCommand implements Callable<Integer> {
     @Option(names = "--listener", paramLabel = "name", description = "The listener. Default: the first one.")
     private Optional<String> listener = Optional.empty();
 
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
+
     AdvertiseCommand(Console console) {
         this.console = console;
     }
 
     @Override
     public Integer call() throws InterruptedException {
+        if (change.dryRun()) {
+            new TestingClient(options).requireApi();
+        }
+        change.stopIfDryRun("Advertise " + address + " for "
+                + listener.map(name -> "listener " + name).orElse("the first listener") + ".");
         ListenerAddress result = new TestingClient(options)
                 .post(
                         "/advertised-address",

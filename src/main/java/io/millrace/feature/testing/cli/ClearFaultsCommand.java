@@ -2,6 +2,7 @@ package io.millrace.feature.testing.cli;
 
 import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.client.NodeOptions;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.JsonOption;
@@ -29,6 +30,9 @@ final class ClearFaultsCommand implements Callable<Integer> {
     @Parameters(paramLabel = "ID", arity = "0..1", description = "The fault to remove. Default: all.")
     private Optional<String> id = Optional.empty();
 
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
+
     ClearFaultsCommand(Console console) {
         this.console = console;
     }
@@ -36,14 +40,16 @@ final class ClearFaultsCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         TestingClient client = new TestingClient(options);
+        String query = "?" + change.dryRunParameter();
         FaultList removed = id.isPresent()
                 ? new FaultList(List.of(client.send(
-                        "DELETE", "/faults/" + BrokerHttpClient.urlEncode(id.get()), "", FaultStatus.class)))
-                : client.send("DELETE", "/faults", "", FaultList.class);
+                        "DELETE", "/faults/" + BrokerHttpClient.urlEncode(id.get()) + query, "", FaultStatus.class)))
+                : client.send("DELETE", "/faults" + query, "", FaultList.class);
         json.print(
                 console,
                 removed,
-                list -> console.println("Removed " + Amounts.count(list.faults().size(), "fault") + "."));
+                list -> console.println((change.dryRun() ? "Would remove " : "Removed ")
+                        + Amounts.count(list.faults().size(), "fault") + "."));
         return ExitCode.OK;
     }
 }

@@ -1,12 +1,14 @@
 package io.millrace.feature.testing.cli;
 
 import io.millrace.cli.client.NodeOptions;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.JsonOption;
 import io.millrace.feature.testing.fault.FaultAction;
 import io.millrace.feature.testing.fault.FaultRule;
 import io.millrace.feature.testing.fault.FaultStatus;
+import io.millrace.http.json.ApiJson;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -62,6 +64,9 @@ final class InjectCommand implements Callable<Integer> {
     @Option(names = "--duration", paramLabel = "duration", description = "End the fault after this time.")
     private Optional<Duration> duration = Optional.empty();
 
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
+
     InjectCommand(Console console) {
         this.console = console;
     }
@@ -79,6 +84,10 @@ final class InjectCommand implements Callable<Integer> {
                 delay.map(Duration::toMillis).orElse(null),
                 times.orElse(null),
                 duration.map(Duration::toMillis).orElse(null));
+        if (change.dryRun()) {
+            new TestingClient(options).requireApi();
+        }
+        change.stopIfDryRun("Inject this fault: " + ApiJson.text(rule));
         json.print(
                 console,
                 new TestingClient(options).post("/faults", rule, FaultStatus.class),

@@ -1,6 +1,7 @@
 package io.millrace.feature.testing.cli;
 
 import io.millrace.cli.client.NodeOptions;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.JsonOption;
@@ -37,8 +38,8 @@ final class ResetCommand implements Callable<Integer> {
     @Option(names = "--force", description = "Also delete topics that have deletion protection.")
     private boolean force;
 
-    @Option(names = "--dry-run", description = "Show what would be removed, and change nothing.")
-    private boolean dryRun;
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
 
     ResetCommand(Console console) {
         this.console = console;
@@ -47,13 +48,13 @@ final class ResetCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         ResetResult result = new TestingClient(options)
-                .post("/reset?dry_run=" + dryRun, new ResetRequest(topics, empty, force), ResetResult.class);
+                .post("/reset?" + change.dryRunParameter(), new ResetRequest(topics, empty, force), ResetResult.class);
         json.print(
                 console,
                 result,
                 removed -> console.println("%s %s, %s, %s and %s."
                         .formatted(
-                                dryRun ? "Would remove" : "Removed",
+                                change.dryRun() ? "Would remove" : "Removed",
                                 Amounts.count(removed.topics(), "topic"),
                                 Amounts.count(removed.groups(), "group"),
                                 Amounts.count(removed.transactions(), "open transaction"),

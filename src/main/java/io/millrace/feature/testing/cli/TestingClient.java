@@ -4,6 +4,7 @@ import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.client.NodeOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.feature.testing.await.RecordWait;
+import io.millrace.feature.testing.fault.FaultList;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.json.ApiJson;
 import java.time.Duration;
@@ -16,6 +17,11 @@ record TestingClient(NodeOptions options) {
 
     /** The error code for a route that does not exist. */
     private static final int NO_SUCH_ROUTE = ProblemCode.NO_SUCH_ROUTE.code();
+
+    /** Fails the command if the broker has no testing API. */
+    void requireApi() throws InterruptedException {
+        send("GET", "/faults", "", FaultList.class);
+    }
 
     <T> T post(String path, Object body, Class<T> result) throws InterruptedException {
         return send("POST", path, ApiJson.text(body), result);
