@@ -2,6 +2,7 @@ package io.millrace.cli;
 
 import io.millrace.cli.acl.AclCommand;
 import io.millrace.cli.activity.ClientsCommand;
+import io.millrace.cli.alert.AlertCommand;
 import io.millrace.cli.bench.BenchCommand;
 import io.millrace.cli.client.ClientConfigErrors;
 import io.millrace.cli.client.ClientOptions;
@@ -9,6 +10,7 @@ import io.millrace.cli.client.DisabledJmx;
 import io.millrace.cli.client.OutageWarnings;
 import io.millrace.cli.client.ProfileSelection;
 import io.millrace.cli.client.ProfileStore;
+import io.millrace.cli.client.StartPosition;
 import io.millrace.cli.client.WaitPolicy;
 import io.millrace.cli.cluster.ClusterCommand;
 import io.millrace.cli.cluster.NodeCommand;
@@ -30,6 +32,7 @@ import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DurationText;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.InstantText;
 import io.millrace.cli.terminal.PathText;
 import io.millrace.cli.token.TokenCommand;
 import io.millrace.cli.topic.TopicCommand;
@@ -41,6 +44,7 @@ import io.millrace.common.logging.LogLevel;
 import io.millrace.common.logging.LogSettings;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +54,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -60,6 +65,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
  */
 public final class CommandRunner {
     private final Console console;
+    private final Clock clock;
     private final RootCommand root = new RootCommand();
     private final CommandTable commands = new CommandTable();
     private ProfileStore profiles = new ProfileStore(Map.of());
@@ -70,8 +76,8 @@ public final class CommandRunner {
     /** Creates a runner with the core commands and those that {@code moreCommands} adds. */
     public CommandRunner(CommandContext context, NodeStarter starter, Consumer<CommandTable> moreCommands) {
         this.console = context.console();
-        Clock clock = context.clock();
-        commands.add("start", () -> new StartCommand(console, starter, clock));
+        this.clock = context.clock();
+        commands.add("start", () -> new StartCommand(console, starter, context.configLoader(), clock));
         commands.add("dev-cluster", () -> new DevClusterCommand(console, clock));
         commands.add("cluster", () -> ClusterCommand.withSubcommands(console, clock, profiles));
         commands.add("broker", () -> NodeCommand.withSubcommands(console));
@@ -80,6 +86,7 @@ public final class CommandRunner {
                 "topic",
                 () -> TopicCommand.withSubcommands(
                         console, clock, context.extensions().get().all(TopicSubcommand.class)));
+        commands.add("alert", () -> AlertCommand.withSubcommands(console));
         commands.add("clients", () -> new ClientsCommand(console, clock));
         commands.add("acl", () -> AclCommand.withSubcommands(console));
         commands.add("token", () -> TokenCommand.withSubcommands(console));
@@ -98,6 +105,7 @@ public final class CommandRunner {
         commands.add(
                 "completion",
                 () -> new CompletionCommand(console, () -> commandLine().getCommandSpec()));
+        commands.add("help", () -> new HelpCommand(console, this::commandLine));
         commands.add("version", () -> new VersionCommand(console));
         commands.add(
                 "load-classes",
@@ -159,10 +167,13 @@ public final class CommandRunner {
         WaitPolicy.addOption(line);
         ChangeRunner.addJsonOption(line);
         line.registerConverter(Duration.class, DurationText::parse);
+        line.registerConverter(Instant.class, text -> InstantText.past(text, clock.nowMs()));
+        line.registerConverter(StartPosition.class, text -> StartPosition.parse(text, clock.nowMs()));
         line.registerConverter(Path.class, PathText::parse);
         line.setOut(console.helpWriter());
         line.setErr(console.usageErrorWriter());
         line.setUsageHelpAutoWidth(true);
+        line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroups::render);
         line.setCaseInsensitiveEnumValuesAllowed(true);
         line.setExecutionStrategy(this::execute);
         line.setParameterExceptionHandler((e, ignored) -> handleUsageError(e));

@@ -16,7 +16,8 @@ import picocli.CommandLine.Spec;
         versionProvider = VersionCommand.Provider.class,
         synopsisSubcommandLabel = "COMMAND",
         description = "A Kafka-compatible log broker and its command-line tools.",
-        footer = {"", "Run 'millrace COMMAND --help' for more information on a command."})
+        commandListHeading = "",
+        footer = {"", "Run 'millrace help COMMAND' for more information on a command."})
 final class RootCommand implements Runnable {
     @Spec
     private CommandSpec spec = CommandSpec.create();

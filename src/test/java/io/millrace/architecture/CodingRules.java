@@ -129,7 +129,7 @@ final class CodingRules {
     @ArchTest
     static final ArchRule nothingDependsOnTheLocaleOrTheTimeZone = noClasses()
             .that()
-            .haveNameNotMatching(".*\\.(Main|LogLine|StartPosition)")
+            .haveNameNotMatching(".*\\.(Main|LogLine|InstantText)")
             .should()
             .accessTargetWhere(DescribedPredicate.<JavaAccess<?>>describe(
                     "it reads or sets a default of the JVM",

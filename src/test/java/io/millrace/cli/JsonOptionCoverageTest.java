@@ -2,27 +2,53 @@ package io.millrace.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.cli.terminal.CapturedConsole;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/** The conventions that every command follows. */
 class JsonOptionCoverageTest {
-    /** These commands perform an action, and print only its plan, its progress or a confirmation. */
-    private static final List<String> ACTIONS = List.of("""
-            start, dev-cluster, load-classes, restore, restore release, completion, produce, debug bundle, log-dir recover, log-dir reset-metadata,
-            acl grant, acl revoke, role grant, role revoke, role delete, user delete, token revoke, quota set, quota delete,
-            broker drain, broker remove, broker replace-disk, broker retire, cluster ca, cluster init, cluster finalize, cluster recover, partition elect,
-            topic create, topic alter, topic delete, table drop, transaction abort, group delete,
-            profile create, profile use, profile delete, schema delete, schedule cancel, dead-letter cancel,
-            mirror update, mirror pause, mirror resume, mirror promote, mirror failover, mirror reverse, mirror back,
-            mirror delete""".split(",\\s"));
+    @Test
+    void everyCommandHasJson() {
+        assertThat(CommandTree.runnable())
+                .allSatisfy((name, command) ->
+                        assertThat(command.optionsMap()).as(name).containsKey("--json"));
+    }
 
     @Test
-    void everyCommandThatPrintsDataHasTheOption() {
-        List<String> withoutOption = CommandTree.byName().values().stream()
-                .filter(command -> command.subcommands().isEmpty() && command.findOption("--json") == null)
-                .map(command -> command.qualifiedName().substring("millrace ".length()))
-                .toList();
+    void everyCommandThatChangesSomethingHasDryRunAndYes() {
+        assertThat(CommandTree.changing())
+                .allSatisfy((name, command) ->
+                        assertThat(command.optionsMap()).as(name).containsKeys("--dry-run", "--yes", "-y"));
+    }
 
-        assertThat(withoutOption).isSubsetOf(ACTIONS);
+    @Test
+    void theFirstHelpPageHasEveryCommandInAGroup() {
+        CapturedConsole console = new CapturedConsole("");
+
+        console.runner().run("help");
+
+        assertThat(console.out())
+                .doesNotContain("Other commands")
+                .containsSubsequence(List.of(
+                        "Getting started:",
+                        "\n  start ",
+                        "\n  topic ",
+                        "\n  produce ",
+                        "\n  consume ",
+                        "Topics and data:"));
+    }
+
+    @Test
+    void helpShowsTheSameAsTheOption() {
+        CapturedConsole byCommand = new CapturedConsole("");
+        CapturedConsole byOption = new CapturedConsole("");
+
+        byCommand.runner().run("help", "topic", "create");
+        byOption.runner().run("topic", "create", "--json", "--help");
+
+        assertThat(byCommand.out()).startsWith("Usage: millrace topic create").isEqualTo(byOption.out());
+        assertThat(byCommand.runner().run("help", "topic", "craete")).isEqualTo(2);
+        assertThat(byCommand.err()).contains("millrace topic craete");
     }
 }

@@ -129,6 +129,11 @@ public final class Topics implements AutoCloseable {
         return offsets;
     }
 
+    /** Returns whether {@link #knownOffsets} has left out a partition. */
+    public boolean isUnresponsive(TopicPartition partition) {
+        return unresponsive.contains(partition);
+    }
+
     /** Fails the command if {@link #knownOffsets} left out a partition that has a leader, or {@link #recordCounts} a topic. */
     public void requireAllLeadersResponded() {
         if (!unresponsive.isEmpty()) {

@@ -2,10 +2,13 @@ package io.millrace.cli.completion;
 
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.JsonOption;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 
@@ -33,6 +36,9 @@ public final class CompletionCommand implements Callable<Integer> {
     @Parameters(paramLabel = "shell", description = "bash, zsh or fish.")
     private Shell shell = Shell.BASH;
 
+    @Mixin
+    private JsonOption json = new JsonOption();
+
     /** Creates the command. It calls {@code allCommands}, which loads every command, only when it runs. */
     public CompletionCommand(Console console, Supplier<CommandSpec> allCommands) {
         this.console = console;
@@ -42,13 +48,13 @@ public final class CompletionCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         List<CommandNode> commands = CommandNode.tree(allCommands.get());
-        console.records()
-                .print(
-                        switch (shell) {
-                            case BASH -> BashScript.of(commands);
-                            case ZSH -> ZshScript.of(commands);
-                            case FISH -> FishScript.of(commands);
-                        });
+        String script = switch (shell) {
+            case BASH -> BashScript.of(commands);
+            case ZSH -> ZshScript.of(commands);
+            case FISH -> FishScript.of(commands);
+        };
+        json.print(
+                console, Map.of("script", script), result -> console.records().print(script));
         return ExitCode.OK;
     }
 }

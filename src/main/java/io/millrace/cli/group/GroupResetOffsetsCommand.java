@@ -7,6 +7,7 @@ import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExecuteOption;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.InstantText;
 import io.millrace.cli.terminal.JsonOption;
 import io.millrace.cli.terminal.Table;
 import io.millrace.common.Clock;
@@ -55,9 +56,8 @@ final class GroupResetOffsetsCommand implements Callable<Integer> {
 
     @Option(
             names = "--to",
-            paramLabel = "target",
-            converter = StartPosition.Converter.class,
-            description = "Reset to earliest, latest, an offset, @<epoch milliseconds>, or an ISO-8601 timestamp.")
+            paramLabel = "position",
+            description = "Reset to earliest, latest, an offset, " + InstantText.FORMS + ".")
     private Optional<StartPosition> to = Optional.empty();
 
     @Option(

@@ -7,6 +7,7 @@ import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.InstantText;
 import io.millrace.common.config.BrokerConfig;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,7 +43,7 @@ public final class RestoreCommand implements Callable<Integer> {
             names = "--as-of",
             paramLabel = "time",
             description =
-                    "Restore the newest state of the directory that is not later than this, such as 2027-01-04T09:00:00Z.")
+                    "Restore the newest state of the directory that is not later than this: " + InstantText.FORMS + ".")
     private Optional<Instant> asOf = Optional.empty();
 
     @Option(

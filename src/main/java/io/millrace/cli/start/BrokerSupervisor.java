@@ -3,8 +3,10 @@ package io.millrace.cli.start;
 import io.millrace.cli.terminal.BuildVersion;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.JsonOption;
 import io.millrace.common.Clock;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -19,11 +21,13 @@ import java.util.stream.Collectors;
  */
 final class BrokerSupervisor {
     private final Console console;
+    private final JsonOption json;
     private final Supplier<RunningNode> starter;
     private final Clock clock;
     private Optional<RunningNode> running = Optional.empty();
 
-    BrokerSupervisor(Console console, Supplier<RunningNode> starter, Clock clock) {
+    BrokerSupervisor(Console console, JsonOption json, Supplier<RunningNode> starter, Clock clock) {
+        this.json = json;
         this.console = console;
         this.starter = starter;
         this.clock = clock;
@@ -41,9 +45,8 @@ final class BrokerSupervisor {
         while (true) {
             RunningNode node = starter.get();
             setRunning(node);
-            console.printlnAndFlush(readyLine(node, clock.nowMs() - sinceMs));
-            printInitialCredentials(node, console);
-            node.extraReadyLine().ifPresent(console::printlnAndFlush);
+            printReady(console, json, node, clock.nowMs() - sinceMs);
+            node.extraReadyLine().ifPresent(json.messages(console)::printlnAndFlush);
             String why = awaitRestartRequest(node);
             console.printErr("Millrace is restarting automatically: " + why + ".");
             sinceMs = clock.nowMs();
@@ -73,8 +76,17 @@ final class BrokerSupervisor {
         }
     }
 
-    static void printInitialCredentials(RunningNode node, Console console) {
-        node.initialCredentials().ifPresent(login -> console.printlnAndFlush(login.text(Console.isTerminal())));
+    private record Ready(String version, long startupMs, List<String> addresses, List<String> logDirs) {}
+
+    static void printReady(Console console, JsonOption json, RunningNode node, long tookMs) {
+        List<String> logDirs = node.logDirs().stream().map(Path::toString).toList();
+        json.print(
+                console,
+                new Ready(BuildVersion.text(), tookMs, node.addresses(), logDirs),
+                ready -> console.println(readyLine(node, tookMs)));
+        console.flush();
+        node.initialCredentials()
+                .ifPresent(login -> json.messages(console).printlnAndFlush(login.text(Console.isTerminal())));
     }
 
     static String readyLine(RunningNode node, long tookMs) {

@@ -1,10 +1,12 @@
 package io.millrace.cli.start;
 
 import io.millrace.cli.client.ClientErrors;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.JsonOption;
 import io.millrace.common.Clock;
 import io.millrace.common.text.EmbeddedMessage;
 import io.millrace.security.keys.ClusterCaFile;
@@ -20,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -27,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -88,6 +92,12 @@ public final class DevClusterCommand implements Callable<Integer> {
                     + " stop the cluster.")
     private boolean demo;
 
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
+
+    @Mixin
+    private JsonOption json = new JsonOption();
+
     public DevClusterCommand(Console console, Clock clock) {
         this.console = console;
         this.clock = clock;
@@ -103,6 +113,8 @@ public final class DevClusterCommand implements Callable<Integer> {
         if (demo && nodes < FailoverDemo.BROKERS) {
             throw CommandFailure.usage("--demo needs at least " + FailoverDemo.BROKERS + " brokers. Omit --brokers.");
         }
+        change.stopIfDryRun("Start " + DisplayFormat.count(nodes, "broker") + " from Kafka port " + port
+                + ", with their data in " + data + ".");
         demoPending = demo;
         Files.createDirectories(data);
         if (!Files.exists(caFile())) {
@@ -134,11 +146,15 @@ public final class DevClusterCommand implements Callable<Integer> {
                 .mapToObj(index -> "127.0.0.1:" + (port + index))
                 .collect(Collectors.joining(","));
         if (processes.stream().allMatch(Process::isAlive)) {
-            console.printlnAndFlush(
-                    "Millrace cluster of " + DisplayFormat.count(nodes, "node") + " ready: " + bootstrap);
+            json.print(
+                    console,
+                    Map.of("bootstrap_servers", bootstrap),
+                    result -> console.println(
+                            "Millrace cluster of " + DisplayFormat.count(nodes, "node") + " ready: " + bootstrap));
+            console.flush();
         }
         if (demo && !stopping) {
-            new FailoverDemo(console, bootstrap, "demo-" + clock.nowMs()).run(processes);
+            new FailoverDemo(json.messages(console), bootstrap, "demo-" + clock.nowMs()).run(processes);
             demoPending = false;
             return ExitCode.OK; // The shutdown hook stops the brokers.
         }

@@ -1,9 +1,12 @@
 package io.millrace.cli.start;
 
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.JsonOption;
 import io.millrace.common.Clock;
+import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.key.AccessKeys;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -12,9 +15,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -33,6 +38,7 @@ public final class StartCommand implements Callable<Integer> {
 
     private final Console console;
     private final NodeStarter starter;
+    private final Function<StartRequest, BrokerConfig> configLoader;
     private final Clock clock;
 
     @Option(
@@ -97,7 +103,15 @@ public final class StartCommand implements Callable<Integer> {
             description = "Exit and delete this directory when standard input is closed. For brokers started by tests.")
     private Optional<Path> leash = Optional.empty();
 
-    public StartCommand(Console console, NodeStarter starter, Clock clock) {
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
+
+    @Mixin
+    private JsonOption json = new JsonOption();
+
+    public StartCommand(
+            Console console, NodeStarter starter, Function<StartRequest, BrokerConfig> configLoader, Clock clock) {
+        this.configLoader = configLoader;
         this.console = console;
         this.starter = starter;
         this.clock = clock;
@@ -105,18 +119,24 @@ public final class StartCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        if (change.dryRun()) {
+            // Loading with --listen would generate the credentials.
+            BrokerConfig config =
+                    configLoader.apply(new StartRequest(configFile, request().settings(), dev));
+            change.stopIfDryRun("Start broker " + config.nodeId() + " with its data in " + config.logDirs()
+                    + ". Its ports, keystores and data were not checked.");
+        }
         Thread.setDefaultUncaughtExceptionHandler(StartCommand::onUncaught);
         leash.ifPresent(directory -> ParentProcessWatcher.attach(System.in, directory));
         StartRequest request = request();
         long beganMs = ManagementFactory.getRuntimeMXBean().getStartTime();
         if (stopWhenReady) {
             try (RunningNode node = starter.start(request)) {
-                console.printlnAndFlush(BrokerSupervisor.readyLine(node, clock.nowMs() - beganMs));
-                BrokerSupervisor.printInitialCredentials(node, console);
+                BrokerSupervisor.printReady(console, json, node, clock.nowMs() - beganMs);
             }
             return ExitCode.OK;
         }
-        BrokerSupervisor keeper = new BrokerSupervisor(console, () -> starter.start(request), clock);
+        BrokerSupervisor keeper = new BrokerSupervisor(console, json, () -> starter.start(request), clock);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> shutdown(keeper), "shutdown"));
         try {
             return keeper.run(beganMs); // Normally the shutdown hook exits the process.

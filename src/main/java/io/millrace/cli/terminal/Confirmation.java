@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** Confirms an irreversible operation: shows the plan, then accepts only an explicit yes. */
-public final class Confirmation {
+final class Confirmation {
     private static final int MAX_ANSWER_BYTES = 64;
 
     private Confirmation() {}
@@ -17,7 +17,7 @@ public final class Confirmation {
      *
      * @throws CommandFailure on any other answer or none; the caller must then change nothing
      */
-    public static void require(Console console, List<String> plan, boolean agreedInAdvance) throws IOException {
+    static void require(Console console, List<String> plan, boolean agreedInAdvance) throws IOException {
         plan.forEach(console::printErr);
         if (agreedInAdvance) {
             return;

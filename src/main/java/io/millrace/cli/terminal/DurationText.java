@@ -78,7 +78,8 @@ public final class DurationText {
         if (argument.typeInfo().isMap() && equals > 0) {
             return Quantity.warning(text.substring(0, equals), text.substring(equals + 1));
         }
-        boolean isDuration = List.of(argument.auxiliaryTypes()).contains(Duration.class)
+        boolean isDuration = List.of("time", "position").contains(argument.paramLabel())
+                || List.of(argument.auxiliaryTypes()).contains(Duration.class)
                 || Arrays.stream(argument.converters())
                         .anyMatch(converter -> converter instanceof Seconds || converter instanceof FractionalSeconds);
         return isDuration ? Durations.warning(text) : Optional.empty();

@@ -15,7 +15,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "topic",
         synopsisSubcommandLabel = "COMMAND",
-        description = "Create, list, describe, alter, delete and restore topics.")
+        description = "Create, list, describe, alter, trim, delete and restore topics.")
 public final class TopicCommand implements Runnable {
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -28,6 +28,7 @@ public final class TopicCommand implements Runnable {
                 .addSubcommand("activity", new TopicActivityCommand(console, clock))
                 .addSubcommand("alter", new TopicAlterCommand(console))
                 .addSubcommand("replicate", new TopicReplicateCommand(console, clock))
+                .addSubcommand("trim", new TopicTrimCommand(console))
                 .addSubcommand("delete", new TopicDeleteCommand(console))
                 .addSubcommand("restore", new TopicRestoreCommand(console));
         more.forEach(

@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Shows the configs of topics, and the leader, replicas and offsets of each partition. */
-@Command(name = "describe", description = "Show the configs, partitions and offsets of topics.")
+@Command(name = "describe", description = "Show the configs, partitions, offsets and sizes of topics.")
 final class TopicDescribeCommand implements Callable<Integer> {
     private final Console console;
 
@@ -46,7 +46,13 @@ final class TopicDescribeCommand implements Callable<Integer> {
     @Mixin
     private JsonOption json = new JsonOption();
 
-    private record Topic(String name, String id, boolean tiered, List<Setting> configs, List<Partition> partitions) {}
+    private record Topic(
+            String name,
+            String id,
+            boolean tiered,
+            @Nullable Long sizeBytes,
+            List<Setting> configs,
+            List<Partition> partitions) {}
 
     private record Setting(String name, @Nullable String value, boolean sensitive, String source) {}
 
@@ -59,7 +65,8 @@ final class TopicDescribeCommand implements Callable<Integer> {
             @Nullable Long startOffset,
             @Nullable Long endOffset,
             @Nullable Long lastRemoteOffset,
-            @Nullable Long localStartOffset) {}
+            @Nullable Long localStartOffset,
+            @Nullable Long sizeBytes) {}
 
     TopicDescribeCommand(Console console) {
         this.console = console;
@@ -71,9 +78,10 @@ final class TopicDescribeCommand implements Callable<Integer> {
             var described = topics.describe(names);
             Map<TopicPartition, Long> starts = topics.knownOffsets(described.values(), OffsetSpec.earliest());
             Map<TopicPartition, Long> ends = topics.knownOffsets(described.values(), OffsetSpec.latest());
+            PartitionSizes sizes = PartitionSizes.read(topics, described.values());
             List<Topic> found = new ArrayList<>();
             for (TopicDescription topic : described.values()) {
-                found.add(describe(topics, topic, starts, ends));
+                found.add(describe(topics, topic, starts, ends, sizes));
             }
             json.printList(console, "topics", found, all -> all.forEach(this::print));
             topics.requireAllLeadersResponded();
@@ -82,7 +90,11 @@ final class TopicDescribeCommand implements Callable<Integer> {
     }
 
     private Topic describe(
-            Topics topics, TopicDescription topic, Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends)
+            Topics topics,
+            TopicDescription topic,
+            Map<TopicPartition, Long> starts,
+            Map<TopicPartition, Long> ends,
+            PartitionSizes sizes)
             throws InterruptedException, ExecutionException {
         Config config = topics.config(topic.name());
         boolean tiered = Topics.isTiered(config);
@@ -103,7 +115,8 @@ final class TopicDescribeCommand implements Callable<Integer> {
                     starts.get(key),
                     ends.get(key),
                     lastRemote == null || lastRemote < starts.getOrDefault(key, 0L) ? null : lastRemote,
-                    local.get(key)));
+                    local.get(key),
+                    sizes.bytes().get(key)));
         }
         List<Setting> configs = config.entries().stream()
                 .filter(entry -> allConfigs || entry.source() == ConfigSource.DYNAMIC_TOPIC_CONFIG)
@@ -111,7 +124,7 @@ final class TopicDescribeCommand implements Callable<Integer> {
                 .map(entry -> new Setting(
                         entry.name(), entry.isSensitive() ? null : entry.value(), entry.isSensitive(), sourceOf(entry)))
                 .toList();
-        return new Topic(topic.name(), topic.topicId().toString(), tiered, configs, partitions);
+        return new Topic(topic.name(), topic.topicId().toString(), tiered, sizes.of(topic), configs, partitions);
     }
 
     private static String sourceOf(ConfigEntry entry) {
@@ -124,12 +137,15 @@ final class TopicDescribeCommand implements Callable<Integer> {
 
     private void print(Topic topic) {
         console.println("Topic " + topic.name() + ", ID " + topic.id() + ", "
-                + DisplayFormat.count(topic.partitions().size(), "partition"));
+                + DisplayFormat.count(topic.partitions().size(), "partition")
+                + (topic.sizeBytes() == null
+                        ? ""
+                        : ", " + PartitionSizes.format(topic.sizeBytes()) + " on disk per replica"));
         for (Setting config : topic.configs()) {
             console.println("  " + config.name() + "=" + (config.sensitive() ? "(hidden)" : config.value())
                     + (config.source().equals("topic") ? "" : "  (" + config.source() + ")"));
         }
-        Table table = new Table("partition", "leader", "replicas", "isr", "start", "end");
+        Table table = new Table("partition", "leader", "replicas", "isr", "start", "end", "size");
         for (Partition partition : topic.partitions()) {
             table.row(
                     partition.partition(),
@@ -137,7 +153,8 @@ final class TopicDescribeCommand implements Callable<Integer> {
                     join(partition.replicas()),
                     join(partition.isr()),
                     Objects.toString(partition.startOffset(), "unknown"),
-                    Objects.toString(partition.endOffset(), "unknown"));
+                    Objects.toString(partition.endOffset(), "unknown"),
+                    PartitionSizes.format(partition.sizeBytes()));
         }
         table.print(console);
         for (Partition partition : topic.partitions()) {

@@ -31,7 +31,8 @@ final class TopicListCommand implements Callable<Integer> {
 
     @Option(
             names = {"-l", "--long"},
-            description = "Also show the partition count, replication factor and record count.")
+            description =
+                    "Also show the partition count, replication factor, record count, and the size of one replica on disk.")
     private boolean detailed;
 
     @Option(names = "--internal", description = "Include internal topics.")
@@ -46,7 +47,8 @@ final class TopicListCommand implements Callable<Integer> {
             String name,
             int partitions,
             int replicationFactor,
-            @Nullable Long records) {}
+            @Nullable Long records,
+            @Nullable Long sizeBytes) {}
 
     TopicListCommand(Console console) {
         this.console = console;
@@ -76,22 +78,25 @@ final class TopicListCommand implements Callable<Integer> {
             throws InterruptedException, ExecutionException {
         Collection<TopicDescription> described = topics.describeExisting(names).values();
         Map<String, Long> counts = topics.recordCounts(described);
+        PartitionSizes sizes = PartitionSizes.read(topics, described);
         return described.stream()
                 .map(topic -> new Summary(
                         topic.name(),
                         topic.partitions().size(),
                         topic.partitions().get(0).replicas().size(),
-                        counts.get(topic.name())))
+                        counts.get(topic.name()),
+                        sizes.of(topic)))
                 .toList();
     }
 
     private void print(List<Summary> topics) {
-        Table table = new Table("topic", "partitions", "replication", "records");
+        Table table = new Table("topic", "partitions", "replication", "records", "size");
         topics.forEach(topic -> table.row(
                 topic.name(),
                 topic.partitions(),
                 topic.replicationFactor(),
-                Objects.toString(topic.records(), "unknown")));
+                Objects.toString(topic.records(), "unknown"),
+                PartitionSizes.format(topic.sizeBytes())));
         table.print(console);
     }
 }

@@ -11,7 +11,8 @@ import io.millrace.feature.schedules.cli.ScheduleCommand;
 public final class SchedulesFeature implements Feature {
     @Override
     public void addCommands(CommandTable commands, CommandContext context) {
-        commands.addAfter("consume", "schedule", () -> ScheduleCommand.withSubcommands(context.console()));
+        commands.addAfter(
+                "consume", "schedule", () -> ScheduleCommand.withSubcommands(context.console(), context.clock()));
     }
 
     @Override

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.millrace.common.RecordAmount;
 import io.millrace.common.TimestampOffset;
 import io.millrace.http.Problem;
+import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.monitoring.LeaderRecords.Range;
@@ -15,18 +16,19 @@ import io.millrace.partition.service.OffsetService;
 import io.millrace.partition.service.OffsetService.OffsetQuery;
 import io.millrace.partition.service.PartitionRef;
 import io.vertx.core.Future;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deletes all records of a partition that this broker leads, or counts them for a dry run. Thread-safe because it has
+ * Deletes the first or all records of a partition that this broker leads, or counts them for a dry run. Thread-safe because it has
  * no mutable state.
  */
-final class PartitionPurge {
+public final class PartitionPurge {
     /** How long to wait for the ISR to apply the deletion. Shorter than the timeout of requests to other brokers. */
     private static final int DELETE_TIMEOUT_MS = 4_000;
 
-    record PurgedPartition(
+    public record PurgedPartition(
             int partition,
             long records,
             @JsonInclude(NON_DEFAULT) boolean recordsEstimated,
@@ -46,6 +48,11 @@ final class PartitionPurge {
         }
     }
 
+    /** The records to delete: those before an offset or a time, or else all. */
+    record Bound(Optional<Long> offset, Optional<Long> timestampMs) {
+        static final Bound ALL = new Bound(Optional.empty(), Optional.empty());
+    }
+
     private final OffsetService offsets;
 
     PartitionPurge(OffsetService offsets) {
@@ -53,12 +60,11 @@ final class PartitionPurge {
     }
 
     /** @param counter counts the records of a range, or fails if they may not be deleted */
-    Future<PurgedPartition> purge(PartitionRef place, Function<Range, Future<RecordAmount>> counter, boolean dryRun) {
+    Future<PurgedPartition> purge(
+            PartitionRef place, Bound bound, Function<Range, Future<RecordAmount>> counter, boolean dryRun) {
         int partition = place.partition();
         return start(place)
-                .compose(start -> offsets.find(place, new OffsetQuery.Latest(FetchIsolation.HIGH_WATERMARK))
-                        .map(end -> new Range(
-                                partition, start, Problems.valueOf(end).offset())))
+                .compose(start -> end(place, bound).map(end -> new Range(partition, start, Math.max(start, end))))
                 .compose(range -> counter.apply(range)
                         .compose(count -> dryRun
                                 ? Future.succeededFuture(purged(range, count, range.fromOffset()))
@@ -69,6 +75,27 @@ final class PartitionPurge {
                                 .failed(refused.problem());
                     }
                     throw new IllegalStateException("Failed to delete the records of " + place, failure);
+                });
+    }
+
+    /** The high watermark is read first, so that records which arrive during the search for a time are kept. */
+    private Future<Long> end(PartitionRef place, Bound bound) {
+        return find(place, new OffsetQuery.Latest(FetchIsolation.HIGH_WATERMARK))
+                .compose(end -> {
+                    if (bound.timestampMs().isPresent()) {
+                        return find(
+                                        place,
+                                        new OffsetQuery.AtTimestamp(
+                                                bound.timestampMs().get(), FetchIsolation.HIGH_WATERMARK))
+                                .map(first -> first < 0 ? end : Math.min(first, end));
+                    }
+                    long offset = bound.offset().orElse(end);
+                    if (offset > end) {
+                        throw new RequestRejectedException(
+                                ProblemCode.UNPROCESSABLE,
+                                "Offset " + offset + " is after the end offset " + end + ".");
+                    }
+                    return Future.succeededFuture(offset);
                 });
     }
 
@@ -94,8 +121,10 @@ final class PartitionPurge {
     }
 
     private Future<Long> start(PartitionRef place) {
-        return offsets.find(place, new OffsetQuery.Earliest())
-                .map(Problems::valueOf)
-                .map(TimestampOffset::offset);
+        return find(place, new OffsetQuery.Earliest());
+    }
+
+    private Future<Long> find(PartitionRef place, OffsetQuery query) {
+        return offsets.find(place, query).map(Problems::valueOf).map(TimestampOffset::offset);
     }
 }

@@ -20,8 +20,10 @@ import io.millrace.http.dependents.TopicDependent;
 import io.millrace.http.dependents.TopicDependents;
 import io.millrace.http.json.Doc;
 import io.millrace.http.proxy.TopicViews;
+import io.millrace.http.spec.Param;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopicDefinition;
+import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.protection.DeletionProtection;
 import io.millrace.monitoring.LeaderRecords;
@@ -31,15 +33,19 @@ import io.millrace.partition.service.PartitionRef;
 import io.vertx.core.Future;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deletes all records of a topic but keeps the topic. Each broker handles the partitions it leads. Thread-safe because it has no mutable state.
+ * Deletes the first or all records of a topic but keeps the topic. Each broker handles the partitions it leads. Thread-safe because it has no mutable state.
  */
 public final class TopicPurge {
     private static final String EMPTY_HERE = "topic-empty";
 
-    record PurgePlan(
+    /** Has its own name, because a broker of the previous release would ignore the parameters and delete everything. */
+    private static final String TRIM_HERE = "topic-trim";
+
+    public record PurgePlan(
             boolean dryRun,
             String topic,
             long records,
@@ -85,11 +91,18 @@ public final class TopicPurge {
 
     public void addTo(RouteTable.Builder routes) {
         nodes.serve(EMPTY_HERE, this::purgeLocal);
+        nodes.serve(TRIM_HERE, this::purgeLocal);
         routes.post(
                         "/admin/topics/{topic}/empty",
                         onTopic(DELETE),
-                        "Deletes all records of a topic without deleting the topic")
+                        "Deletes all records of a topic, or the oldest ones, without deleting the topic")
                 .destructive()
+                .query(
+                        Param.number("before_offset", "Delete only the records before this offset"),
+                        Param.number(
+                                "before_ms",
+                                "Delete only the records before the first one with this or a later timestamp"),
+                        Param.number("partition", "Delete records only from this partition"))
                 .handle(PurgePlan.class, this::purge);
     }
 
@@ -105,40 +118,76 @@ public final class TopicPurge {
                     topic.name() + " is an internal topic that holds " + definition.contents()
                             + ". Only brokers can delete its records.");
         });
+        int selected = selected(topic, request).size();
+        boolean trims = !bound(request).equals(PartitionPurge.Bound.ALL)
+                || selected < topic.partitions().size();
         boolean dryRun = request.dryRun();
         Future<TopicUse> usage = dryRun ? topicUsage.of(topic, request.permissions()) : Future.succeededFuture();
         Future<List<TopicDependent>> affected =
                 dryRun ? dependents.of(List.of(topic), request.permissions()) : Future.succeededFuture(List.of());
-        return nodes.queryLeadersOf(EMPTY_HERE, request, topic).compose(responses -> {
-            List<PurgedPartition> purged = responses.as(PurgedPartition.class).stream()
-                    .sorted(Comparator.comparingInt(PurgedPartition::partition))
-                    .toList();
-            long total = purged.stream().mapToLong(PurgedPartition::records).sum();
-            int missing = topic.partitions().size() - purged.size();
-            return Future.all(usage, affected)
-                    .map(both -> new PurgePlan(
-                            dryRun,
-                            topic.name(),
-                            total,
-                            purged.stream().anyMatch(PurgedPartition::recordsEstimated),
-                            purged,
-                            missing,
-                            usage.result(),
-                            affected.result()));
-        });
+        return nodes.queryLeadersOf(trims ? TRIM_HERE : EMPTY_HERE, request, topic)
+                .compose(responses -> {
+                    List<PurgedPartition> purged = responses.as(PurgedPartition.class).stream()
+                            .sorted(Comparator.comparingInt(PurgedPartition::partition))
+                            .toList();
+                    long total =
+                            purged.stream().mapToLong(PurgedPartition::records).sum();
+                    int missing = selected - purged.size();
+                    return Future.all(usage, affected)
+                            .map(both -> new PurgePlan(
+                                    dryRun,
+                                    topic.name(),
+                                    total,
+                                    purged.stream().anyMatch(PurgedPartition::recordsEstimated),
+                                    purged,
+                                    missing,
+                                    usage.result(),
+                                    affected.result()));
+                });
     }
 
     private Future<List<PurgedPartition>> purgeLocal(ApiRequest request) {
         TopicRegistration topic = views.topic(request);
         boolean dryRun = request.dryRun();
-        List<Future<PurgedPartition>> emptied = cluster.image().topic(topic.id()).orElse(topic).partitions().stream()
-                .filter(partition -> partition.leader() == nodeId)
-                .map(partition -> partitions.purge(
-                        new PartitionRef(topic.id(), topic.name(), partition.partition(), -1),
-                        range -> count(topic, range),
-                        dryRun))
-                .toList();
+        List<Future<PurgedPartition>> emptied =
+                selected(cluster.image().topic(topic.id()).orElse(topic), request).stream()
+                        .filter(partition -> partition.leader() == nodeId)
+                        .map(partition -> partitions.purge(
+                                new PartitionRef(topic.id(), topic.name(), partition.partition(), -1),
+                                bound(request),
+                                range -> count(topic, range),
+                                dryRun))
+                        .toList();
         return Future.all(emptied).map(all -> all.list());
+    }
+
+    private static List<PartitionRegistration> selected(TopicRegistration topic, ApiRequest request) {
+        return number(request, "partition", topic.partitions().size() - 1)
+                .map(index -> List.of(topic.partitions().get(index.intValue())))
+                .orElse(topic.partitions());
+    }
+
+    private static PartitionPurge.Bound bound(ApiRequest request) {
+        var bound = new PartitionPurge.Bound(
+                number(request, "before_offset", Long.MAX_VALUE), number(request, "before_ms", Long.MAX_VALUE));
+        if (bound.offset().isPresent() && bound.timestampMs().isPresent()) {
+            throw new RequestRejectedException(
+                    ProblemCode.BAD_PARAMETER, "Specify only one of before_offset and before_ms.");
+        }
+        return bound;
+    }
+
+    /** An empty value, as from an unset variable, must not select all records. */
+    private static Optional<Long> number(ApiRequest request, String name, long most) {
+        if (request.queryParameter(name).isEmpty()) {
+            return Optional.empty();
+        }
+        long value = request.queryNumber(name, -1, 0, most);
+        if (value < 0) {
+            throw new RequestRejectedException(
+                    ProblemCode.BAD_PARAMETER, "The parameter " + name + " is empty. Specify a number.");
+        }
+        return Optional.of(value);
     }
 
     /** Fails if the partition would refuse the deletion. */

@@ -11,7 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The current alerts of a cluster. */
-record AlertList(
+public record AlertList(
         long timeMs,
         List<Alert> alerts,
 
@@ -23,7 +23,7 @@ record AlertList(
 
         @Doc(ScatterGather.UNRESPONSIVE) List<Integer> unresponsiveBrokers) {
 
-    record Alert(
+    public record Alert(
             String name,
 
             @Doc("The same as `name`") String alert,
@@ -64,7 +64,7 @@ record AlertList(
     }
 
     /** What an alert is about. Each kind has a few of these fields. */
-    record Subject(
+    public record Subject(
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
             Integer broker,
 
@@ -100,13 +100,13 @@ record AlertList(
             @Nullable
             List<HotKey> keys) {}
 
-    record HotKey(
+    public record HotKey(
             @Nullable String key,
             @Nullable String keyBase64,
             @Doc("Whether the key is truncated") boolean keyTruncated,
             @Doc("Fraction of the sampled records") double share) {}
 
-    record Mute(
+    public record Mute(
             boolean muted,
 
             @Doc("Null if the alert is muted permanently") @Nullable

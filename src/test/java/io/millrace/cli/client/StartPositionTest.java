@@ -13,15 +13,15 @@ class StartPositionTest {
 
     @Test
     void readsEveryWayToSayWhereToStart() {
-        assertThat(StartPosition.parse("beginning")).isEqualTo(new StartPosition.Beginning());
-        assertThat(StartPosition.parse("latest")).isEqualTo(new StartPosition.End());
-        assertThat(StartPosition.parse("42")).isEqualTo(new StartPosition.At(42));
-        assertThat(StartPosition.parse("@42")).isEqualTo(new StartPosition.Since(42));
-        assertThat(StartPosition.parse("1970-01-01T00:00:01Z")).isEqualTo(new StartPosition.Since(1000));
-        assertThat(StartPosition.parse("1970-01-01T01:00:01+01:00")).isEqualTo(new StartPosition.Since(1000));
-        assertThat(StartPosition.parse("2026-01-31")).isEqualTo(StartPosition.parse("2026-01-31T00:00"));
-        assertThatThrownBy(() -> StartPosition.parse("2026-01-31T")).isInstanceOf(TypeConversionException.class);
-        assertThatThrownBy(() -> StartPosition.parse("yesterday")).isInstanceOf(TypeConversionException.class);
+        assertThat(StartPosition.parse("beginning", 0)).isEqualTo(new StartPosition.Beginning());
+        assertThat(StartPosition.parse("latest", 0)).isEqualTo(new StartPosition.End());
+        assertThat(StartPosition.parse("42", 0)).isEqualTo(new StartPosition.At(42));
+        assertThat(StartPosition.parse("@42", 0)).isEqualTo(new StartPosition.Since(42));
+        assertThat(StartPosition.parse("1970-01-01T00:00:01Z", 0)).isEqualTo(new StartPosition.Since(1000));
+        assertThat(StartPosition.parse("1970-01-01T01:00:01+01:00", 0)).isEqualTo(new StartPosition.Since(1000));
+        assertThat(StartPosition.parse("2026-01-31", 0)).isEqualTo(StartPosition.parse("2026-01-31T00:00", 0));
+        assertThatThrownBy(() -> StartPosition.parse("2026-01-31T", 0)).isInstanceOf(TypeConversionException.class);
+        assertThatThrownBy(() -> StartPosition.parse("yesterday", 0)).isInstanceOf(TypeConversionException.class);
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.cli.terminal.CapturedConsole;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.JsonOption;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.ManualClock;
 import java.util.List;
@@ -17,8 +18,8 @@ class BrokerSupervisorTest {
     private final CompletableFuture<String> firstIsDone = new CompletableFuture<>();
     private final List<KeptNode> nodes = List.of(new KeptNode(firstIsDone), new KeptNode(new CompletableFuture<>()));
     private final AtomicInteger starts = new AtomicInteger();
-    private final BrokerSupervisor keeper =
-            new BrokerSupervisor(console.console(), () -> nodes.get(starts.getAndIncrement()), new ManualClock(940));
+    private final BrokerSupervisor keeper = new BrokerSupervisor(
+            console.console(), new JsonOption(), () -> nodes.get(starts.getAndIncrement()), new ManualClock(940));
 
     @Test
     void saysInOneLineWhereTheNodeIsAndHowLongItTook() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.cli.terminal.CapturedConsole;
 import io.millrace.cli.terminal.CommandFailure;
+import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.config.key.AccessKeys;
 import io.millrace.testkit.ManualClock;
 import java.util.Map;
@@ -15,8 +16,11 @@ import picocli.CommandLine;
 class StartCommandTest {
     @Test
     void optionsOfAClusterAreShortForConfigKeys() {
-        StartCommand command =
-                new StartCommand(new CapturedConsole("").console(), request -> node(), new ManualClock(0));
+        StartCommand command = new StartCommand(
+                new CapturedConsole("").console(),
+                request -> node(),
+                request -> BrokerConfig.defaults(),
+                new ManualClock(0));
         CommandLine.populateCommand(command, "--node-id", "2", "--cluster", "a:1,b:1");
 
         assertThat(command.request().settings()).isEqualTo(Map.of("node.id", "2", "cluster", "a:1,b:1"));
@@ -24,8 +28,11 @@ class StartCommandTest {
 
     @Test
     void anOptionAndTheKeyItIsShortForAreNotBothGiven() {
-        StartCommand command =
-                new StartCommand(new CapturedConsole("").console(), request -> node(), new ManualClock(0));
+        StartCommand command = new StartCommand(
+                new CapturedConsole("").console(),
+                request -> node(),
+                request -> BrokerConfig.defaults(),
+                new ManualClock(0));
         CommandLine.populateCommand(command, "--node-id", "2", "--set", "node.id=3");
 
         assertThatThrownBy(command::request)
@@ -35,8 +42,11 @@ class StartCommandTest {
 
     @Test
     void aclsEnablesTheAuthorizer() {
-        StartCommand command =
-                new StartCommand(new CapturedConsole("").console(), request -> node(), new ManualClock(0));
+        StartCommand command = new StartCommand(
+                new CapturedConsole("").console(),
+                request -> node(),
+                request -> BrokerConfig.defaults(),
+                new ManualClock(0));
 
         CommandLine.populateCommand(command, "--listen", "127.0.0.1", "--acls");
 

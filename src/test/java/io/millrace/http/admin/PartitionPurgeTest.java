@@ -46,7 +46,7 @@ class PartitionPurgeTest {
     @Test
     void countsWhatIsGoneAlthoughNotAllConfirmedIt() {
         var emptied = new PartitionPurge(new SlowFollowers())
-                .purge(PLACE, PartitionPurgeTest::count, false)
+                .purge(PLACE, PartitionPurge.Bound.ALL, PartitionPurgeTest::count, false)
                 .result();
 
         assertThat(emptied.records()).isEqualTo(5_000);
@@ -58,7 +58,7 @@ class PartitionPurgeTest {
         SlowFollowers offsets = new SlowFollowers();
 
         var plan = new PartitionPurge(offsets)
-                .purge(PLACE, PartitionPurgeTest::count, true)
+                .purge(PLACE, PartitionPurge.Bound.ALL, PartitionPurgeTest::count, true)
                 .result();
 
         assertThat(plan.records()).isEqualTo(5_000);

@@ -71,12 +71,12 @@ final class DeadLetterRedriveCommand implements Callable<Integer> {
         RedrivePlan plan = http.node().post(path + "?dry_run=true", request, RedrivePlan.class);
         List<String> failures = Objects.requireNonNullElse(plan.failures(), List.of());
         boolean none = plan.records() == 0 && plan.countedAll();
-        if (!execute || none) {
+        if (!execute.enabled() || none) {
             failures.forEach(console::printErr);
         }
         if (none && !failures.isEmpty()) {
             json.print(console, plan, empty -> console.printlnAndFlush("None of these records can be redriven."));
-            return execute ? ExitCode.FAILED : ExitCode.OK;
+            return execute.enabled() ? ExitCode.FAILED : ExitCode.OK;
         }
         if (none) {
             json.print(console, plan, empty -> console.printlnAndFlush(selection.noneOpen()));

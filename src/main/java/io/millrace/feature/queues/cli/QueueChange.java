@@ -1,6 +1,6 @@
 package io.millrace.feature.queues.cli;
 
-import io.millrace.cli.terminal.Confirmation;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.JsonOption;
 import io.millrace.feature.queues.http.admin.QueuePlan;
@@ -8,30 +8,17 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 
 /** The options of a command that changes a queue, and the steps from its plan to its result. Confined to its command. */
 final class QueueChange {
-    @Option(names = "--dry-run", description = "Show the plan, and change nothing.")
-    private boolean dryRun;
-
-    @Option(
-            names = {"-y", "--yes"},
-            description = "Skip the confirmation prompt.")
-    private boolean yes;
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
 
     /** Sends the request of a change. */
     @FunctionalInterface
     interface Request {
         QueuePlan send(boolean dryRun) throws InterruptedException;
-    }
-
-    boolean isDryRun() {
-        return dryRun;
-    }
-
-    void confirm(Console console, List<String> plan) throws IOException {
-        Confirmation.require(console, plan, yes);
     }
 
     /** @param result describes a plan that has been carried out */
@@ -40,14 +27,14 @@ final class QueueChange {
         QueuePlan plan = request.send(true);
         List<String> lines =
                 Stream.concat(plan.changes().stream(), plan.notes().stream()).toList();
-        if (dryRun) {
-            json.print(console, plan, shown -> lines.forEach(console::println));
-            json.messages(console).println("Nothing was changed.");
+        if (change.dryRun() && json.enabled()) {
+            console.printJson(plan);
             return;
         }
         if (plan.needsConfirmation()) {
-            confirm(console, lines);
+            change.confirm(console, lines);
         } else {
+            change.stopIfDryRun(lines);
             plan.notes().forEach(console::printErr);
         }
         json.print(console, request.send(false), done -> console.println(result.apply(done)));

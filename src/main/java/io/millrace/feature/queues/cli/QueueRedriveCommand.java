@@ -2,6 +2,7 @@ package io.millrace.feature.queues.cli;
 
 import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.client.NodeOptions;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
@@ -42,7 +43,7 @@ final class QueueRedriveCommand implements Callable<Integer> {
     private NodeOptions http = new NodeOptions();
 
     @Mixin
-    private QueueChange change = new QueueChange();
+    private ChangeOptions change = new ChangeOptions();
 
     @Mixin
     private QueueSelection queue = new QueueSelection();
@@ -75,7 +76,7 @@ final class QueueRedriveCommand implements Callable<Integer> {
         String path = queue.path(broker);
         List<String> chosen = all ? findAll(broker, path) : findChosen(broker, path);
         String plan = "Redrive " + DisplayFormat.count(chosen.size(), "failed job") + " to queue " + queue.name() + ".";
-        if (change.isDryRun()) {
+        if (change.dryRun()) {
             return report(new Result(true, chosen.size(), failures), plan + " Nothing was changed.");
         }
         if (all && !chosen.isEmpty()) {

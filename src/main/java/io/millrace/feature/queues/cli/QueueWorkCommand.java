@@ -1,6 +1,7 @@
 package io.millrace.feature.queues.cli;
 
 import io.millrace.cli.client.NodeOptions;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
@@ -59,18 +60,26 @@ final class QueueWorkCommand implements Callable<Integer> {
                     "How long running jobs may continue after SIGTERM. They are then terminated and released. Default: ${DEFAULT-VALUE}.")
     private Duration stopTimeout = Duration.ZERO;
 
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
+
     QueueWorkCommand(Console console) {
         this.console = console;
     }
 
     @Override
-    public Integer call() {
+    public Integer call() throws InterruptedException {
         if (concurrency < 1 || concurrency > MAX_CONCURRENCY) {
             throw CommandFailure.usage("--concurrency must be between 1 and " + MAX_CONCURRENCY + ".");
         }
         Executables.problem(command.get(0), System.getenv("PATH")).ifPresent(problem -> {
             throw CommandFailure.usage("Cannot run " + command.get(0) + ": " + problem);
         });
+        if (change.dryRun()) {
+            queue.path(http.httpClients().get(0));
+            change.stopIfDryRun(
+                    "Run " + command + " for each job of queue " + queue.name() + ", " + concurrency + " at a time.");
+        }
         Worker worker =
                 new Worker(console, json, new WorkerConnection(console, http.httpClients()), command, stopTimeout);
         CountDownLatch ended = new CountDownLatch(1);

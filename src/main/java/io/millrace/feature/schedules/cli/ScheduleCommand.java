@@ -2,6 +2,7 @@ package io.millrace.feature.schedules.cli;
 
 import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.terminal.Console;
+import io.millrace.common.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -26,10 +27,10 @@ public final class ScheduleCommand implements Runnable {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    public static CommandLine withSubcommands(Console console) {
+    public static CommandLine withSubcommands(Console console, Clock clock) {
         return new CommandLine(new ScheduleCommand())
                 .addSubcommand("list", new ScheduleListCommand(console))
-                .addSubcommand("describe", new ScheduleDescribeCommand(console))
+                .addSubcommand("describe", new ScheduleDescribeCommand(console, clock))
                 .addSubcommand("cancel", new ScheduleCancelCommand(console));
     }
 

@@ -5,8 +5,10 @@ import io.millrace.cli.client.NodeOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.InstantText;
 import io.millrace.cli.terminal.JsonOption;
 import io.millrace.cli.terminal.Table;
+import io.millrace.common.Clock;
 import io.millrace.feature.schedules.http.ScheduleJson.PendingPage;
 import io.millrace.feature.schedules.http.ScheduleJson.PendingRecord;
 import java.util.ArrayList;
@@ -17,6 +19,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
 
 /** Lists the pending records of a schedule topic. */
 @Command(
@@ -26,6 +29,7 @@ final class ScheduleDescribeCommand implements Callable<Integer> {
     private static final int PAGE_RECORDS = 1_000;
 
     private final Console console;
+    private final Clock clock;
 
     @Mixin
     private NodeOptions options = new NodeOptions();
@@ -39,7 +43,8 @@ final class ScheduleDescribeCommand implements Callable<Integer> {
     @Option(
             names = "--from",
             paramLabel = "time",
-            description = "Earliest due time: RFC 3339, or milliseconds since the epoch.")
+            description =
+                    "Earliest due time: a duration from now such as 1h, a date or time such as 2030-01-31T09:00:00Z, or epoch milliseconds.")
     private Optional<String> from = Optional.empty();
 
     @Option(names = "--to", paramLabel = "time", description = "Latest due time, in the same format.")
@@ -61,7 +66,8 @@ final class ScheduleDescribeCommand implements Callable<Integer> {
             description = "Maximum number of records. Default: ${DEFAULT-VALUE}.")
     private int limit = 100;
 
-    ScheduleDescribeCommand(Console console) {
+    ScheduleDescribeCommand(Console console, Clock clock) {
+        this.clock = clock;
         this.console = console;
     }
 
@@ -70,8 +76,10 @@ final class ScheduleDescribeCommand implements Callable<Integer> {
         if (limit < 1) {
             throw CommandFailure.usage("--limit must be at least 1.");
         }
-        String filter =
-                parameter("from", from) + parameter("to", to) + parameter("id", id) + parameter("search", search);
+        String filter = parameter("from", from.map(text -> dueTime("--from", text)))
+                + parameter("to", to.map(text -> dueTime("--to", text)))
+                + parameter("id", id)
+                + parameter("search", search);
         Optional<String> cursor = Optional.empty();
         List<PendingRecord> listed = new ArrayList<>();
         do {
@@ -89,6 +97,17 @@ final class ScheduleDescribeCommand implements Callable<Integer> {
             console.printErr("More records are pending. Raise --limit, or select a period with --from and --to.");
         }
         return ExitCode.OK;
+    }
+
+    /** The broker checks a plain number, which is often in seconds by mistake. */
+    private String dueTime(String option, String text) {
+        try {
+            return text.matches("\\d+")
+                    ? text
+                    : InstantText.future(text, clock.nowMs()).toString();
+        } catch (TypeConversionException invalid) {
+            throw CommandFailure.usage("Invalid value for option '" + option + "': " + invalid.getMessage(), invalid);
+        }
     }
 
     private void print(PendingPage page) {
