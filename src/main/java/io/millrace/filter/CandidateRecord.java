@@ -3,6 +3,7 @@ package io.millrace.filter;
 import io.millrace.log.record.RecordHeader;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,5 +31,13 @@ public interface CandidateRecord {
 
     default FieldHistory valueHistory() {
         return FieldHistory.NONE;
+    }
+
+    /**
+     * Returns the value without making its JSON text, if that is faster and the text would have at most this size. Otherwise only
+     * {@link #value} has it.
+     */
+    default Optional<JsonTokens.Value> valueTokens(int maxBytes) {
+        return Optional.empty();
     }
 }

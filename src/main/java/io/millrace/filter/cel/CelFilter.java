@@ -25,6 +25,7 @@ final class CelFilter implements RecordFilter {
 
     private final UsedFields fields;
     private final FieldSelection selection;
+    private final boolean observesValueText;
     private final Optional<String> ambiguity;
     private @Nullable String firstFailure;
 
@@ -34,6 +35,10 @@ final class CelFilter implements RecordFilter {
             FieldSelection selection,
             Optional<String> ambiguity) {
         this.selection = selection;
+        FieldSelection value = selection.inside("value");
+        this.observesValueText = (value != null && value.isWhole())
+                || selection.inside("value_text") != null
+                || selection.inside("size") != null;
         this.ambiguity = ambiguity;
         this.programs = new EnumMap<>(programs);
         this.fields = fields;
@@ -42,10 +47,11 @@ final class CelFilter implements RecordFilter {
     @Override
     public Verdict test(CandidateRecord record) {
         RecordVariables variables = new RecordVariables(record, fields.names(), selection);
-        int sizeBytes = variables.sizeBytes();
         for (SizeClass size : SIZE_CLASSES) {
             CelRuntime.Program program = programs.get(size);
-            if (program != null && sizeBytes <= size.maxBytes()) {
+            if (program != null
+                    && ((!observesValueText && variables.tryTokens(size.maxBytes()))
+                            || variables.sizeBytes() <= size.maxBytes())) {
                 Verdict verdict = test(program, record, variables);
                 fields.observe(variables, verdict == Verdict.FAILED);
                 return verdict;
@@ -53,7 +59,7 @@ final class CelFilter implements RecordFilter {
         }
         return failed(
                 record,
-                "the record is " + sizeBytes + " bytes, and the maximum for filter expressions is "
+                "the record is " + variables.sizeBytes() + " bytes, and the maximum for filter expressions is "
                         + SizeClass.LARGE.maxBytes());
     }
 

@@ -61,7 +61,8 @@ final class FieldSelection {
     }
 
     private FieldSelection add(String name) {
-        return fields.computeIfAbsent(name, absent -> new FieldSelection(false));
+        // The parser interns names too, so that a lookup compares no characters.
+        return fields.computeIfAbsent(name.intern(), absent -> new FieldSelection(false));
     }
 
     /** Returns what is selected within a field, or null if the field is not selected. */

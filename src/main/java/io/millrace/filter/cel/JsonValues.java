@@ -7,7 +7,6 @@ import io.millrace.filter.FieldHistory;
 import io.millrace.filter.FieldHistory.Substitute;
 import io.millrace.filter.Payloads;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,6 +29,11 @@ final class JsonValues {
     /** Whether a selected field was written under another name, whose value may have been skipped. */
     private boolean needsWhole;
 
+    /** Opens a parser at the start of a value. */
+    interface Source {
+        JsonParser open() throws IOException;
+    }
+
     /** @param wanted the fields to resolve through other versions of the schema if an object lacks them */
     JsonValues(Set<String> wanted, TraversalBudget budget) {
         this.budget = budget;
@@ -37,7 +41,7 @@ final class JsonValues {
     }
 
     /** Parses the text as a single JSON value, or returns empty if it is anything else. */
-    Optional<Object> read(ByteBuffer text, FieldSelection selection, FieldHistory history) {
+    Optional<Object> read(Source text, FieldSelection selection, FieldHistory history) {
         needsWhole = false;
         Optional<Object> value = parse(text, selection, history);
         return needsWhole ? parse(text, FieldSelection.WHOLE, history) : value;
@@ -45,11 +49,14 @@ final class JsonValues {
 
     /** Parses a text that is not part of the record. */
     Optional<Object> read(String text) {
-        return parse(StandardCharsets.UTF_8.encode(text), FieldSelection.WHOLE, FieldHistory.NONE);
+        return parse(
+                () -> Payloads.jsonParser(StandardCharsets.UTF_8.encode(text)),
+                FieldSelection.WHOLE,
+                FieldHistory.NONE);
     }
 
-    private Optional<Object> parse(ByteBuffer text, FieldSelection selection, FieldHistory history) {
-        try (JsonParser parser = Payloads.jsonParser(text)) {
+    private Optional<Object> parse(Source text, FieldSelection selection, FieldHistory history) {
+        try (JsonParser parser = text.open()) {
             JsonToken first = parser.nextToken();
             if (first == null) {
                 return Optional.empty();
@@ -90,7 +97,7 @@ final class JsonValues {
     /** An object that lacks a selected field keeps the names of all others, for substitutes and for hints about misspellings. */
     private Map<String, Object> object(JsonParser parser, FieldSelection selection, FieldHistory declared)
             throws IOException {
-        Map<String, Object> fields = new HashMap<>();
+        Map<String, Object> fields = selection.isWhole() ? new HashMap<>() : new HashMap<>(2 * selection.size());
         List<String> skipped = new ArrayList<>();
         FieldHistory history = declared;
         for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {

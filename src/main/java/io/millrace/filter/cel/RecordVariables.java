@@ -5,6 +5,7 @@ import dev.cel.common.values.NullValue;
 import dev.cel.runtime.CelVariableResolver;
 import io.millrace.filter.CandidateRecord;
 import io.millrace.filter.FieldHistory;
+import io.millrace.filter.JsonTokens;
 import io.millrace.filter.PayloadFormat;
 import io.millrace.filter.Payloads;
 import io.millrace.log.record.RecordHeader;
@@ -29,11 +30,21 @@ final class RecordVariables implements CelVariableResolver {
     private final JsonValues json;
     private final TraversalBudget budget = new TraversalBudget();
     private final Map<String, Object> computed = new HashMap<>(4);
+    private JsonTokens.@Nullable Value valueTokens;
 
     RecordVariables(CandidateRecord record, Set<String> fieldNames, FieldSelection selection) {
         this.selection = selection;
         this.json = new JsonValues(fieldNames, budget);
         this.record = record;
+    }
+
+    /**
+     * Takes the value as tokens if the record has them and at most this size. The expression must not observe the value's text or
+     * the size.
+     */
+    boolean tryTokens(int maxBytes) {
+        valueTokens = record.valueTokens(maxBytes - length(record.key())).orElse(null);
+        return valueTokens != null;
     }
 
     boolean hasExceededBudget() {
@@ -69,7 +80,11 @@ final class RecordVariables implements CelVariableResolver {
     private @Nullable Object compute(String name) {
         return switch (name) {
             case "key" -> value(name, record.key(), record.keyHistory());
-            case "value" -> value(name, record.value(), record.valueHistory());
+            case "value" ->
+                valueTokens == null
+                        ? value(name, record.value(), record.valueHistory())
+                        : json.read(valueTokens.tokens()::parser, selected(name), valueTokens.history())
+                                .orElseThrow();
             case UntypedOperands.READINGS + "key" -> readings(find("key").orElseThrow(), record.key());
             case UntypedOperands.READINGS + "value" -> readings(find("value").orElseThrow(), record.value());
             case UntypedOperands.READINGS + "headers" -> headerReadings();
@@ -82,6 +97,10 @@ final class RecordVariables implements CelVariableResolver {
             case "size" -> (long) sizeBytes();
             default -> null;
         };
+    }
+
+    private FieldSelection selected(String variable) {
+        return Objects.requireNonNull(selection.inside(variable));
     }
 
     /** Returns a payload as parsed and as text; see {@link UntypedOperands}. */
@@ -126,7 +145,7 @@ final class RecordVariables implements CelVariableResolver {
         return switch (PayloadFormat.presumed(payload)) {
             case NULL -> NullValue.NULL_VALUE;
             case JSON, TEXT ->
-                json.read(payload, Objects.requireNonNull(selection.inside(variable)), history)
+                json.read(() -> Payloads.jsonParser(payload), selected(variable), history)
                         .orElseGet(() -> text(payload));
             case INT32 -> (long) payload.getInt(payload.position());
             case INT64 -> payload.getLong(payload.position());

@@ -49,8 +49,10 @@ public final class AppRecordWriter {
     /** The field names in records are arbitrary, so they are not cached. */
     private static final JsonFactory JSON = JsonFactory.builder()
             .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
-            .streamReadConstraints(
-                    StreamReadConstraints.builder().maxNestingDepth(MAX_DEPTH).build())
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxNestingDepth(MAX_DEPTH)
+                    .maxStringLength(Integer.MAX_VALUE)
+                    .build())
             .build();
 
     /** The values of {@link #ENCODING}. */
@@ -171,7 +173,15 @@ public final class AppRecordWriter {
 
     private static boolean isJson(String text) {
         try (JsonParser parser = JSON.createParser(text)) {
-            return parser.nextToken() != null && parser.skipChildren().nextToken() == null;
+            do {
+                if (parser.nextToken() == null) {
+                    return false;
+                }
+                parser
+                        .finishToken(); // Jackson reads a string faster than it skips one, if digits and letters
+                                        // alternate.
+            } while (!parser.getParsingContext().inRoot());
+            return parser.nextToken() == null;
         } catch (IOException notJson) {
             return false;
         }

@@ -2,10 +2,12 @@ package io.millrace.http.decoding;
 
 import io.millrace.filter.CandidateRecord;
 import io.millrace.filter.FieldHistory;
+import io.millrace.filter.JsonTokens;
 import io.millrace.log.record.RecordHeader;
 import io.millrace.log.record.SchemaTag;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,5 +92,10 @@ public final class DecodedRecord implements CandidateRecord {
     @Override
     public FieldHistory valueHistory() {
         return decodedValue().history();
+    }
+
+    @Override
+    public Optional<JsonTokens.Value> valueTokens(int maxBytes) {
+        return decoding.decodeTokens(original.value(), headers, maxBytes);
     }
 }

@@ -1,6 +1,7 @@
 package io.millrace.http.decoding;
 
 import io.millrace.filter.CandidateRecord;
+import io.millrace.filter.JsonTokens;
 import io.millrace.log.record.RecordHeader;
 import io.millrace.log.record.SchemaTag;
 import io.vertx.core.Future;
@@ -36,6 +37,12 @@ public interface PayloadDecoder {
 
     /** Decodes a payload with its schema, or returns it unchanged if it has none. */
     DecodedPayload decode(@Nullable ByteBuffer payload, List<RecordHeader> headers, PayloadRole role);
+
+    /** Decodes a value for {@link CandidateRecord#valueTokens}. */
+    default Optional<JsonTokens.Value> decodeTokens(
+            @Nullable ByteBuffer value, List<RecordHeader> headers, int maxBytes) {
+        return Optional.empty();
+    }
 
     /** Returns the schemas to fetch before decoding a record. */
     default List<SchemaTag> missingFor(

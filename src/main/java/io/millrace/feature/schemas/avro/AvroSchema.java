@@ -1,5 +1,6 @@
 package io.millrace.feature.schemas.avro;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
@@ -15,6 +16,7 @@ import io.millrace.feature.schemas.type.SchemaMismatchException;
 import io.millrace.feature.schemas.type.SchemaReference;
 import io.millrace.feature.schemas.type.SchemaType;
 import io.millrace.filter.DeclaredType;
+import io.millrace.filter.JsonTokens;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -90,19 +92,35 @@ final class AvroSchema implements ParsedSchema {
 
     @Override
     public Outcome<String> decode(FramedPayload payload, JsonForm form) {
-        AvroInput input = new AvroInput(payload.payload());
         try {
             JsonText text = new JsonText();
-            new AvroJsonWriter(input, text.generator(), form).write(schema);
-            if (input.remaining() > 0) {
-                throw new SchemaMismatchException(input.remaining() + " trailing bytes after the value");
-            }
+            write(payload, text.generator(), form);
             return Outcome.done(text.complete());
         } catch (SchemaMismatchException | IOException unreadable) {
             return Outcome.refused(
                     Reason.INVALID_RECORD,
                     "The data cannot be decoded with " + describe() + ": "
                             + EmbeddedMessage.asSentence(unreadable.getMessage()));
+        }
+    }
+
+    @Override
+    public Optional<JsonTokens> decodeTokens(FramedPayload payload, JsonForm form, int maxBytes) {
+        try {
+            JsonTokens tokens = new JsonTokens(maxBytes);
+            write(payload, tokens, form);
+            return Optional.of(tokens);
+        } catch (SchemaMismatchException | IOException leftToDecode) {
+            return Optional.empty();
+        }
+    }
+
+    private void write(FramedPayload payload, JsonGenerator json, JsonForm form)
+            throws SchemaMismatchException, IOException {
+        AvroInput input = new AvroInput(payload.payload());
+        new AvroJsonWriter(input, json, form).write(schema);
+        if (input.remaining() > 0) {
+            throw new SchemaMismatchException(input.remaining() + " trailing bytes after the value");
         }
     }
 

@@ -10,6 +10,7 @@ import io.millrace.feature.schemas.type.ParsedSchema;
 import io.millrace.feature.schemas.type.SchemaType;
 import io.millrace.feature.schemas.type.WireFormat;
 import io.millrace.filter.FieldHistory;
+import io.millrace.filter.JsonTokens;
 import io.millrace.http.decoding.DecodedPayload;
 import io.millrace.http.decoding.PayloadDecoder;
 import io.millrace.http.decoding.PayloadRole;
@@ -149,9 +150,7 @@ final class RegistryDecoder implements PayloadDecoder {
     @Override
     public DecodedPayload decode(@Nullable ByteBuffer payload, List<RecordHeader> headers, PayloadRole role) {
         Optional<FramedPayload> framed = framed(payload, headers, role);
-        LookupResult lookup = framed.map(FramedPayload::tag)
-                .map(tag -> isImplausible(tag) ? LookupResult.notFound(tag) : lookups.get(tag))
-                .orElse(null);
+        LookupResult lookup = framed.map(this::lookupOf).orElse(null);
         if (framed.isEmpty() || lookup == null) {
             return new DecodedPayload(payload, Optional.empty());
         }
@@ -173,6 +172,24 @@ final class RegistryDecoder implements PayloadDecoder {
         }
         String problem = decoded.error().message();
         return new DecodedPayload(payload, Optional.of(describe(tag, schema, Optional.of(problem))));
+    }
+
+    @Override
+    public Optional<JsonTokens.Value> decodeTokens(
+            @Nullable ByteBuffer value, List<RecordHeader> headers, int maxBytes) {
+        Optional<FramedPayload> framed = framed(value, headers, PayloadRole.VALUE);
+        LookupResult lookup = framed.map(this::lookupOf).orElse(null);
+        if (framed.isEmpty() || lookup == null || lookup.schema().isEmpty()) {
+            return Optional.empty();
+        }
+        return lookup.schema()
+                .get()
+                .decodeTokens(framed.get(), form, maxBytes)
+                .map(tokens -> new JsonTokens.Value(tokens, lookup.history()));
+    }
+
+    private @Nullable LookupResult lookupOf(FramedPayload framed) {
+        return isImplausible(framed.tag()) ? LookupResult.notFound(framed.tag()) : lookups.get(framed.tag());
     }
 
     private static DecodedPayload withoutSchema(

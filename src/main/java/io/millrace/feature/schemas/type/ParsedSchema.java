@@ -3,6 +3,7 @@ package io.millrace.feature.schemas.type;
 import io.millrace.common.Outcome;
 import io.millrace.common.text.JsonNotation;
 import io.millrace.filter.DeclaredType;
+import io.millrace.filter.JsonTokens;
 import java.util.List;
 import java.util.Optional;
 
@@ -54,6 +55,11 @@ public interface ParsedSchema {
 
     /** Decodes a key or value that was written with this schema to JSON. */
     Outcome<String> decode(FramedPayload payload, JsonForm form);
+
+    /** Like {@link #decode}, without making the text of at most {@code maxBytes}. Empty if the caller must decode the text instead. */
+    default Optional<JsonTokens> decodeTokens(FramedPayload payload, JsonForm form, int maxBytes) {
+        return Optional.empty();
+    }
 
     /**
      * Returns the format that converts payloads like this one to table rows. Throws if the payload's type cannot be
