@@ -110,7 +110,7 @@ public final class RestoreCommand implements Callable<Integer> {
     /** With the addresses and the cluster of the machine's own broker, a test of a backup would take that broker's place. */
     private void rejectUnintendedConfig(BrokerConfig config) {
         String file = System.getProperty(StartRequest.DEFAULT_FILE_PROPERTY);
-        if (from.isEmpty() || dataDirectory.isEmpty() || configFile.isPresent() || file == null) {
+        if (from.isEmpty() || configFile.isPresent() || file == null) {
             return;
         }
         for (Path directory : context.configLoader()

@@ -222,6 +222,8 @@ class RestoreCommandTest {
         System.setProperty(StartRequest.DEFAULT_FILE_PROPERTY, file.toString());
         try {
             assertThat(restore(2, restored)).contains(file.toString(), "--config /dev/null");
+            assertThat(run(2, "restore", "--from", target.toString(), "--set", "log.dirs=" + restored))
+                    .contains("--config /dev/null");
             assertThat(restore(0, restored, "--config", "/dev/null")).contains("standalone broker 1");
         } finally {
             System.clearProperty(StartRequest.DEFAULT_FILE_PROPERTY);
