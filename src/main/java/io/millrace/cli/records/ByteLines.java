@@ -1,5 +1,6 @@
 package io.millrace.cli.records;
 
+import io.millrace.common.text.ByteScan;
 import io.millrace.cli.terminal.CommandFailure;
 import java.io.IOException;
 import java.io.InputStream;
@@ -73,12 +74,12 @@ final class ByteLines {
         return Optional.of(line);
     }
 
-    /** Finds the first byte up to CR or outside ASCII, eight at a time. Subtracting sets the high bit of a low byte. */
+    /** Finds the first byte up to CR or outside ASCII, eight at a time. */
     private static int plainEnd(byte[] bytes, int from, int to) {
         int at = from;
         for (; at <= to - Long.BYTES; at += Long.BYTES) {
             long word = (long) WORDS.get(bytes, at);
-            if (((word | (word - 0x0e0e0e0e0e0e0e0eL)) & 0x8080808080808080L) != 0) {
+            if (ByteScan.hasByteBelow(word, '\r' + 1) || (word & ByteScan.repeated(0x80)) != 0) {
                 break;
             }
         }

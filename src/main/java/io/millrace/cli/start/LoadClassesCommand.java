@@ -1,5 +1,6 @@
 package io.millrace.cli.start;
 
+import java.util.stream.Stream;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.ExitCode;
 import java.io.IOException;
@@ -26,6 +27,9 @@ import picocli.CommandLine.Option;
  * Loads the classes of a standalone and a clustered broker by starting both kinds in this JVM, for {@code
  * bin/share-classes}. It also runs common commands, which load the classes that serve a broker's first requests. A JVM
  * with {@code -XX:ArchiveClassesAtExit} then writes them all to one CDS archive. The brokers stop with the process.
+ *
+ * <p>Java 25 loads all classes of an archive at startup, so commands have a smaller one. A second JVM writes it, which
+ * runs only commands, against the standalone broker of the first.
  */
 @Command(
         name = "load-classes",
@@ -53,6 +57,12 @@ public final class LoadClassesCommand implements Callable<Integer> {
             description = "Also send traffic to the brokers, for the method profiles of an AOT cache.")
     private boolean train;
 
+    @Option(names = "--client-java", paramLabel = "word", description = "The command line of the second JVM, word by word.")
+    private List<String> clientJava = List.of();
+
+    @Option(names = "--connect", arity = "2", paramLabel = "host:port", description = "Only run commands, against these Kafka and HTTP addresses.")
+    private List<String> connect = List.of();
+
     /** @param commands runs one command line in this JVM and returns its exit code */
     public LoadClassesCommand(NodeStarter starter, ToIntFunction<String[]> commands) {
         this.starter = starter;
@@ -61,8 +71,15 @@ public final class LoadClassesCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException, ExecutionException, TimeoutException {
+        if (!connect.isEmpty()) {
+            run(TrainingLoad.clientCommands(connect.get(0), connect.get(1), data));
+            return ExitCode.OK;
+        }
         try (RunningNode standalone = starter.start(request("alone", QUICK_GROUPS))) {
             runCommonCommands(standalone);
+            if (!clientJava.isEmpty()) {
+                runClientJava(standalone);
+            }
             if (train) {
                 trainKafka(standalone);
                 TrainingLoad.runHttpQueue(address(standalone, "http"), "sample");
@@ -80,20 +97,30 @@ public final class LoadClassesCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    /** A command that times out on a busy machine prints its error. The archive is then smaller, but still of use. */
     private void runCommonCommands(RunningNode broker) {
         String kafka = " --bootstrap-server " + address(broker, "kafka");
-        List<String> lines = List.of(
+        run(Stream.of(
                 "topic create sample" + kafka,
                 "produce sample record" + kafka,
                 "consume sample --group readers" + kafka,
                 "topic describe sample" + kafka,
-                "group history readers --http " + address(broker, "http"));
-        for (String line : lines) {
-            if (commands.applyAsInt(line.split(" ", -1)) != ExitCode.OK) {
+                "group history readers --http " + address(broker, "http")).map(line -> line.split(" ", -1)).toList());
+    }
+
+    /** A command that times out on a busy machine prints its error. The archive is then smaller, but still of use. */
+    private void run(List<String[]> lines) {
+        for (String[] line : lines) {
+            if (commands.applyAsInt(line) != ExitCode.OK) {
                 return;
             }
         }
+    }
+
+    /** If that JVM fails, it leaves no archive, and commands use that of the broker. */
+    private void runClientJava(RunningNode broker) throws IOException, InterruptedException {
+        List<String> line = new ArrayList<>(clientJava);
+        line.addAll(List.of("load-classes", "--data", data.toString(), "--connect", address(broker, "kafka"), address(broker, "http")));
+        new ProcessBuilder(line).inheritIO().start().waitFor();
     }
 
     private void trainKafka(RunningNode broker) {

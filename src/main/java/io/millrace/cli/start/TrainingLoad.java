@@ -1,5 +1,9 @@
 package io.millrace.cli.start;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Stream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -28,6 +32,8 @@ final class TrainingLoad {
     private static final int WORKERS = 4;
     private static final int JOBS_PER_WORKER = 800;
     private static final Pattern RECEIPT = Pattern.compile("\"receipt\":(\"[^\"]+\")");
+    private static final String ORDER_SCHEMA = """
+            {"type":"record","name":"Order","fields":[{"name":"total","type":"double"}]}""";
 
     private TrainingLoad() {}
 
@@ -39,6 +45,33 @@ final class TrainingLoad {
                 "bench produce single --create 12 --records 5000 -X enable.idempotence=false" + single + common,
                 "bench both single --records 5000" + single + common,
                 "bench both batches --create 3 --records 100000 -X batch.size=32768" + common);
+    }
+
+    /** Returns the everyday commands, whose input files it writes to a directory. Those that need a feature are last. */
+    static List<String[]> clientCommands(String kafkaAddress, String httpAddress, Path directory) throws IOException {
+        Map<String, String> words = Map.of(
+                "KAFKA", "--bootstrap-server=" + kafkaAddress,
+                "HTTP", "--http=" + httpAddress,
+                "JSON", Files.writeString(directory.resolve("orders.jsonl"), "{\"total\":1.5}\n").toString(),
+                "CSV", Files.writeString(directory.resolve("orders.csv"), "total\n1.5\n").toString(),
+                "SCHEMA", Files.writeString(directory.resolve("order.avsc"), ORDER_SCHEMA).toString());
+        return """
+                topic create orders KAFKA
+                topic list KAFKA
+                topic describe orders --json KAFKA
+                produce orders --file JSON KAFKA
+                produce orders --csv --file CSV KAFKA
+                consume orders --json KAFKA
+                consume orders --records --group printers KAFKA
+                group describe printers KAFKA
+                group history printers HTTP
+                schema register orders-value SCHEMA HTTP
+                produce orders --encode --file JSON KAFKA HTTP
+                consume orders --decode KAFKA HTTP
+                """
+                .lines()
+                .map(line -> Stream.of(line.split(" ", -1)).map(word -> words.getOrDefault(word, word)).toArray(String[]::new))
+                .toList();
     }
 
     /** Posts, receives and accepts jobs, one at a time. The topic must exist. */
