@@ -23,7 +23,6 @@ public final class CommandTree {
         Map<String, CommandSpec> commands = byName();
         commands.values()
                 .removeIf(command -> command.usageMessage().hidden() || !(command.userObject() instanceof Callable));
-        commands.keySet().removeAll(Set.of("millrace produce"));
         return commands;
     }
 

@@ -76,9 +76,6 @@ public final class CsvOptions {
             description = "Time zone of --timestamp-column values without an offset, such as UTC or Europe/Berlin.")
     Optional<ZoneId> timeZone = Optional.empty();
 
-    @Mixin
-    private ChangeOptions change = new ChangeOptions();
-
     enum DecimalSeparator {
         POINT,
         COMMA
@@ -88,14 +85,9 @@ public final class CsvOptions {
         return enabled;
     }
 
-    public boolean isDryRun() {
-        return change.dryRun();
-    }
-
     /** Fails the command if these options contradict each other, or the given options that apply to every record. */
     public void check(boolean fixedKey, boolean fixedPartition, boolean fixedTimestamp) {
-        boolean anyGiven = change.dryRun()
-                || skipLines != 0
+        boolean anyGiven = skipLines != 0
                 || !types.isEmpty()
                 || !List.of(columns, headerColumns, omittedColumns).stream().allMatch(List::isEmpty)
                 || List.of(delimiter, keyColumn, partitionColumn, timestampColumn, decimalSeparator, timeZone).stream()

@@ -48,10 +48,10 @@ final class CsvProduction {
     }
 
     /** Converts every row without producing it. A dry run also prints the first records and the result. */
-    void check(InputStream utf8) {
+    void check(InputStream utf8, boolean dryRun) {
         try {
             forEachRow(utf8, "Checked", (row, record) -> {
-                if (options.isDryRun() && rows < PREVIEW_ROWS) {
+                if (dryRun && rows < PREVIEW_ROWS) {
                     console.println(row.key().map(key -> key + " ").orElse("") + row.json());
                 }
                 return true;
@@ -59,7 +59,7 @@ final class CsvProduction {
         } catch (CommandFailure invalid) {
             throw CommandFailure.failed(invalid.message() + " Nothing was produced.", invalid);
         }
-        if (options.isDryRun()) {
+        if (dryRun) {
             console.println("Checked " + DisplayFormat.count(rows, "row") + "." + skipped() + " Nothing was produced.");
         }
     }

@@ -1,5 +1,7 @@
 package io.millrace.cli.records;
 
+import io.millrace.cli.terminal.ChangeOptions;
+import java.util.function.Consumer;
 import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.client.NodeOptions;
 import io.millrace.cli.client.ProducerOptions;
@@ -62,6 +64,9 @@ public final class ProduceCommand implements Callable<Integer> {
 
     @Mixin
     private ProducerOptions producing = new ProducerOptions();
+
+    @Mixin
+    private ChangeOptions change = new ChangeOptions();
 
     @Parameters(index = "0", paramLabel = "topic", description = "Name of the topic.")
     private String topic = "";
@@ -151,6 +156,10 @@ public final class ProduceCommand implements Callable<Integer> {
         List<Header> recordHeaders =
                 headers.stream().map(ProduceCommand::header).toList();
         client.requireReachable();
+        if (change.dryRun()) {
+            check(recordHeaders);
+            return ExitCode.OK;
+        }
         try (ProducerErrorCapture refusals = ProducerErrorCapture.listen()) {
             if (csv.isEnabled()) {
                 sendCsv(recordHeaders, refusals);
@@ -165,22 +174,36 @@ public final class ProduceCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
+    /** Converts the whole input. It uses no producer, whose lookup could create the topic. */
+    private void check(List<Header> recordHeaders) throws IOException {
+        int partitionCount = requirePartition(client.outages()
+                .partitionCount(topic)
+                .orElseThrow(() -> Topics.unknownTopicError(topic, client.bootstrap())));
+        RecordTemplate template = template(recordHeaders);
+        try (InputStream input = input()) {
+            if (csv.isEnabled()) {
+                csvProduction(template, partitionCount).check(inputText.text(input), true);
+            } else {
+                long count = forEachRecord(input, parser(template, partitionCount), record -> {});
+                console.println("Checked " + DisplayFormat.count(count, "record") + " for " + topic + ". Nothing was produced.");
+            }
+        }
+    }
+
+    private CsvProduction csvProduction(RecordTemplate template, int partitionCount) {
+        CsvRecords.Target target = new CsvRecords.Target(partitionCount, template.encoder().columns(), nullMarker);
+        return new CsvProduction(console, clock, csv, target, template);
+    }
+
     /** A regular file is read twice, so that nothing is produced from one with an invalid row. */
     private void sendCsv(List<Header> recordHeaders, ProducerErrorCapture refusals) throws IOException {
         try (InputStream input = input();
                 var producer = producer()) {
             int partitionCount = requirePartition(producer);
-            RecordTemplate template = template(recordHeaders);
-            CsvRecords.Target target =
-                    new CsvRecords.Target(partitionCount, template.encoder().columns(), nullMarker);
-            CsvProduction production = new CsvProduction(console, clock, csv, target, template);
-            if (csv.isDryRun()) {
-                production.check(inputText.text(input));
-                return;
-            }
+            CsvProduction production = csvProduction(template(recordHeaders), partitionCount);
             if (file.filter(Files::isRegularFile).isPresent()) {
                 try (InputStream firstPass = input()) {
-                    production.check(inputText.text(firstPass));
+                    production.check(inputText.text(firstPass), false);
                 }
             }
             production.produce(inputText.text(input), producer, refusals);
@@ -219,10 +242,18 @@ public final class ProduceCommand implements Callable<Integer> {
                 var producer = producer()) {
             int partitionCount = requirePartition(producer);
             LineParser parser = parser(template(recordHeaders), partitionCount);
-            int number = 0;
+            forEachRecord(input, parser, record -> sendTracker.send(producer, record));
+            producer.flush();
+        }
+    }
+
+    /** Returns the number of records. */
+    private long forEachRecord(InputStream input, LineParser parser, Consumer<ProducerRecord<byte[], byte[]>> action) throws IOException {
+        try {
+            long count = 0;
             for (String value : values) {
-                InputPlace place = new InputPlace("Value", ++number);
-                sendTracker.send(producer, parse(parser, value.getBytes(StandardCharsets.UTF_8), place));
+                InputPlace place = new InputPlace("Value", ++count);
+                action.accept(parse(parser, value.getBytes(StandardCharsets.UTF_8), place));
             }
             ByteLines lines = inputText.lines(input, MAX_RECORD_BYTES);
             long emptyLine = 0; // First empty line since the last record; files often end in some.
@@ -233,9 +264,10 @@ public final class ProduceCommand implements Callable<Integer> {
                 }
                 requireNoneEmpty(emptyLine);
                 inputText.warnIfNotText(line.get(), lines, console);
-                sendTracker.send(producer, parse(parser, line.get(), InputPlace.line(lines.lineNumber())));
+                action.accept(parse(parser, line.get(), InputPlace.line(lines.lineNumber())));
+                count++;
             }
-            producer.flush();
+            return count;
         } catch (UnreadableTextException unreadable) {
             throw CommandFailure.failed("Cannot read the input as text: " + unreadable.getMessage()
                     + ". Specify its --encoding, or use --raw for binary input.");
@@ -319,17 +351,20 @@ public final class ProduceCommand implements Callable<Integer> {
     /** Returns the number of partitions. */
     private int requirePartition(Producer<byte[], byte[]> producer) {
         try {
-            int count = producer.partitionsFor(topic).size();
-            if (partition.isPresent() && (partition.get() < 0 || partition.get() >= count)) {
-                throw Topics.unknownPartitionError(topic, partition.get(), count);
-            }
-            return count;
+            return requirePartition(producer.partitionsFor(topic).size());
         } catch (TimeoutException e) {
             // The client waits for missing topics to appear, and reports the last error when it times out.
             throw e.getCause() instanceof UnknownTopicOrPartitionException
                     ? Topics.unknownTopicError(topic, client.bootstrap())
                     : e;
         }
+    }
+
+    private int requirePartition(int count) {
+        if (partition.isPresent() && (partition.get() < 0 || partition.get() >= count)) {
+            throw Topics.unknownPartitionError(topic, partition.get(), count);
+        }
+        return count;
     }
 
     private static Header header(String text) {

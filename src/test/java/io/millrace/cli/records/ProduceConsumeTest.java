@@ -160,6 +160,18 @@ class ProduceConsumeTest {
     }
 
     @Test
+    void aDryRunChecksTheInputAndProducesNothing() {
+        output("", "topic create dry -p 1");
+
+        assertThat(output("a\nb\n", "produce dry --dry-run")).contains("2 records");
+        assertThat(new JsonObject(output("", "produce dry a --dry-run --json")).getBoolean("dry_run")).isTrue();
+        assertThat(run("k:a\nb\n", "produce dry --dry-run --key-separator :")).isEqualTo(ExitCode.FAILED);
+        assertThat(last.err()).contains("Line 2");
+        assertThat(run("a", "produce missing --dry-run")).isEqualTo(ExitCode.FAILED);
+        assertThat(lines("consume dry")).isEmpty();
+    }
+
+    @Test
     void ignoresThePartitionsOfTheInputOnRequest() {
         assertThat(output("{\"value\":1,\"partition\":9}", "produce any --records --repartition"))
                 .contains("1 record");
