@@ -28,7 +28,8 @@ class StartScriptIT {
     private static final String JAVA = """
             #!/bin/sh
             for word; do
-              case $word in -XX:ArchiveClassesAtExit=* | -XX:AOTCacheOutput=*) echo "nice=$(nice)" "$@" >"${word#*=}" ;; esac
+              case $word in -XX:ArchiveClassesAtExit=* | -XX:AOTCacheOutput=*) echo "nice=$(nice)" "$@" | sed 's/ --client-java=.*//' >"${word#*=}" ;; esac
+              case $word in --client-java=-XX:AOTCacheOutput=*) echo commands >"${word#*=*=}" ;; esac
             done
             if [ "$1" = -XX:+PrintFlagsFinal ] && grep -q '"25' "$JAVA_HOME/release"; then echo AOTCacheOutput; fi
             echo "$@"
@@ -125,6 +126,7 @@ class StartScriptIT {
             start       | max        | MILLRACE_HEAP=1g                    | -XX:MaxInlineLevel=9 -jar                               | -XX:Tiered
             start       | max        | MILLRACE_EXTRA_JAVA_OPTS=-XX:MaxInlineLevel=15 | -XX:MaxInlineLevel=15                        | -XX:FreqInline
             start --dev | max        |                                     | -XX:TieredStopAtLevel=1                                 | G1
+            --profile p produce t | max | | -Xmx256m -XX:MaxDirectMemorySize=128m -XX:+UseSerialGC -XX:FreqInlineSize=100 | -XX:Tiered
             version     | max        | MILLRACE_HEAP=1g                    | -XX:TieredStopAtLevel=1                                 | G1
             version     | max        | MILLRACE_EXTRA_JAVA_OPTS=-XX:+TieredCompilation | -XX:+TieredCompilation                      | -XX:TieredStop
             """)
@@ -170,6 +172,18 @@ class StartScriptIT {
         String archive = run(home, "--create-archive");
 
         assertThat(run(home, "version")).contains("-XX:SharedArchiveFile=" + archive);
+    }
+
+    @Test
+    void commandsPreferTheirOwnArchiveWhileItIsIntact(@TempDir Path home) throws Exception {
+        install(home);
+        Files.writeString(home.resolve("java/release"), "JAVA_VERSION=\"25.0.1\"\n");
+        String archive = run(home, "--create-archive");
+
+        assertThat(run(home, "topic list")).contains("-XX:AOTCache=" + archive + "-commands ");
+        assertThat(run(home, "start --dev")).contains("-XX:AOTCache=" + archive + " ");
+        Files.writeString(Path.of(archive + "-commands"), "damaged");
+        assertThat(run(home, "topic list")).contains("-XX:AOTCache=" + archive + " ");
     }
 
     /** Returns the jar. */

@@ -1,13 +1,11 @@
 package io.millrace.cli.csv;
 
-import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import java.time.ZoneId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of {@code produce} for CSV input. Confined to its command. */

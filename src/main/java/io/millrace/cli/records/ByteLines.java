@@ -1,7 +1,7 @@
 package io.millrace.cli.records;
 
-import io.millrace.common.text.ByteScan;
 import io.millrace.cli.terminal.CommandFailure;
+import io.millrace.common.text.ByteScan;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.invoke.MethodHandles;

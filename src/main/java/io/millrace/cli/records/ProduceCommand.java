@@ -1,13 +1,12 @@
 package io.millrace.cli.records;
 
-import io.millrace.cli.terminal.ChangeOptions;
-import java.util.function.Consumer;
 import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.client.NodeOptions;
 import io.millrace.cli.client.ProducerOptions;
 import io.millrace.cli.client.Topics;
 import io.millrace.cli.csv.CsvOptions;
 import io.millrace.cli.csv.CsvRecords;
+import io.millrace.cli.terminal.ChangeOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
@@ -24,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -185,13 +185,15 @@ public final class ProduceCommand implements Callable<Integer> {
                 csvProduction(template, partitionCount).check(inputText.text(input), true);
             } else {
                 long count = forEachRecord(input, parser(template, partitionCount), record -> {});
-                console.println("Checked " + DisplayFormat.count(count, "record") + " for " + topic + ". Nothing was produced.");
+                console.println("Checked " + DisplayFormat.count(count, "record") + " for " + topic
+                        + ". Nothing was produced.");
             }
         }
     }
 
     private CsvProduction csvProduction(RecordTemplate template, int partitionCount) {
-        CsvRecords.Target target = new CsvRecords.Target(partitionCount, template.encoder().columns(), nullMarker);
+        CsvRecords.Target target =
+                new CsvRecords.Target(partitionCount, template.encoder().columns(), nullMarker);
         return new CsvProduction(console, clock, csv, target, template);
     }
 
@@ -248,7 +250,8 @@ public final class ProduceCommand implements Callable<Integer> {
     }
 
     /** Returns the number of records. */
-    private long forEachRecord(InputStream input, LineParser parser, Consumer<ProducerRecord<byte[], byte[]>> action) throws IOException {
+    private long forEachRecord(InputStream input, LineParser parser, Consumer<ProducerRecord<byte[], byte[]>> action)
+            throws IOException {
         try {
             long count = 0;
             for (String value : values) {

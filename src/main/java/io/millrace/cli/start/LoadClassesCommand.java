@@ -1,6 +1,5 @@
 package io.millrace.cli.start;
 
-import java.util.stream.Stream;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.ExitCode;
 import java.io.IOException;
@@ -20,6 +19,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -57,10 +57,17 @@ public final class LoadClassesCommand implements Callable<Integer> {
             description = "Also send traffic to the brokers, for the method profiles of an AOT cache.")
     private boolean train;
 
-    @Option(names = "--client-java", paramLabel = "word", description = "The command line of the second JVM, word by word.")
+    @Option(
+            names = "--client-java",
+            paramLabel = "word",
+            description = "The command line of the second JVM, word by word.")
     private List<String> clientJava = List.of();
 
-    @Option(names = "--connect", arity = "2", paramLabel = "host:port", description = "Only run commands, against these Kafka and HTTP addresses.")
+    @Option(
+            names = "--connect",
+            arity = "2",
+            paramLabel = "host:port",
+            description = "Only run commands, against these Kafka and HTTP addresses.")
     private List<String> connect = List.of();
 
     /** @param commands runs one command line in this JVM and returns its exit code */
@@ -100,11 +107,13 @@ public final class LoadClassesCommand implements Callable<Integer> {
     private void runCommonCommands(RunningNode broker) {
         String kafka = " --bootstrap-server " + address(broker, "kafka");
         run(Stream.of(
-                "topic create sample" + kafka,
-                "produce sample record" + kafka,
-                "consume sample --group readers" + kafka,
-                "topic describe sample" + kafka,
-                "group history readers --http " + address(broker, "http")).map(line -> line.split(" ", -1)).toList());
+                        "topic create sample" + kafka,
+                        "produce sample record" + kafka,
+                        "consume sample --group readers" + kafka,
+                        "topic describe sample" + kafka,
+                        "group history readers --http " + address(broker, "http"))
+                .map(line -> line.split(" ", -1))
+                .toList());
     }
 
     /** A command that times out on a busy machine prints its error. The archive is then smaller, but still of use. */
@@ -119,7 +128,13 @@ public final class LoadClassesCommand implements Callable<Integer> {
     /** If that JVM fails, it leaves no archive, and commands use that of the broker. */
     private void runClientJava(RunningNode broker) throws IOException, InterruptedException {
         List<String> line = new ArrayList<>(clientJava);
-        line.addAll(List.of("load-classes", "--data", data.toString(), "--connect", address(broker, "kafka"), address(broker, "http")));
+        line.addAll(List.of(
+                "load-classes",
+                "--data",
+                data.toString(),
+                "--connect",
+                address(broker, "kafka"),
+                address(broker, "http")));
         new ProcessBuilder(line).inheritIO().start().waitFor();
     }
 

@@ -1,9 +1,5 @@
 package io.millrace.cli.start;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Map;
-import java.util.stream.Stream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -11,8 +7,11 @@ import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -20,6 +19,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Traffic on the main paths, from which Java 25 records method profiles in its AOT cache. A broker that has those profiles need not run
@@ -52,9 +52,15 @@ final class TrainingLoad {
         Map<String, String> words = Map.of(
                 "KAFKA", "--bootstrap-server=" + kafkaAddress,
                 "HTTP", "--http=" + httpAddress,
-                "JSON", Files.writeString(directory.resolve("orders.jsonl"), "{\"total\":1.5}\n").toString(),
-                "CSV", Files.writeString(directory.resolve("orders.csv"), "total\n1.5\n").toString(),
-                "SCHEMA", Files.writeString(directory.resolve("order.avsc"), ORDER_SCHEMA).toString());
+                "JSON",
+                        Files.writeString(directory.resolve("orders.jsonl"), "{\"total\":1.5}\n")
+                                .toString(),
+                "CSV",
+                        Files.writeString(directory.resolve("orders.csv"), "total\n1.5\n")
+                                .toString(),
+                "SCHEMA",
+                        Files.writeString(directory.resolve("order.avsc"), ORDER_SCHEMA)
+                                .toString());
         return """
                 topic create orders KAFKA
                 topic list KAFKA
@@ -68,10 +74,9 @@ final class TrainingLoad {
                 schema register orders-value SCHEMA HTTP
                 produce orders --encode --file JSON KAFKA HTTP
                 consume orders --decode KAFKA HTTP
-                """
-                .lines()
-                .map(line -> Stream.of(line.split(" ", -1)).map(word -> words.getOrDefault(word, word)).toArray(String[]::new))
-                .toList();
+                """.lines().map(line -> Stream.of(line.split(" ", -1))
+                .map(word -> words.getOrDefault(word, word))
+                .toArray(String[]::new)).toList();
     }
 
     /** Posts, receives and accepts jobs, one at a time. The topic must exist. */

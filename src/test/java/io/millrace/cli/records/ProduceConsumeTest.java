@@ -164,7 +164,8 @@ class ProduceConsumeTest {
         output("", "topic create dry -p 1");
 
         assertThat(output("a\nb\n", "produce dry --dry-run")).contains("2 records");
-        assertThat(new JsonObject(output("", "produce dry a --dry-run --json")).getBoolean("dry_run")).isTrue();
+        assertThat(new JsonObject(output("", "produce dry a --dry-run --json")).getBoolean("dry_run"))
+                .isTrue();
         assertThat(run("k:a\nb\n", "produce dry --dry-run --key-separator :")).isEqualTo(ExitCode.FAILED);
         assertThat(last.err()).contains("Line 2");
         assertThat(run("a", "produce missing --dry-run")).isEqualTo(ExitCode.FAILED);
