@@ -9,6 +9,8 @@ import static io.millrace.security.access.Operation.WRITE;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.millrace.common.Clock;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
 import io.millrace.coordinator.runtime.CoordinatorLookup;
 import io.millrace.coordinator.transaction.ListTransactions;
 import io.millrace.coordinator.transaction.ListTransactions.Listed;
@@ -40,6 +42,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +52,10 @@ import org.jspecify.annotations.Nullable;
 public final class AdminTransactionResource {
     private static final String LIST_HERE = "transactions";
     private static final int TIMEOUT_MS = 10_000;
+
+    /** The coordinator holds each attempt for half a second, so all of them fit in {@link #TIMEOUT_MS}. */
+    private static final int ABORT_ATTEMPTS = 16;
+
     private static final Set<TransactionState> OPEN =
             Set.of(TransactionState.ONGOING, TransactionState.PREPARE_COMMIT, TransactionState.PREPARE_ABORT);
 
@@ -281,10 +288,22 @@ public final class AdminTransactionResource {
             AbortPlan plan = new AbortPlan(dryRun, "The transaction is aborted and its producer is fenced.", details);
             return dryRun
                     ? Future.succeededFuture(plan)
-                    : transactions
-                            .initProducer(row.transactionalId(), row.timeoutMs(), Optional.empty())
+                    : untilCompleted(
+                                    () -> transactions.initProducer(
+                                            row.transactionalId(), row.timeoutMs(), Optional.empty()),
+                                    ABORT_ATTEMPTS)
                             .map(Problems::valueOf)
                             .map(plan);
         });
+    }
+
+    /** Repeats a request while the coordinator is still writing the markers of a transaction. */
+    static <T> Future<Outcome<T>> untilCompleted(Supplier<Future<Outcome<T>>> request, int attempts) {
+        return request.get()
+                .compose(outcome -> attempts > 1
+                                && outcome instanceof Outcome.Refused<T> refused
+                                && refused.error().reason() == Reason.CONCURRENT_TRANSACTIONS
+                        ? untilCompleted(request, attempts - 1)
+                        : Future.succeededFuture(outcome));
     }
 }
