@@ -1,5 +1,13 @@
 package io.millrace.security.keys;
 
+import org.bouncycastle.asn1.ASN1Primitive;
+import java.nio.ByteBuffer;
+import org.bouncycastle.asn1.BERTags;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.time.format.DateTimeFormatter;
+import java.time.ZoneOffset;
+import java.time.OffsetDateTime;
 import io.millrace.common.IpAddress;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -14,7 +22,6 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.ECPrivateKey;
 import java.time.Instant;
-import java.util.Date;
 import java.util.List;
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1Encoding;
@@ -113,8 +120,8 @@ final class CertificateSigner {
         fields.setSerialNumber(new ASN1Integer(new BigInteger(1, keyId, 0, SERIAL_BYTES)));
         fields.setSignature(algorithm);
         fields.setIssuer(issuer);
-        fields.setStartDate(new Time(Date.from(validity.start())));
-        fields.setEndDate(new Time(Date.from(validity.end())));
+        fields.setStartDate(time(validity.start()));
+        fields.setEndDate(time(validity.end()));
         fields.setSubject(commonName(name));
         fields.setSubjectPublicKeyInfo(SubjectPublicKeyInfo.getInstance(key.getEncoded()));
         fields.setExtensions(extensions.generate());
@@ -123,6 +130,22 @@ final class CertificateSigner {
         byte[] encoded = new DERSequence(new ASN1Encodable[] {body, algorithm, signature}).getEncoded();
         return (X509Certificate)
                 CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(encoded));
+    }
+
+    /**
+     * Encodes a time as RFC 5280 requires, with a two-digit year from 1950 to 2049. Bouncy Castle's constructors would load all
+     * locales of the JDK, which takes longer than the rest of a certificate.
+     */
+    private static Time time(Instant instant) throws IOException {
+        OffsetDateTime utc = instant.atOffset(ZoneOffset.UTC);
+        boolean isShort = utc.getYear() >= 1950 && utc.getYear() < 2050;
+        String text = DateTimeFormatter.ofPattern((isShort ? "uu" : "uuuu") + "MMddHHmmss'Z'", Locale.ROOT)
+                .format(utc);
+        ByteBuffer encoded = ByteBuffer.allocate(2 + text.length())
+                .put((byte) (isShort ? BERTags.UTC_TIME : BERTags.GENERALIZED_TIME))
+                .put((byte) text.length())
+                .put(text.getBytes(StandardCharsets.US_ASCII));
+        return new Time(ASN1Primitive.fromByteArray(encoded.array()));
     }
 
     private static AlgorithmIdentifier algorithm(PrivateKey signer) {

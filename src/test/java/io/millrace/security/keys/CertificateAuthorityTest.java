@@ -1,5 +1,6 @@
 package io.millrace.security.keys;
 
+import java.security.cert.X509Certificate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -47,6 +48,15 @@ class CertificateAuthorityTest {
                 .contains("Issuer: CN=Müller & Söhne", "Subject: CN=node 1", "DNS:localhost", "IP Address:10.0.0.5")
                 .contains("IP Address:0:0:0:0:0:0:0:1", "DNS:*.example.org");
         assertThat(openssl.run("pkey -in node.pem -check -noout")).contains("Key is valid");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1970-01-01T00:00:00Z", "2049-12-31T23:59:59Z", "2050-01-02T00:00:00Z"})
+    void keepsTheValidityOnBothSidesOf2050(Instant now) {
+        X509Certificate certificate = CertificateAuthority.create("ca", now, YEAR).certificate();
+
+        assertThat(certificate.getNotBefore().toInstant()).isEqualTo(now.minus(Duration.ofDays(1)));
+        assertThat(certificate.getNotAfter().toInstant()).isEqualTo(now.plus(YEAR));
     }
 
     @ParameterizedTest
