@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.common.config.key.AccessKeys;
+import io.millrace.log.record.RecordBatchBuilder;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.ChildProcess;
 import io.millrace.testkit.Clients;
@@ -11,7 +12,12 @@ import io.millrace.testkit.HttpNode;
 import io.millrace.testkit.InProcessCommand;
 import io.millrace.testkit.LogCapture;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.HexFormat;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.acl.AccessControlEntry;
@@ -21,6 +27,7 @@ import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,30 +35,63 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A broker without an authorizer allows everything, and must say so if access control seems to be intended. */
 class MissingAuthorizerTest {
+    private static final AclBinding DENY = new AclBinding(
+            new ResourcePattern(ResourceType.TOPIC, "orders", PatternType.LITERAL),
+            new AccessControlEntry("User:bob", "*", AclOperation.READ, AclPermissionType.DENY));
+    private static final String[] ENFORCING = {
+        "authorizer.class.name", AccessKeys.STANDARD_AUTHORIZER, "super.users", "User:ANONYMOUS"
+    };
+
     @Test
     void ignoresAclsOnlyOnRequest(@TempDir Path data) throws Exception {
         assertThat(startupLog(data)).doesNotContain("no authorizer");
         assertThat(startupLog(data, "super.users", "User:ann"))
                 .contains("super.users is set, but this broker has no authorizer");
 
-        try (HttpNode node = HttpNode.start(
-                        data,
-                        "authorizer.class.name",
-                        "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
-                        "super.users",
-                        "User:ANONYMOUS");
+        try (HttpNode node = HttpNode.start(data, ENFORCING);
                 Admin admin = Clients.admin(node.bootstrap())) {
-            admin.createAcls(List.of(new AclBinding(
-                            new ResourcePattern(ResourceType.TOPIC, "orders", PatternType.LITERAL),
-                            new AccessControlEntry("User:bob", "*", AclOperation.READ, AclPermissionType.DENY))))
-                    .all()
-                    .get();
+            admin.createAcls(List.of(DENY)).all().get();
         }
 
         assertThatThrownBy(() -> startupLog(data)).hasMessageContainingAll("has ACLs", "authorizer.class.name=none");
         assertThatThrownBy(() -> startupLog(data, "authorizer.class.name", "")).hasMessageContaining("has ACLs");
         assertThat(startupLog(data, "authorizer.class.name", "none"))
                 .contains("The cluster has ACLs, but this broker has no authorizer");
+    }
+
+    @Test
+    @Tag("slow")
+    void doesNotJoinAClusterThatGotAclsWhileItWasDown(@TempDir Path dir) throws Exception {
+        try (ThreeHttpNodes brokers = ThreeHttpNodes.onePort(dir, ENFORCING);
+                Admin admin = Clients.admin(brokers.bootstrap())) {
+            brokers.stop(3);
+            admin.createAcls(List.of(DENY)).all().get();
+
+            brokers.configure(3, "authorizer.class.name", "");
+
+            assertThatThrownBy(() -> brokers.start(3)).hasMessageContaining("has ACLs, but broker 3");
+        }
+    }
+
+    @Test
+    void importsTheAclsOfKafkaOnlyWithAnAuthorizer(@TempDir Path data) throws Exception {
+        // An AccessControlEntryRecord that allows User:ann to read the topic orders.
+        byte[] acl = HexFormat.of()
+                .parseHex("0112000000000000000001000000000000000202076f72646572730309557365723a616e6e022a030300");
+        RecordBatchBuilder batch = RecordBatchBuilder.uncompressed();
+        batch.append(1, null, ByteBuffer.wrap(acl));
+        Path log = Files.createDirectory(data.resolve("__cluster_metadata-0")).resolve("00000000000000000000.log");
+        try (FileChannel channel = FileChannel.open(log, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            channel.write(batch.build());
+        }
+        Files.writeString(data.resolve("meta.properties"), "version=1\nnode.id=1\ncluster.id=MkU3OEVBNTcwNTJENDM2Qg\ndirectory.id=Uq3ZfVn0Qx2mC9aT1bLw7g\n");
+
+        assertThatThrownBy(() -> startupLog(data)).hasMessageContaining("has ACLs");
+        assertThatThrownBy(() -> startupLog(data)).hasMessageContaining("has ACLs");
+
+        try (HttpNode node = HttpNode.start(data, ENFORCING)) {
+            assertThat(node.http().get("/admin/acls").body()).contains("User:ann", "orders");
+        }
     }
 
     private static String startupLog(Path data, String... configs) throws IOException {

@@ -102,6 +102,11 @@ public final class ThreeHttpNodes implements AutoCloseable {
         nodes.put(nodeId, MillraceBroker.start(configs.get(nodeId - 1), SystemClock.INSTANCE, link));
     }
 
+    /** Changes a broker's static config for its next start. */
+    public void configure(int nodeId, String key, String value) {
+        configs.set(nodeId - 1, configs.get(nodeId - 1).with(key, value));
+    }
+
     /** Stops a node; the others see it go. */
     public void stop(int nodeId) {
         Objects.requireNonNull(nodes.remove(nodeId), "not running").close();

@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.cli.start.StartRequest;
 import io.millrace.common.SystemClock;
+import io.millrace.common.config.key.AccessKeys;
 import io.millrace.log.LogFixture;
 import io.millrace.log.backup.OlderStates;
 import io.millrace.log.directory.RestoreDirectories;
@@ -58,6 +59,22 @@ class RestoreCommandTest {
             createTopic(node.bootstrap(), "orders", 1, Map.of());
             produce(node.bootstrap(), "orders", values(0, 10, 10));
             backUp(http(node), target);
+        }
+    }
+
+    @Test
+    void restoredAclsNeedAnAuthorizer() throws Exception {
+        String[] enforcing = {"authorizer.class.name", AccessKeys.STANDARD_AUTHORIZER, "super.users", "User:ANONYMOUS"};
+        try (HttpNode node = HttpNode.start(data, enforcing)) {
+            run(0, "acl", "grant", "ann", "read", "topic", "orders", "-b", node.bootstrap());
+            backUp(http(node), target);
+        }
+
+        restore(0, restored);
+
+        assertThatThrownBy(() -> HttpNode.start(restored).close()).hasMessageContaining("has ACLs");
+        try (HttpNode node = HttpNode.start(restored, enforcing)) {
+            assertThat(node.http().get("/admin/acls").body()).contains("User:ann");
         }
     }
 
