@@ -31,6 +31,7 @@ public record DlqSources(BrokerConfig startup) {
     public static final String KEY = DeadLetterConfig.SOURCES_KEY;
 
     private static final String ENABLE_KEY = "errors.deadletterqueue.group.enable";
+    private static final String TOPIC_KEY = "errors.deadletterqueue.topic.name";
 
     private static final String UNEXAMINED = TopicLinks.UNKNOWN_SOURCE;
     private static final String TOO_MANY = "*";
@@ -59,6 +60,29 @@ public record DlqSources(BrokerConfig startup) {
         return split(value)
                 .map(entry -> entry.equals(TOO_MANY) ? TopicLinks.UNKNOWN_SOURCE : nameIn(entry))
                 .toList();
+    }
+
+    /** Returns the groups that an automatic DLQ is named after. Allocates nothing for other topics. */
+    public List<String> groupsOf(ClusterImage image, String name) {
+        TopicRegistration topic = name.contains(DeadLetterConfig.AUTOMATIC_INFIX) ? stored(image, name) : null;
+        if (topic == null || !isAutomatic(image, topic)) {
+            return List.of();
+        }
+        return groupIn(name)
+                .map(List::of)
+                .orElseGet(() -> image.dynamicConfigs().groups().entrySet().stream()
+                        .filter(group -> name.equals(group.getValue().get(TOPIC_KEY)))
+                        .map(Map.Entry::getKey)
+                        .toList());
+    }
+
+    /** Returns the group ID that the name of an automatic DLQ ends with; empty if it has a hash, or may be that of a schedule. */
+    public static Optional<String> groupIn(String name) {
+        int infix = name.indexOf(DeadLetterConfig.AUTOMATIC_INFIX);
+        return infix < 0 || name.endsWith(ScheduleSettings.DLQ_SUFFIX)
+                ? Optional.empty()
+                : Optional.of(name.substring(infix + DeadLetterConfig.AUTOMATIC_INFIX.length()))
+                        .filter(group -> !group.contains("."));
     }
 
     private static @Nullable TopicRegistration stored(ClusterImage image, String name) {

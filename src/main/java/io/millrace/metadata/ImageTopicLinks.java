@@ -14,4 +14,9 @@ public record ImageTopicLinks(ClusterView cluster, DlqSources sources) implement
     public List<String> sourcesOf(String topic) {
         return sources.namesOf(cluster.image(), topic);
     }
+
+    @Override
+    public List<String> groupsOf(String topic) {
+        return sources.groupsOf(cluster.image(), topic);
+    }
 }

@@ -1,5 +1,8 @@
 package io.millrace.worlds;
 
+import static org.assertj.core.api.SoftAssertions.assertSoftly;
+import java.nio.file.Files;
+import io.millrace.testkit.HttpNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.testkit.Await;
@@ -48,14 +51,31 @@ class MarkedNamesTest {
     private static final Pattern MARK = Pattern.compile(".{0,100}zqx.{0,60}");
 
     private static final Pattern PARAMETER = Pattern.compile("\\{([a-z_]+)}");
-    private static final Map<String, List<String>> ARGUMENTS = Map.of(
-            "topic", List.of("mine", "dlq.queue.workers"),
-            "group", List.of("readers", "classic", "workers"),
-            "partition", List.of("0"),
-            "offset", List.of("0"),
-            "id", List.of("payments", "1"),
-            "subject", List.of("mine-value"),
-            "namespace", List.of("kafka"));
+    private static final Map<String, List<String>> ARGUMENTS = Map.ofEntries(
+            Map.entry("topic", List.of("mine", "dlq.queue.workers", "dlq.queue.own")),
+            Map.entry("group", List.of("readers", "classic", "workers")),
+            Map.entry("queue", List.of("workers")),
+            Map.entry("user", List.of(World.OPERATOR)),
+            Map.entry("partition", List.of("0")),
+            Map.entry("offset", List.of("0")),
+            Map.entry("id", List.of("payments", "1")),
+            Map.entry("subject", List.of("own-value")),
+            Map.entry("link", List.of("old")),
+            Map.entry("table", List.of("mine")),
+            Map.entry("namespace", List.of("topics")));
+    private static final Map<String, String> TARGETS = Map.of(
+            "/admin/acls/explain", "/admin/acls/explain?principal=User:ann&resource_type=TOPIC&resource_name=dlq.queue.workers",
+            "/admin/topic-figures", "/admin/topic-figures?topics=mine",
+"/admin/schedules/{topic}", "/admin/schedules/later",
+            "/topics/{topic}/stream", "/topics/{topic}/stream?from=earliest",
+            "/api/v1/topics/{topic}/stream", "/api/v1/topics/{topic}/stream?from=earliest");
+
+    /**
+     * The routes of which only an error is searched. They need ALTER on the cluster, or an object that is not planted: a Streams
+     * group, a consumer instance, a committed table, a schema's GUID or a subject's own settings.
+     */
+    private static final Pattern MAY_FAIL = Pattern.compile("/admin/backups/.*|/admin/brokers/.*/(diagnostics|drain)"
+            + "|/admin/groups/.*/streams|/consumers/.*|/iceberg/files/.*|/iceberg/.*/\\{table}.*|/schemas/guids/.*|/(config|mode)/.*");
 
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -65,7 +85,7 @@ class MarkedNamesTest {
     @Test
     void noRouteNamesWhatTheCallerMayNotDescribe(@TempDir Path home) throws Exception {
         world = new World(
-                home,
+                Files.createDirectory(home.resolve("world")),
                 "group.alert.check.interval.ms",
                 "200",
                 "group.alert.ownerless.ms",
@@ -75,6 +95,7 @@ class MarkedNamesTest {
         try {
             grant();
             plant();
+            plantInFeatures(home);
             Await.untilAsserted("the marked names are reported", () -> {
                 assertThat(read(World.OPERATOR, "/admin/alerts")).contains("zqx-group", "zqx-topic-0");
                 assertThat(read(World.OPERATOR, "/metrics")).contains("zqx-group", "zqx-topic");
@@ -82,14 +103,24 @@ class MarkedNamesTest {
             });
 
             Set<String> leaks = new TreeSet<>();
-            for (String path : paths()) {
-                MARK.matcher(read(World.CALLER, path))
-                        .results()
-                        .limit(3)
-                        .forEach(leak -> leaks.add(path + ": " + leak.group() + "\n"));
+            Set<String> failing = new TreeSet<>(routes());
+            for (String route : routes()) {
+                for (String path : withArguments(TARGETS.getOrDefault(route, route)).toList()) {
+                    Response response = get(World.CALLER, path);
+                    if (response.status() == 200) {
+                        failing.remove(route);
+                    }
+                    MARK.matcher(response.text())
+                            .results()
+                            .limit(3)
+                            .forEach(leak -> leaks.add(path + ": " + leak.group() + "\n"));
+                }
             }
 
-            assertThat(leaks).isEmpty();
+            assertSoftly(softly -> {
+                softly.assertThat(leaks).isEmpty();
+                softly.assertThat(failing).as("routes without a successful response").allMatch(MAY_FAIL.asMatchPredicate());
+            });
             assertThat(read(World.CALLER, "/metrics")).contains("topic=\"mine\"", "consumergroup=\"readers\"");
             assertThat(read(World.CALLER, "/admin/alerts")).contains("\"group\":\"readers\"");
             assertThat(read(World.CALLER, "/topics/mine/stream?from=earliest")).contains("data:");
@@ -99,11 +130,11 @@ class MarkedNamesTest {
         }
     }
 
-    private static List<String> paths() throws Exception {
+    private static List<String> routes() throws Exception {
         return KnownRoutes.lines().stream()
                 .map(line -> line.split(" ", 3))
                 .filter(words -> words[1].equals("GET:"))
-                .flatMap(words -> withArguments(words[0]))
+                .map(words -> words[0])
                 .toList();
     }
 
@@ -115,23 +146,29 @@ class MarkedNamesTest {
                 : Stream.of(path);
     }
 
-    /** Returns a response, or an event stream up to its first event with data. A stream of records starts at the first one. */
-    private String read(String user, String path) throws Exception {
-        String target = path.endsWith("/stream") && path.contains("/topics/") ? path + "?from=earliest" : path;
-        HttpResponse<Stream<String>> response = client.send(
-                HttpRequest.newBuilder(URI.create(world.node().http().uri() + target))
-                        .header("Authorization", World.authorization(user))
-                        .build(),
-                HttpResponse.BodyHandlers.ofLines());
-        boolean[] hasEvent = {false};
+    private record Response(int status, String text) {}
+
+    private String read(String user, String target) throws Exception {
+        return get(user, target).text();
+    }
+
+    /** Returns a response, or an event stream up to its first event with data. */
+    private Response get(String user, String target) throws Exception {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(world.node().http().uri() + target))
+                .header("Authorization", World.authorization(user));
+        if (target.endsWith("/partitions/0/records")) {
+            request.header("Accept", "application/vnd.kafka.binary.v2+json");
+        }
+        HttpResponse<Stream<String>> response = client.send(request.build(), HttpResponse.BodyHandlers.ofLines());
+        boolean hasEvent = false;
         try (Stream<String> lines = response.body()) {
             StringBuilder text = new StringBuilder();
-            for (var next = lines.iterator(); !hasEvent[0] && next.hasNext(); ) {
+            for (var next = lines.iterator(); !hasEvent && next.hasNext(); ) {
                 String line = next.next();
-                hasEvent[0] = line.startsWith("data:");
+                hasEvent = line.startsWith("data:");
                 text.append(line).append('\n');
             }
-            return text.toString();
+            return new Response(response.statusCode(), text.toString());
         }
     }
 
@@ -196,7 +233,6 @@ class MarkedNamesTest {
         join("classic", "classic");
         join("readers", "consumer");
         operator("DELETE", "/admin/topics/zqx-deleted", "");
-        plantInFeatures();
     }
 
     /** The member changes its subscription, which the rebalance history records, and then stalls. */
@@ -222,11 +258,13 @@ class MarkedNamesTest {
         }
     }
 
-    private void plantInFeatures() throws Exception {
+    private void plantInFeatures(Path home) throws Exception {
         if (InstalledFeatures.contains("queues")) {
             reject("mine", "workers");
             reject("zqx-topic", "workers");
             reject("zqx-topic", "zqx-workers");
+            reject("mine", "zqx-others");
+            reject("mine", "own");
         }
         if (InstalledFeatures.contains("views")) {
             operator(
@@ -237,6 +275,15 @@ class MarkedNamesTest {
         }
         if (InstalledFeatures.contains("schedules")) {
             create("zqx-later", Map.of("schedule.target", "mine"));
+            create("later", Map.of("schedule.target", "mine"));
+        }
+        if (InstalledFeatures.contains("iceberg")) {
+            for (String topic : List.of("mine", "zqx-topic")) {
+                operator("PATCH", "/admin/topics/" + topic + "/configs", "{\"configs\":{\"table.enable\":\"true\"}}");
+            }
+        }
+        if (InstalledFeatures.contains("mirror")) {
+            mirror(home.resolve("source"));
         }
         if (InstalledFeatures.contains("holds")) {
             create("zqx-held", Map.of("retention.hold.groups", "readers"));
@@ -244,10 +291,27 @@ class MarkedNamesTest {
         if (InstalledFeatures.contains("schemas")) {
             operator(
                     "POST",
+                    "/subjects/own-value/versions",
+                    JsonObject.of("schema", "\"string\"").encode());
+            operator(
+                    "POST",
                     "/subjects/zqx-topic-value/versions",
                     JsonObject.of("schema", "{\"type\":\"enum\",\"name\":\"zqx\",\"symbols\":[\"A\"]}")
                             .encode());
         }
+    }
+
+    private void mirror(Path data) throws Exception {
+        HttpNode source = HttpNode.start(data);
+        cleanups.add(source::close);
+        source.http().createTopic("zqx-remote", 1);
+        JsonObject link = JsonObject.of("name", "old", "source", Map.of("bootstrap.servers", source.bootstrap()))
+                .put("topics", List.of("zqx-remote"))
+                .put("without_groups", List.of("zqx-group"));
+        operator("POST", "/admin/mirrors", link.encode());
+        Await.until(
+                "the topic is mirrored",
+                () -> operator("GET", "/admin/mirrors/old", "").body().contains("\"topic\":\"zqx-remote\""));
     }
 
     private void reject(String topic, String group) {

@@ -139,7 +139,7 @@ final class AclExplainCommand implements Callable<Integer> {
                         + " applies.";
             case NO_MATCH -> "None of the ACLs on the resource allows this operation:";
             case DLQ_SOURCE ->
-                "This is an automatic DLQ, and the principal may not describe or read all topics in its "
+                "This is an automatic DLQ, and the principal may not describe its group, or describe or read all topics in its "
                         + DlqSources.KEY + ".";
             case SCHEDULE_TARGET -> "This is a schedule topic, and the principal may not write to its schedule.target.";
         };
@@ -180,6 +180,13 @@ final class AclExplainCommand implements Callable<Integer> {
         @Override
         public List<String> sourcesOf(String topic) {
             return DlqSources.namesIn(value(topic, DlqSources.KEY));
+        }
+
+        @Override
+        public List<String> groupsOf(String topic) {
+            return sourcesOf(topic).isEmpty()
+                    ? List.of()
+                    : DlqSources.groupIn(topic).stream().toList();
         }
 
         private String value(String topic, String key) {

@@ -34,6 +34,15 @@ final class HiddenNames {
             "group_id", ResourceKind.GROUP,
             "consumergroup", ResourceKind.GROUP);
 
+    /** The JSON fields that list the names and prefixes that a mirror link selects. */
+    private static final Map<String, ResourceKind> SELECTIONS = Map.of(
+            "topic_includes", ResourceKind.TOPIC,
+            "topic_excludes", ResourceKind.TOPIC,
+            "group_includes", ResourceKind.GROUP,
+            "group_excludes", ResourceKind.GROUP);
+
+    private static final String MASK = "***";
+
     /** The HTTP workers of a topic are one member of their group, whose ID ends with the topic's name. */
     private static final String QUEUE_MEMBER = ShareGroupHeartbeat.SESSIONLESS_PREFIX;
 
@@ -70,7 +79,7 @@ final class HiddenNames {
     Object fromJson(@Nullable Object value) {
         if (value instanceof JsonObject object) {
             JsonObject copy = new JsonObject();
-            object.forEach(field -> copy.put(field.getKey(), fromJson(field.getValue())));
+            object.forEach(field -> copy.put(field.getKey(), fromField(field.getKey(), field.getValue())));
             return copy;
         }
         if (value instanceof JsonArray array) {
@@ -78,10 +87,24 @@ final class HiddenNames {
             array.stream().filter(entry -> !isAboutHidden(entry)).forEach(entry -> copy.add(fromJson(entry)));
             return copy;
         }
-        if (value instanceof String id && id.startsWith(QUEUE_MEMBER) && namesHidden(id)) {
-            return QUEUE_MEMBER + "***";
+        if (value instanceof String id
+                && id.startsWith(QUEUE_MEMBER)
+                && isHidden(ResourceKind.TOPIC, id.substring(QUEUE_MEMBER.length()))) {
+            return QUEUE_MEMBER + MASK;
         }
         return value instanceof String text && text.contains(" ") && namesHidden(text) ? WITHHELD : value;
+    }
+
+    /** A caller who may edit a link gets its whole selection, because saving a masked one would change it. */
+    private @Nullable Object fromField(String field, @Nullable Object value) {
+        ResourceKind kind = SELECTIONS.get(field);
+        if (kind == null || !(value instanceof JsonArray names) || access.allowsOnCluster(Operation.ALTER)) {
+            return fromJson(value);
+        }
+        return new JsonArray(names.stream()
+                .map(String::valueOf)
+                .map(name -> !name.equals("*") && isHidden(kind, name) ? MASK : name)
+                .toList());
     }
 
     private boolean isAboutHidden(@Nullable Object entry) {

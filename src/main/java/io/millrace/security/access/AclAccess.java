@@ -63,8 +63,21 @@ public final class AclAccess implements Access {
         if (isSuperUser) {
             return Operation.ALL_MASK;
         }
-        int granted = grantedByAcls(kind, name) & SourceLimit.of(links, kind, name, grantedOnTopic);
+        int granted = grantedByAcls(kind, name) & dlqLimit(kind, name);
         return isTargetDenied(kind, name, granted) ? granted & ~Operation.WRITE.bit() : granted;
+    }
+
+    /** The name of an automatic DLQ would reveal its group, so it is hidden with that group, as it is with its sources. */
+    private int dlqLimit(ResourceKind kind, String name) {
+        if (kind == ResourceKind.TOPIC) {
+            for (String group :
+                    links.groupsOf(ResourcePattern.maskedTopic(kind, name).orElse(name))) {
+                if ((grantedByAcls(ResourceKind.GROUP, group) & Operation.DESCRIBE.bit()) == 0) {
+                    return 0;
+                }
+            }
+        }
+        return SourceLimit.of(links, kind, name, grantedOnTopic);
     }
 
     /** Not cached, because topics are created and deleted while the ACLs stay the same. */
@@ -79,7 +92,7 @@ public final class AclAccess implements Access {
     @Override
     public String deniedResource(Operation operation, ResourceKind kind, String name) {
         if (operation == Operation.READ && !isSuperUser && (grantedByAcls(kind, name) & operation.bit()) != 0) {
-            return SourceLimit.unreadableSource(links, kind, name, grantedOnTopic);
+            return dlqLimit(kind, name) == 0 ? name : SourceLimit.unreadableSource(links, kind, name, grantedOnTopic);
         }
         return operation == Operation.WRITE && !isSuperUser && isTargetDenied(kind, name, grantedByAcls(kind, name))
                 ? links.targetOf(name)
@@ -153,7 +166,7 @@ public final class AclAccess implements Access {
         if (isSuperUser) {
             return new AuthorizationDecision(true, AuthorizationDecision.Reason.SUPER_USER, List.of());
         }
-        if ((grantedByAcls(kind, name) & ~SourceLimit.of(links, kind, name, grantedOnTopic) & operation.bit()) != 0) {
+        if ((grantedByAcls(kind, name) & ~dlqLimit(kind, name) & operation.bit()) != 0) {
             return new AuthorizationDecision(false, AuthorizationDecision.Reason.DLQ_SOURCE, List.of());
         }
         if (!deniedResource(operation, kind, name).equals(name)) {

@@ -18,4 +18,9 @@ public interface TopicLinks {
     default List<String> sourcesOf(String topic) {
         return List.of();
     }
+
+    /** Returns the groups that an automatic DLQ is named after; empty for any other topic. */
+    default List<String> groupsOf(String topic) {
+        return List.of();
+    }
 }

@@ -210,7 +210,7 @@ public final class AuditLog implements MetricsSource {
             case RULE -> authorizationDecision.acls().get(0).toString();
             case NO_RULES -> "no ACL found for the resource";
             case NO_MATCH -> "no matching ALLOW ACL";
-            case DLQ_SOURCE -> "no permission on a source topic of the DLQ";
+            case DLQ_SOURCE -> "no permission on the group or a source topic of the DLQ";
             case SCHEDULE_TARGET -> "no WRITE permission on the topic's schedule.target";
         };
     }

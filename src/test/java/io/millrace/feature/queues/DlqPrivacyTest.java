@@ -34,6 +34,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A failed job is as private as its topic. The caller may do anything, except on the topics that a test denies. */
 @Tag("slow")
@@ -172,6 +174,35 @@ class DlqPrivacyTest {
                     .isEqualTo(403);
         }
         assertThat(get(open + "/failed").json().getJsonArray("records")).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"layoffs", "mergers.v2"})
+    void hidesTheDlqThatIsNamedAfterADeniedGroup(String group) throws Exception {
+        String word = group.substring(0, 7);
+        fail("jobs-" + group.length(), group);
+        try (Admin admin = Admin.create(world.callerConfigs())) {
+            assertThat(admin.listTopics().names().get()).anyMatch(topic -> topic.contains(word));
+
+            acl(ResourceType.GROUP, group, AclOperation.ALL, AclPermissionType.DENY);
+
+            assertThat(admin.listTopics().names().get()).noneMatch(topic -> topic.contains(word));
+        }
+    }
+
+    @Test
+    void hidesTheHttpWorkersOfADeniedTopicThatWasDeleted() throws Exception {
+        fail("bonuses", "clerks");
+        deny("bonuses", AclOperation.ALL);
+
+        operator("DELETE", "/admin/topics/bonuses", "");
+
+        try (Admin admin = Admin.create(world.callerConfigs())) {
+            assertThatThrownBy(() ->
+                            admin.describeShareGroups(List.of("clerks")).all().get())
+                    .hasCauseInstanceOf(TopicAuthorizationException.class);
+        }
+        assertThat(get("/admin/groups/clerks").body()).contains("clerks").doesNotContain("bonuses");
     }
 
     @Test

@@ -6,6 +6,7 @@ import static io.millrace.security.access.ResourceKind.TOPIC;
 
 import io.millrace.common.OperationError;
 import io.millrace.coordinator.group.command.ShareGroupDescribe;
+import io.millrace.coordinator.group.command.ShareGroupHeartbeat;
 import io.millrace.coordinator.group.event.TopicPartitions;
 import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.kafka.api.ApiHandler;
@@ -18,6 +19,7 @@ import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.kafka.common.message.ShareGroupDescribeRequestData;
 import org.apache.kafka.common.message.ShareGroupDescribeResponseData;
 import org.apache.kafka.common.message.ShareGroupDescribeResponseData.Assignment;
@@ -72,14 +74,21 @@ final class ShareGroupDescribeHandler
     /** Hides the whole group if its members have topics that the caller may not describe. */
     private static DescribedGroup visible(RequestContext context, DescribedGroup group) {
         boolean seen = group.members().stream()
-                .flatMap(member -> member.assignment().topicPartitions().stream())
-                .allMatch(topic -> context.isAuthorized(DESCRIBE, TOPIC, topic.topicName()));
+                .flatMap(ShareGroupDescribeHandler::topicsOf)
+                .allMatch(topic -> context.isAuthorized(DESCRIBE, TOPIC, topic));
         return seen
                 ? group
                 : group.setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code())
                         .setErrorMessage(
                                 "The group uses topics that " + context.principal() + " is not authorized to describe.")
                         .setMembers(List.of());
+    }
+
+    /** The member ID of HTTP workers names their topic, whether or not its partitions are assigned. */
+    private static Stream<String> topicsOf(Member member) {
+        return member.memberId().startsWith(ShareGroupHeartbeat.SESSIONLESS_PREFIX)
+                ? member.subscribedTopicNames().stream()
+                : member.assignment().topicPartitions().stream().map(topic -> topic.topicName());
     }
 
     private static DescribedGroup found(ShareGroupDescribe.Reply group, ClusterImage image) {
