@@ -84,7 +84,9 @@ class MissingAuthorizerTest {
         try (FileChannel channel = FileChannel.open(log, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             channel.write(batch.build());
         }
-        Files.writeString(data.resolve("meta.properties"), "version=1\nnode.id=1\ncluster.id=MkU3OEVBNTcwNTJENDM2Qg\ndirectory.id=Uq3ZfVn0Qx2mC9aT1bLw7g\n");
+        Files.writeString(
+                data.resolve("meta.properties"),
+                "version=1\nnode.id=1\ncluster.id=MkU3OEVBNTcwNTJENDM2Qg\ndirectory.id=Uq3ZfVn0Qx2mC9aT1bLw7g\n");
 
         assertThatThrownBy(() -> startupLog(data)).hasMessageContaining("has ACLs");
         assertThatThrownBy(() -> startupLog(data)).hasMessageContaining("has ACLs");

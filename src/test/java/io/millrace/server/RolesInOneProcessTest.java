@@ -70,16 +70,18 @@ class RolesInOneProcessTest {
     }
 
     @Test
-    void whatADeletedUserLeavesIsSaid() {
+    void aNewUserInheritsFromADeletedOneOnlyOnRequest() {
         run("user", "create", "zoe");
         run("role", "grant", "painter", "zoe");
-
-        assertThat(run("user", "delete", "zoe"))
-                .contains("Deleted user zoe.")
-                .contains("role memberships (1) were kept");
-        assertThat(run("role", "revoke", "painter", "zoe")).contains("Revoked");
+        run("acl", "grant", "zoe", "read", "topic", "sketches");
+        assertThat(run("user", "delete", "zoe", "--keep-acls")).contains("Deleted user zoe.");
         run("user", "create", "zoe");
-        assertThat(run("user", "delete", "zoe")).doesNotContain("were kept");
+        assertThat(run("acl", "list", "zoe")).contains("sketches");
+
+        assertThat(run("user", "delete", "zoe")).contains("Deleted user zoe.", "painter", "sketches");
+
+        assertThat(run("acl", "list", "zoe")).doesNotContain("sketches");
+        assertThat(run("role", "list")).doesNotContain("zoe");
     }
 
     @Test

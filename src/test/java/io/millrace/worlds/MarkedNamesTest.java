@@ -1,12 +1,11 @@
 package io.millrace.worlds;
 
-import static org.assertj.core.api.SoftAssertions.assertSoftly;
-import java.nio.file.Files;
-import io.millrace.testkit.HttpNode;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
 import io.millrace.testkit.Await;
 import io.millrace.testkit.Clients;
+import io.millrace.testkit.HttpNode;
 import io.millrace.testkit.HttpProbe.Answer;
 import io.millrace.testkit.InstalledFeatures;
 import io.millrace.testkit.KnownRoutes;
@@ -15,6 +14,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -64,18 +64,24 @@ class MarkedNamesTest {
             Map.entry("table", List.of("mine")),
             Map.entry("namespace", List.of("topics")));
     private static final Map<String, String> TARGETS = Map.of(
-            "/admin/acls/explain", "/admin/acls/explain?principal=User:ann&resource_type=TOPIC&resource_name=dlq.queue.workers",
-            "/admin/topic-figures", "/admin/topic-figures?topics=mine",
-"/admin/schedules/{topic}", "/admin/schedules/later",
-            "/topics/{topic}/stream", "/topics/{topic}/stream?from=earliest",
-            "/api/v1/topics/{topic}/stream", "/api/v1/topics/{topic}/stream?from=earliest");
+            "/admin/acls/explain",
+            "/admin/acls/explain?principal=User:ann&resource_type=TOPIC&resource_name=dlq.queue.workers",
+            "/admin/topic-figures",
+            "/admin/topic-figures?topics=mine",
+            "/admin/schedules/{topic}",
+            "/admin/schedules/later",
+            "/topics/{topic}/stream",
+            "/topics/{topic}/stream?from=earliest",
+            "/api/v1/topics/{topic}/stream",
+            "/api/v1/topics/{topic}/stream?from=earliest");
 
     /**
      * The routes of which only an error is searched. They need ALTER on the cluster, or an object that is not planted: a Streams
      * group, a consumer instance, a committed table, a schema's GUID or a subject's own settings.
      */
-    private static final Pattern MAY_FAIL = Pattern.compile("/admin/backups/.*|/admin/brokers/.*/(diagnostics|drain)"
-            + "|/admin/groups/.*/streams|/consumers/.*|/iceberg/files/.*|/iceberg/.*/\\{table}.*|/schemas/guids/.*|/(config|mode)/.*");
+    private static final Pattern MAY_FAIL = Pattern.compile(
+            "/admin/backups/.*|/admin/brokers/.*/(diagnostics|drain)"
+                    + "|/admin/groups/.*/streams|/consumers/.*|/iceberg/files/.*|/iceberg/.*/\\{table}.*|/schemas/guids/.*|/(config|mode)/.*");
 
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -105,7 +111,8 @@ class MarkedNamesTest {
             Set<String> leaks = new TreeSet<>();
             Set<String> failing = new TreeSet<>(routes());
             for (String route : routes()) {
-                for (String path : withArguments(TARGETS.getOrDefault(route, route)).toList()) {
+                for (String path :
+                        withArguments(TARGETS.getOrDefault(route, route)).toList()) {
                     Response response = get(World.CALLER, path);
                     if (response.status() == 200) {
                         failing.remove(route);
@@ -119,7 +126,9 @@ class MarkedNamesTest {
 
             assertSoftly(softly -> {
                 softly.assertThat(leaks).isEmpty();
-                softly.assertThat(failing).as("routes without a successful response").allMatch(MAY_FAIL.asMatchPredicate());
+                softly.assertThat(failing)
+                        .as("routes without a successful response")
+                        .allMatch(MAY_FAIL.asMatchPredicate());
             });
             assertThat(read(World.CALLER, "/metrics")).contains("topic=\"mine\"", "consumergroup=\"readers\"");
             assertThat(read(World.CALLER, "/admin/alerts")).contains("\"group\":\"readers\"");
@@ -154,7 +163,8 @@ class MarkedNamesTest {
 
     /** Returns a response, or an event stream up to its first event with data. */
     private Response get(String user, String target) throws Exception {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(world.node().http().uri() + target))
+        HttpRequest.Builder request = HttpRequest.newBuilder(
+                        URI.create(world.node().http().uri() + target))
                 .header("Authorization", World.authorization(user));
         if (target.endsWith("/partitions/0/records")) {
             request.header("Accept", "application/vnd.kafka.binary.v2+json");

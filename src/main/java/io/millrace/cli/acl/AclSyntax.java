@@ -16,7 +16,7 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
 /** Maps between the arguments of the ACL commands and Kafka's ACL types. Stateless. */
-final class AclSyntax {
+public final class AclSyntax {
     private static final String ORDER =
             " The argument order is principal, operation, resource type and name, for example: ann read"
                     + " topic orders";
@@ -91,7 +91,7 @@ final class AclSyntax {
     }
 
     /** Describes an ACL as a sentence. */
-    static String describe(AclBinding rule) {
+    public static String describe(AclBinding rule) {
         return RoleMember.of(AclConversions.of(rule)).map(RoleMember::toString).orElseGet(() -> permission(rule));
     }
 

@@ -3,9 +3,10 @@ package io.millrace.cli.user;
 import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.common.text.NameSuggestions;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
@@ -16,6 +17,7 @@ import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.clients.admin.UserScramCredentialsDescription;
 import org.apache.kafka.common.acl.AccessControlEntryFilter;
+import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
@@ -69,21 +71,26 @@ record UserAccounts(Admin admin, boolean usesSha256) implements AutoCloseable {
         }
     }
 
-    /** Returns the number of ACLs and role memberships of a user, or empty if authorization is disabled. */
-    OptionalInt aclCount(String user) throws InterruptedException, ExecutionException {
-        AccessControlEntryFilter theirs =
-                new AccessControlEntryFilter("User:" + user, null, AclOperation.ANY, AclPermissionType.ANY);
+    /** Returns the ACLs and role memberships of a user, or empty if authorization is disabled. */
+    Optional<Collection<AclBinding>> acls(String user) throws InterruptedException, ExecutionException {
         try {
-            return OptionalInt.of(admin.describeAcls(new AclBindingFilter(ResourcePatternFilter.ANY, theirs))
-                    .values()
-                    .get()
-                    .size());
+            return Optional.of(admin.describeAcls(aclsOf(user)).values().get());
         } catch (ExecutionException failure) {
             if (failure.getCause() instanceof SecurityDisabledException) {
-                return OptionalInt.empty();
+                return Optional.empty();
             }
             throw failure;
         }
+    }
+
+    void deleteAcls(String user) throws InterruptedException, ExecutionException {
+        admin.deleteAcls(List.of(aclsOf(user))).all().get();
+    }
+
+    private static AclBindingFilter aclsOf(String user) {
+        return new AclBindingFilter(
+                ResourcePatternFilter.ANY,
+                new AccessControlEntryFilter("User:" + user, null, AclOperation.ANY, AclPermissionType.ANY));
     }
 
     private void alter(UserScramCredentialAlteration change) throws InterruptedException, ExecutionException {

@@ -47,7 +47,7 @@ final class UserCreateCommand implements Callable<Integer> {
                 throw CommandFailure.failed("User " + name
                         + " already exists. To change the password, run: millrace user password " + name);
             }
-            unrestricted = users.aclCount(name).isEmpty();
+            unrestricted = users.acls(name).isEmpty();
             change.stopIfDryRun("Create user " + name + ".");
             users.setPassword(name, password);
         }

@@ -133,7 +133,8 @@ final class UserResource {
                 .handle(UserCredentials.class, CreatedUser.class, this::create);
         routes.delete("/admin/users/{user}", onCluster(ALTER), "Deletes a user. dry_run returns the effects")
                 .destructive()
-                .query(Param.flag("acls", "Whether to also delete the user's ACLs and role memberships"))
+                .query(Param.flag(
+                        "acls", "Whether to also delete the user's ACLs and role memberships. Defaults to true"))
                 .handle(UserDeletion.class, this::delete);
     }
 
@@ -234,12 +235,12 @@ final class UserResource {
     }
 
     /**
-     * Deletes the user's credentials. With {@code acls}, also deletes its role memberships and the ACLs that apply only
-     * to it.
+     * Deletes the user's credentials. Unless {@code acls} is false, also deletes its role memberships and the ACLs that
+     * apply only to it, which a new user with its name would inherit.
      */
     private Future<UserDeletion> delete(ApiRequest request) {
         String user = existingUser(request, users);
-        boolean withRules = request.queryFlag("acls");
+        boolean withRules = request.queryParameter("acls").isEmpty() || request.queryFlag("acls");
         List<AclEntry> rules = access.acls().stream()
                 .filter(rule -> rule.principal().equals(KnownPrincipals.principal(user)))
                 .toList();

@@ -246,7 +246,7 @@ class SecurityRoutesTest {
         ask("POST", "/admin/roles", "{\"name\":\"analyst\",\"members\":[\"ann\"]}");
 
         JsonObject last = ask("DELETE", "/admin/users/root?dry_run", "");
-        JsonObject other = ask("DELETE", "/admin/users/ann?acls", "");
+        JsonObject other = ask("DELETE", "/admin/users/ann", "");
 
         assertThat(last.getBoolean("no_admin_remains")).isTrue();
         assertThat(last.getBoolean("is_caller")).isTrue();

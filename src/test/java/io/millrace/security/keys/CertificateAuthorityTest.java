@@ -1,6 +1,5 @@
 package io.millrace.security.keys;
 
-import java.security.cert.X509Certificate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +8,7 @@ import io.millrace.security.transport.LocalHandshake;
 import io.millrace.testkit.OpenSsl;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -53,7 +53,8 @@ class CertificateAuthorityTest {
     @ParameterizedTest
     @ValueSource(strings = {"1970-01-01T00:00:00Z", "2049-12-31T23:59:59Z", "2050-01-02T00:00:00Z"})
     void keepsTheValidityOnBothSidesOf2050(Instant now) {
-        X509Certificate certificate = CertificateAuthority.create("ca", now, YEAR).certificate();
+        X509Certificate certificate =
+                CertificateAuthority.create("ca", now, YEAR).certificate();
 
         assertThat(certificate.getNotBefore().toInstant()).isEqualTo(now.minus(Duration.ofDays(1)));
         assertThat(certificate.getNotAfter().toInstant()).isEqualTo(now.plus(YEAR));
