@@ -145,6 +145,13 @@ public final class ClientOptions implements ConnectionOptions {
                 address, foreign ? ClientSettings.normalize(properties) : userSettings(), warnings, waitPolicy);
     }
 
+    /** Returns whether Kafka clients authenticate with the password of this user. */
+    public boolean authenticatesAs(String user) {
+        return HttpCredentials.fromSasl(userSettings())
+                .filter(login -> login.userInfo().reveal().startsWith(user + ":"))
+                .isPresent();
+    }
+
     /** Like {@link #http(Optional)}, for an option that must not reach the default address if that is another cluster's. */
     public BrokerHttpClient http(Optional<String> given, String option) {
         if (given.isEmpty() && !hasHttpAddress() && !usesDefaultBootstrap()) {

@@ -79,7 +79,7 @@ record HttpCredentials(Secret userInfo, String origin) {
      * Returns the Kafka SASL credentials, which belong to the same user. They must not be sent where they could be
      * intercepted.
      */
-    private static Optional<HttpCredentials> fromSasl(Map<String, String> settings) {
+    static Optional<HttpCredentials> fromSasl(Map<String, String> settings) {
         String module = settings.get(SaslConfigs.SASL_JAAS_CONFIG);
         if (module == null) {
             return Optional.empty();

@@ -48,6 +48,11 @@ final class UserDeleteCommand implements Callable<Integer> {
                             .map(AclSyntax::describe)
                             .sorted()
                             .toList();
+            if (!acls.isEmpty() && client.authenticatesAs(name)) {
+                throw CommandFailure.failed(
+                        "You are connected as " + name + ", and would be disconnected before its ACLs are"
+                                + " deleted. Nothing was changed. Run the command as another user, or use the console.");
+            }
             change.addToPlan(List.of("Delete user " + name + ", and close its connections."));
             change.stopIfDryRun(acls.stream().map(acl -> "Remove: " + acl + ".").toList());
             users.delete(user);
