@@ -21,14 +21,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs each change as a dry run, which must leave everything as it is, and then for real, without a terminal. */
 @RequiresFeature({"backup", "queues", "resources", "schemas", "testing"})
 class DryRunTest {
-    @TempDir
-    Path dir;
-
     private Path files;
     private HttpNode node;
 
     @BeforeEach
-    void start() throws IOException {
+    void start(@TempDir Path dir) throws IOException {
         files = Files.createDirectory(dir.resolve("files"));
         Files.writeString(files.resolve("string.avsc"), "\"string\"");
         Files.writeString(files.resolve("int.avsc"), "\"int\"");

@@ -11,6 +11,7 @@ import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.cli.terminal.InstantText;
 import io.millrace.common.Clock;
 import io.millrace.common.logging.ProducerErrorCapture;
 import io.millrace.common.text.UnreadableTextException;
@@ -40,6 +41,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
 
 /** Writes records: values given as arguments, or the lines of a file or of standard input. */
 @Command(
@@ -138,8 +140,11 @@ public final class ProduceCommand implements Callable<Integer> {
 
     @Option(
             names = "--timestamp",
-            paramLabel = "ms",
-            description = "Timestamp for every record, in epoch milliseconds. Default: the current time.")
+            paramLabel = "time",
+            description = "Timestamp for every record: epoch milliseconds, " + InstantText.FORMS
+                    + ". Default: the current time.")
+    private Optional<String> timestamp = Optional.empty();
+
     private Optional<Long> timestampMs = Optional.empty();
 
     /** Creates the command. It asks for {@code serdes} only if {@code --encode} is given. */
@@ -152,6 +157,7 @@ public final class ProduceCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        timestampMs = timestamp.map(this::parseTimestamp);
         requireOneSource();
         List<Header> recordHeaders =
                 headers.stream().map(ProduceCommand::header).toList();
@@ -296,6 +302,16 @@ public final class ProduceCommand implements Callable<Integer> {
             throw CommandFailure.failed(
                     "Line " + emptyLine
                             + " is empty but is followed by more records. This line and the following lines were not produced.");
+        }
+    }
+
+    private long parseTimestamp(String text) {
+        try {
+            return text.matches("[-+]?\\d{1,18}")
+                    ? Long.parseLong(text)
+                    : InstantText.past(text, clock.nowMs()).toEpochMilli();
+        } catch (TypeConversionException invalid) {
+            throw CommandFailure.usage("Invalid value for option '--timestamp': " + invalid.getMessage(), invalid);
         }
     }
 
