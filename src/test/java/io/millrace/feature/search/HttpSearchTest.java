@@ -241,6 +241,27 @@ class HttpSearchTest {
     }
 
     @Test
+    void followsAddedPartitionsUnlessItNamesItsPartitions() {
+        http.createTopic("grown", 1);
+        fill("grown", 0, 1, "none");
+        try (EventStream all = search("grown", "follow=true");
+                EventStream named = search("grown", "follow=true&partitions=0")) {
+            String start = all.next().id();
+            named.next();
+
+            http.post("/admin/topics/grown/partitions", "{\"count\":" + PARTITIONS + "}");
+            fill("grown", 1, 4, "none");
+
+            assertThat(numbers(all.take("match", 3))).containsExactlyInAnyOrder(1, 2, 3);
+            try (EventStream resumed = new EventStream(http.uri() + "/topics/grown/search?follow=true", start)) {
+                assertThat(numbers(resumed.take("match", 3))).containsExactlyInAnyOrder(1, 2, 3);
+            }
+            fill("grown", 4, 7, "none");
+            assertThat(numbers(named.take("match", 2))).containsExactly(3, 6);
+        }
+    }
+
+    @Test
     void showsEverythingThatTheLogKnowsOfARecord() throws Exception {
         http.createTopic("shown", 1);
         byte[] number = ByteBuffer.allocate(8).putLong(9_007_199_254_740_993L).array();

@@ -26,7 +26,7 @@ final class MatchMerge {
     private long heldBytes;
 
     MatchMerge(List<? extends PartitionScan> scans, SearchOrder order) {
-        this.scans = List.copyOf(scans);
+        this.scans = new ArrayList<>(scans);
         this.order = order;
         this.heads = new PriorityQueue<>(
                 Comparator.comparingLong(this::headRank).thenComparingInt(PartitionScan::partition));
@@ -37,6 +37,11 @@ final class MatchMerge {
 
     List<PartitionScan> scans() {
         return scans;
+    }
+
+    void add(PartitionScan scan) {
+        scans.add(scan);
+        queue(scan);
     }
 
     private long headRank(PartitionScan walk) {

@@ -21,6 +21,7 @@ import io.millrace.http.stream.EventId;
 import io.millrace.http.stream.StreamPositions;
 import io.millrace.log.record.SchemaTag;
 import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
@@ -87,6 +88,7 @@ final class Search {
     private Future<?> reported = Future.succeededFuture();
 
     private RecordBudget budget;
+    private int knownPartitions;
     private long emittedMatches;
     private int retries;
     private boolean busy;
@@ -114,6 +116,7 @@ final class Search {
         this.budget = new RecordBudget(largeRecords, false);
         this.dependencies = dependencies;
         this.request = request;
+        this.knownPartitions = request.topic().partitions().size();
         this.filter = filter;
         this.writer = writer;
         this.decoding = decoding;
@@ -171,10 +174,31 @@ final class Search {
         if (!wanted.isEmpty()) {
             read(wanted, 0);
         } else if (request.follow()) {
+            followAddedPartitions();
             read(merge.scans(), FOLLOW_WAIT_MS);
         } else {
             finish(SearchProgress.END, progress.omissions(merge.scans()));
         }
+    }
+
+    /** All records of an added partition have arrived since the search started, so it is read from its beginning. */
+    private void followAddedPartitions() {
+        int count = currentTopic().map(topic -> topic.partitions().size()).orElse(0);
+        for (; request.allPartitions() && knownPartitions < count; knownPartitions++) {
+            SearchPlan plan = new SearchPlan(knownPartitions, 0, 0, false);
+            PartitionScan scan = plan.newScan(request, request.limit());
+            scans.put(plan.partition(), scan);
+            merge.add(scan);
+            progress.add(plan);
+        }
+    }
+
+    private Optional<TopicRegistration> currentTopic() {
+        return dependencies
+                .cluster()
+                .image()
+                .topic(request.topic().name())
+                .filter(topic -> topic.id().equals(request.topic().id()));
     }
 
     /** Emits the matches that are ready. Returns whether all were emitted, and the client can accept more. */
@@ -337,8 +361,10 @@ final class Search {
     }
 
     private void retryLater(Optional<Problem> problem) {
+        // A leader may not know a new partition yet.
         boolean hopeless =
-                problem.filter(why -> why.code() == ProblemCode.TOPIC_NOT_FOUND).isPresent();
+                problem.filter(why -> why.code() == ProblemCode.TOPIC_NOT_FOUND).isPresent()
+                        && currentTopic().isEmpty();
         if (hopeless || (retries >= MAX_RETRIES && !request.follow())) {
             finish(
                     SearchProgress.FAILED,

@@ -55,6 +55,7 @@ record SearchPlan(int partition, long begin, long end, boolean endsAtOpenTransac
                 ? written
                 : written.compose(known -> find(new OffsetSelector.Latest(), request, partition, offsets));
         Future<Long> from = request.from() instanceof OffsetSelector.Earliest
+                        || request.wasAddedSinceLastEvent(partition.partition())
                 ? first
                 : find(request.from(), request, partition, offsets);
         return Future.all(first, visible, from).map(all -> {

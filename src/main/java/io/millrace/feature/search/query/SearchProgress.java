@@ -29,8 +29,12 @@ final class SearchProgress {
     private String missingField = "";
 
     SearchProgress(List<SearchPlan> plans, List<Integer> skippedPartitions) {
-        this.plans = List.copyOf(plans);
+        this.plans = new ArrayList<>(plans);
         this.skippedPartitions = skippedPartitions;
+    }
+
+    void add(SearchPlan plan) {
+        plans.add(plan);
     }
 
     /** Adds the result of a time slice. No other slice is running, so the filter is safe to access. */

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param skippedPartitions partitions skipped because they have no leader; exports and explicitly named partitions are never
  *     partial
+ * @param allPartitions whether the request names no partitions, so that it also follows those that are added
  * @param to the end of the search; {@link OffsetSelector.Latest} means the end offset when the search starts
  * @param limit the maximum number of matches
  * @param expressions the CEL filters, all of which must match
@@ -36,6 +37,7 @@ record SearchRequest(
         TopicRegistration topic,
         List<Integer> partitions,
         List<Integer> skippedPartitions,
+        boolean allPartitions,
         SearchOrder order,
         OffsetSelector from,
         OffsetSelector to,
@@ -135,6 +137,7 @@ record SearchRequest(
                         .filter(partition -> !leftOut.contains(partition))
                         .toList(),
                 leftOut,
+                !query.contains("partitions") || query.get("partitions").isEmpty(),
                 order,
                 from,
                 query.contains("to") ? OffsetSelector.parse("to", query.get("to")) : new OffsetSelector.Latest(),
@@ -170,6 +173,14 @@ record SearchRequest(
                 ? RecordFilter.Verdict.ACCEPTED
                 : RecordFilter.Verdict.REJECTED;
         return RecordFilter.allOf(List.of(range, filter));
+    }
+
+    /** Returns whether a partition was added to the topic while a following search was disconnected. */
+    boolean wasAddedSinceLastEvent(int partition) {
+        return follow
+                && allPartitions
+                && resumed.filter(last -> last.offsets().keySet().stream().allMatch(known -> known < partition))
+                        .isPresent();
     }
 
     boolean isExport() {
