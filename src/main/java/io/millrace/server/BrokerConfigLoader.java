@@ -58,6 +58,7 @@ public final class BrokerConfigLoader {
             errors.addAll(invalid.lines());
         }
         Optional<BrokerConfig> config = startup.preview();
+        config.ifPresent(loaded -> errors.addAll(loaded.alerts().addressErrors()));
         config.flatMap(BrokerConfig::ignoredConfigsWarning).ifPresent(warnings::add);
         config.flatMap(BrokerConfig::remoteStoreWarning).ifPresent(warnings::add);
         KafkaDefaults.notice(startup.origins().keySet()).ifPresent(warnings::add);

@@ -6,6 +6,7 @@ import java.net.URISyntaxException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Typed alert configs. Immutable.
@@ -41,6 +42,13 @@ public record AlertConfig(
                 values.secret(MAIL_SERVER),
                 values.text("alert.mail.from").orElse(""),
                 values.texts("alert.mail.to"));
+    }
+
+    /** Returns an error for each receiver whose address is invalid. */
+    public List<String> addressErrors() {
+        return Stream.of(addressError(WEBHOOK_URL, webhook.reveal()), addressError(MAIL_SERVER, mailServer.reveal()))
+                .flatMap(Optional::stream)
+                .toList();
     }
 
     /**
