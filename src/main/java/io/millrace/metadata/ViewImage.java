@@ -52,7 +52,7 @@ public record ViewImage(
             return topic;
         }
         Map<String, String> shown = new HashMap<>(topic.overrides());
-        shown.put(ViewRegistration.FILTER, "***");
+        shown.put(ViewRegistration.FILTER, ViewRegistration.HIDDEN_FILTER);
         return new TopicRegistration(topic.id(), topic.name(), shown, topic.partitions());
     }
 

@@ -13,6 +13,7 @@ import java.util.Map;
 public record ViewRegistration(TopicId id, String name, TopicId topicId, Map<String, String> overrides) {
     public static final String OF = "view.of";
     public static final String FILTER = "view.filter";
+    public static final String HIDDEN_FILTER = "***";
     public static final String MASK = "view.mask";
     public static final String INHERIT_MASK = "view.mask.inherit";
     public static final String TOMBSTONES = "view.tombstones.enable";

@@ -14,8 +14,10 @@ import io.millrace.security.access.Caller;
 import io.millrace.security.audit.AuditLog;
 import io.millrace.security.audit.AuditedCaller;
 import io.millrace.testkit.Await;
+import io.millrace.testkit.Clients;
 import io.millrace.testkit.HttpNode;
 import io.millrace.testkit.HttpProbe;
+import io.millrace.testkit.RequiresFeature;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
@@ -24,6 +26,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -140,6 +144,35 @@ class RouteAuditTest {
                                     "POST /admin/alerts/mutes lag: subject=billing, hours=1",
                                     "POST /admin/groups/{group}/reset billing: topic=orders, to=latest, orders-0=5",
                                     "POST /admin/groups/{group}/reset billing: topic=orders, to=earliest, orders-0=0"));
+        }
+    }
+
+    @Test
+    @RequiresFeature("views")
+    void omitsTheFilterOfAView(@TempDir Path dir) throws Exception {
+        Path file = dir.resolve("audit.json");
+        try (HttpNode node = HttpNode.start(dir.resolve("data"), "audit.file", file.toString(), "audit.to", "file");
+                Admin admin = Clients.admin(node.bootstrap())) {
+            node.http().createTopic("orders", 1);
+            Map<String, String> configs = Map.of("view.of", "orders", "view.filter", "key_text == 'card-1'");
+
+            admin.createTopics(List.of(new NewTopic("one", 1, (short) 1).configs(configs)))
+                    .all()
+                    .get();
+            node.http()
+                    .send(
+                            "PATCH",
+                            "/admin/topics/one/configs",
+                            "application/json",
+                            "{\"configs\":{\"view.filter\":\"key_text == 'card-2'\"}}");
+
+            Await.untilAsserted(
+                    "the events",
+                    () -> assertThat(Files.readAllLines(file))
+                            .filteredOn(event -> event.contains("view.filter"))
+                            .hasSize(2)
+                            .anyMatch(event -> event.contains("RemoveProtection")));
+            assertThat(Files.readString(file)).doesNotContain("card-");
         }
     }
 }

@@ -6,6 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Describes config changes. Values are shown only for keys that are known and not sensitive. Stateless. */
 public final class ConfigChangeFormatter {
+    /** A filter can quote the value of a field that is masked now or later. */
+    private static final String VIEW_FILTER = "view.filter";
+
     private ConfigChangeFormatter() {}
 
     /**
@@ -18,6 +21,10 @@ public final class ConfigChangeFormatter {
         if (value == null) {
             return key + " unset";
         }
-        return definition.filter(known -> !known.sensitive()).isPresent() ? key + "=" + value : key + " set";
+        return definition
+                        .filter(known -> !known.sensitive() && !key.equals(VIEW_FILTER))
+                        .isPresent()
+                ? key + "=" + value
+                : key + " set";
     }
 }

@@ -1,7 +1,9 @@
 package io.millrace.feature.resources.runtime;
 
 import io.millrace.common.Outcome;
+import io.millrace.common.config.key.ConfigTable;
 import io.millrace.feature.BrokerServices;
+import io.millrace.feature.resources.plan.Action;
 import io.millrace.feature.resources.plan.Batch;
 import io.millrace.feature.resources.plan.Change;
 import io.millrace.feature.resources.plan.Change.Verb;
@@ -9,6 +11,10 @@ import io.millrace.feature.resources.plan.PlanError;
 import io.millrace.feature.resources.plan.ResourceWorker;
 import io.millrace.feature.resources.plan.Target;
 import io.millrace.http.RoutePermission;
+import io.millrace.metadata.ViewRegistration;
+import io.millrace.metadata.controller.AlterConfig;
+import io.millrace.metadata.controller.ConfigOperation;
+import io.millrace.metadata.controller.CreateTopic;
 import io.millrace.security.access.ResourceKind;
 import io.millrace.security.audit.Activity;
 import io.millrace.security.audit.AuditAction;
@@ -16,11 +22,13 @@ import io.millrace.security.audit.AuditKind;
 import io.millrace.security.audit.AuditOutcome;
 import io.millrace.security.audit.AuditedApi;
 import io.millrace.security.audit.AuditedCaller;
+import io.millrace.security.audit.ConfigChangeFormatter;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
 /** Carries out the changes of a plan and records them in the audit log. Confined to the {@link ResourceWorker}. */
 public final class Applier {
@@ -98,7 +106,7 @@ public final class Applier {
                         failed -> AuditOutcome.failed(failed.error().reason().name()))
                 .orElse(AuditOutcome.SUCCESS);
         services.auditLog()
-                .record(caller, new AuditAction(audited, change.target().name(), change.detail(), outcome), "");
+                .record(caller, new AuditAction(audited, change.target().name(), auditedDetail(change), outcome), "");
     }
 
     private static Activity activity(String type, Verb verb) {
@@ -111,5 +119,25 @@ public final class Applier {
             case UPDATE -> isUser ? Activity.PASSWORD_CHANGED : Activity.UPDATED;
             case DELETE -> isUser ? Activity.USER_DELETED : Activity.DELETED;
         };
+    }
+
+    /** The plan shows the filter of a view to its author, but the audit log has other readers. */
+    private static String auditedDetail(Change change) {
+        List<ConfigOperation> configs = List.of();
+        if (change.action() instanceof Action.Metadata<?> metadata) {
+            if (metadata.command() instanceof AlterConfig alter) {
+                configs = alter.operations();
+            } else if (metadata.command() instanceof CreateTopic create) {
+                configs = create.configs();
+            }
+        }
+        return configs.stream().noneMatch(config -> config.key().equals(ViewRegistration.FILTER))
+                ? change.detail()
+                : configs.stream()
+                        .map(config -> ConfigChangeFormatter.format(
+                                ConfigTable.TOPIC.find(config.key()),
+                                config.key(),
+                                config.value().orElse(null)))
+                        .collect(Collectors.joining(", "));
     }
 }

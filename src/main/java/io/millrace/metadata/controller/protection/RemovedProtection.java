@@ -69,11 +69,16 @@ public record RemovedProtection(String topic, String key, String before, String 
                 String before = TopicConfig.of(broker, topic.overrides()).text(key);
                 String after = TopicConfig.of(broker, overrides).text(key);
                 if (!before.equals(after) && weakens.test(before, after)) {
-                    removed.add(new RemovedProtection(topic.name(), key, before, after));
+                    removed.add(new RemovedProtection(topic.name(), key, shown(key, before), shown(key, after)));
                 }
             }
         });
         return removed;
+    }
+
+    /** A filter can quote a masked value. */
+    private static String shown(String key, String value) {
+        return key.equals(ViewRegistration.FILTER) && !value.isEmpty() ? ViewRegistration.HIDDEN_FILTER : value;
     }
 
     private static Map.Entry<String, BiPredicate<String, String>> whenSetTo(String value, String key) {
