@@ -104,6 +104,27 @@ class RecordRetentionTest {
     }
 
     @Test
+    void keepsTheRecordsOfATopicThatIsOnlyCompacted() throws IOException {
+        append(RecordBatchBuilder.uncompressed(), OLD_MS, START_MS);
+
+        fixture.config(ONE_HOUR.with("cleanup.policy", "compact").with("retention.bytes", "0"));
+        long onlyCompacted = retain();
+        fixture.config(ONE_HOUR.with("cleanup.policy", "compact,delete"));
+
+        assertThat(onlyCompacted).isZero();
+        assertThat(retain()).isOne();
+    }
+
+    @Test
+    void keepsAFutureRecordAndAllAfterIt() throws IOException {
+        append(RecordBatchBuilder.uncompressed(), OLD_MS, START_MS + HOUR_MS / 2, OLD_MS);
+        append(RecordBatchBuilder.uncompressed(), OLD_MS);
+        fixture.clock.advanceMs(HOUR_MS);
+
+        assertThat(retain()).isOne();
+    }
+
+    @Test
     void keepsHeldAndUncommittedRecords() throws IOException {
         append(RecordBatchBuilder.uncompressed(), OLD_MS, OLD_MS, OLD_MS, START_MS);
 

@@ -59,7 +59,7 @@ public record StreamRead(boolean inGroup) implements Action {
         URI uri = life.http(random)
                 .probe()
                 .uri()
-                .resolve("/topics/" + life.topic() + "/stream?from=earliest"
+                .resolve("/topics/" + life.topic() + "/stream?from=earliest&isolation=read_uncommitted"
                         + (inGroup ? "&group=" + life.topic() + "-stream" : ""));
         life.log("after '" + client.lastId() + "'");
         try (Events events = new Events(uri, requireNonNull(client.lastId().get()))) {
