@@ -2,6 +2,7 @@ package io.millrace.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.cli.terminal.CapturedConsole;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.HttpNode;
 import io.millrace.testkit.HttpProbe;
@@ -107,6 +108,18 @@ class HttpPlansTest {
         assertThat(loss.getLong("records")).isZero();
         assertThat(loss.getLong("later_records")).isPositive();
         assertThat(loss.getString("description")).contains("segment.bytes");
+    }
+
+    @Test
+    void theCommandWarnsBeforeRemovingAChosenSegmentSize() {
+        http.post("/admin/topics", "{\"topic_name\":\"sized\",\"configs\":{\"segment.bytes\":\"1GB\"}}");
+        CapturedConsole console = new CapturedConsole("");
+
+        int exitCode = console.runner()
+                .run("topic", "alter", "sized", "--delete-config", "segment.bytes", "-b", node.bootstrap());
+
+        assertThat(exitCode).isNotZero();
+        assertThat(console.out() + console.err()).contains("segment.bytes is removed");
     }
 
     @Test

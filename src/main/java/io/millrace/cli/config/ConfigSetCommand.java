@@ -31,7 +31,8 @@ import picocli.CommandLine.Parameters;
 @Command(name = "set", description = "Change the configs of a topic, a group, a broker or all brokers at runtime.")
 final class ConfigSetCommand implements Callable<Integer> {
     /** The topic configs that decide what is retained. The broker's defaults for them have the prefix {@code log.}. */
-    private static final List<String> RETENTION = List.of("retention.ms", "retention.bytes", "cleanup.policy");
+    private static final List<String> RETENTION =
+            List.of("retention.ms", "retention.bytes", "cleanup.policy", "segment.bytes");
 
     private static final int POLLS = 20;
     private static final long POLL_INTERVAL_MS = 50;

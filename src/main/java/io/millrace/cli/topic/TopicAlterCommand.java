@@ -225,7 +225,22 @@ public final class TopicAlterCommand implements Callable<Integer> {
                 fallbackValue(entry).ifPresent(value -> next.put(key, value));
             }
         }
-        return RetentionChange.dataLossWarnings(now, next);
+        List<String> losses = new ArrayList<>(RetentionChange.dataLossWarnings(now, next));
+        if (now.getOrDefault("cleanup.policy", "").contains("delete") && removesSegmentSize(current)) {
+            losses.add(RetentionChange.SEGMENT_SIZE_REMOVED);
+        }
+        return losses;
+    }
+
+    private boolean removesSegmentSize(Config current) {
+        ConfigEntry size = current.get("segment.bytes");
+        return size != null
+                && deletedConfigs.contains(size.name())
+                && size.synonyms().stream()
+                        .map(ConfigEntry.ConfigSynonym::source)
+                        .filter(source -> source != ConfigSource.DEFAULT_CONFIG)
+                        .toList()
+                        .equals(List.of(ConfigSource.DYNAMIC_TOPIC_CONFIG));
     }
 
     /** Returns the value that applies once the topic's override is removed. */

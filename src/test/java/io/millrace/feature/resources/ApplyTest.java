@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.cli.terminal.CapturedConsole;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.testkit.Await;
 import io.millrace.testkit.HttpNode;
 import io.millrace.testkit.RequiresFeature;
 import java.io.IOException;
@@ -55,6 +56,10 @@ class ApplyTest {
                 dir.resolve(name),
                 "apply",
                 Files.writeString(dir.resolve(name + ".yaml"), resources).toString(),
+                "audit.to",
+                "file",
+                "audit.file",
+                dir.resolve(name + "-audit.json").toString(),
                 "http.login",
                 "true",
                 "authorizer.class.name",
@@ -120,6 +125,50 @@ class ApplyTest {
         assertThat(export()).contains("172800000");
         assertThat(apply("root", shorter, "--yes").out()).contains("Applied 1 change");
         assertThat(apply("root", shorter).out()).contains("No changes");
+    }
+
+    @Test
+    void addsPartitionsToACompactedTopicOnlyAfterConfirmation() throws IOException {
+        apply("root", "topics: {keyed: {partitions: 1, configs: {cleanup.policy: compact}}}");
+        String grown = "topics: {keyed: {partitions: 2}}";
+
+        Run unconfirmed = apply("root", grown);
+
+        assertThat(unconfirmed.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(unconfirmed.out()).contains("keyed is compacted", "tombstone");
+        assertThat(apply("root", grown, "--yes").out()).contains("Applied 1 change");
+    }
+
+    @Test
+    @RequiresFeature("views")
+    void showsTheFilterOfAMaskedViewOnlyToReadersOfItsTopic() throws IOException {
+        String view = "topics: {initial-masked: {configs: {view.of: initial, view.mask: key, view.filter: '%s'}}}";
+        apply("root", view.formatted("key_text == \"card-1\""));
+        String current = view.formatted("key_text == \"card-2\"");
+
+        Run byReader = apply("root", current);
+        Run byOther = apply("ops", view.formatted("true"), "--dry-run");
+
+        assertThat(byReader.out()).contains("card-1", "card-2");
+        assertThat(byOther.out() + byOther.err()).contains("READ").doesNotContain("card-");
+        assertThat(run(node, "ops", "export").out()).contains("***").doesNotContain("card-");
+        assertThat(apply("ops", view.formatted("***")).out()).contains("No changes");
+        assertThat(apply("ops", current).out()).contains("No changes");
+        Await.untilAsserted(
+                "the audit events",
+                () -> assertThat(Files.readAllLines(dir.resolve("first-audit.json")))
+                        .noneMatch(event -> event.contains("card-"))
+                        .filteredOn(event -> event.contains("initial-masked") && event.contains("view.filter set"))
+                        .hasSize(2));
+    }
+
+    @Test
+    void warnsBeforeRemovingTheSegmentSize() throws IOException {
+        apply("root", "topics: {segmented: {configs: {segment.bytes: 1GB}}}");
+
+        Run plan = apply("root", "topics: {segmented: {}}", "--prune", "--dry-run");
+
+        assertThat(plan.out()).contains("segment.bytes is removed");
     }
 
     @Test

@@ -11,6 +11,10 @@ import java.util.Set;
 
 /** Determines whether a topic config change deletes records that would otherwise be retained. Pure. */
 public final class RetentionChange {
+    /** The warning if retention no longer waits for whole segments. The effective values do not show this change. */
+    public static final String SEGMENT_SIZE_REMOVED =
+            "segment.bytes is removed: records beyond the retention limits will be deleted without waiting for their whole segment.";
+
     private static final Set<String> LIMITS = Set.of("retention.ms", "retention.bytes");
     private static final String POLICY = "cleanup.policy";
     private static final long NO_LIMIT = -1;

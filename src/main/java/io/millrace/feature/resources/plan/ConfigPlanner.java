@@ -13,6 +13,7 @@ import io.millrace.http.RoutePermission;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.EffectiveConfigs;
 import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.ViewRegistration;
 import io.millrace.metadata.controller.AlterConfig;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
@@ -22,6 +23,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -102,7 +104,7 @@ final class ConfigPlanner {
                 || !draft.admits(target, topic.line(), RoutePermission.onTopic(Operation.DESCRIBE_CONFIGS, name))) {
             return;
         }
-        ConfigDiff diff = diff(ConfigScope.TOPIC, current.get().overrides(), topic.configs());
+        ConfigDiff diff = diff(ConfigScope.TOPIC, knownOverrides(current.get(), topic), topic.configs());
         if (diff.isEmpty()) {
             return;
         }
@@ -122,6 +124,14 @@ final class ConfigPlanner {
         } else {
             draft.add(change);
         }
+    }
+
+    /** An export can hide the filter of a view, and applying it must change nothing. */
+    private Map<String, String> knownOverrides(TopicRegistration current, Topic declared) {
+        boolean sameFilter = Objects.equals(
+                current.overrides().get(ViewRegistration.FILTER),
+                declared.configs().get(ViewRegistration.FILTER));
+        return (sameFilter ? current : draft.image().views().shownTo(current, draft.readableTopics())).overrides();
     }
 
     private void planGroups(Map<String, Configs> declared) {
@@ -188,12 +198,18 @@ final class ConfigPlanner {
     private List<String> losses(Map<String, String> before, Map<String, String> after, BrokerConfig brokerAfter) {
         return knownLosses.computeIfAbsent(
                 List.of(before, after),
-                first -> RetentionChange.dataLossWarnings(
-                        effective(brokerBefore, before), effective(brokerAfter, after)));
+                first -> losses(TopicConfig.of(brokerBefore, before), TopicConfig.of(brokerAfter, after)));
     }
 
-    private static Map<String, String> effective(BrokerConfig broker, Map<String, String> overrides) {
-        TopicConfig config = TopicConfig.of(broker, overrides);
+    private static List<String> losses(TopicConfig before, TopicConfig after) {
+        List<String> losses = new ArrayList<>(RetentionChange.dataLossWarnings(values(before), values(after)));
+        if (before.hasChosenSegmentSize() && after.cleanupDelete() && after.expiresWithinSegments()) {
+            losses.add(RetentionChange.SEGMENT_SIZE_REMOVED);
+        }
+        return losses;
+    }
+
+    private static Map<String, String> values(TopicConfig config) {
         Map<String, String> values = new HashMap<>();
         ConfigTable.TOPIC.keys().forEach(key -> values.put(key.name(), config.text(key.name())));
         return values;

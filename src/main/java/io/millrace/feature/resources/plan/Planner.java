@@ -78,7 +78,7 @@ public final class Planner {
                         .orElse(List.of())
                         .forEach(queue -> draft.error(new PlanError(
                                 QueuePlanner.target(queue.name()), queue.line(), "This build has no queues."))));
-        new TopicPlanner(draft).createAndGrow();
+        new TopicPlanner(draft, services.config()).createAndGrow();
         new ConfigPlanner(draft, services.config()).plan();
         SchemaPlanner.plan(draft, registry, worker);
         QuotaPlanner.plan(draft);

@@ -1,10 +1,13 @@
 package io.millrace.feature.resources.plan;
 
+import io.millrace.common.config.BrokerConfig;
 import io.millrace.common.text.Amounts;
 import io.millrace.feature.resources.file.ConfigScope;
 import io.millrace.feature.resources.file.Declaration.Topic;
 import io.millrace.feature.resources.plan.Change.Verb;
 import io.millrace.http.RoutePermission;
+import io.millrace.metadata.EffectiveConfigs;
+import io.millrace.metadata.TopicChangeWarnings;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.AddPartitions;
 import io.millrace.metadata.controller.ConfigOperation;
@@ -23,9 +26,11 @@ final class TopicPlanner {
     private static final List<String> TOPIC_REFERENCES = List.of("view.of", "schedule.target");
 
     private final Draft draft;
+    private final BrokerConfig broker;
     private final Map<String, Topic> declared;
 
-    TopicPlanner(Draft draft) {
+    TopicPlanner(Draft draft, BrokerConfig startup) {
+        this.broker = EffectiveConfigs.ofBroker(startup, draft.image());
         this.draft = draft;
         this.declared = draft.topics();
     }
@@ -101,6 +106,9 @@ final class TopicPlanner {
                     topic.line(),
                     Verb.UPDATE,
                     "partitions " + present + " -> " + wanted,
+                    EffectiveConfigs.ofTopic(broker, current).cleanupCompact()
+                            ? List.of(TopicChangeWarnings.ofCompactedPartitions(topic.name()))
+                            : List.of(),
                     RoutePermission.onTopic(Operation.ALTER, topic.name()),
                     new Action.Metadata<>(
                             Deciders.ADD_PARTITIONS, new AddPartitions(topic.name(), wanted, Optional.empty()))));

@@ -74,7 +74,7 @@ final class Redrive {
                 routes.failures()
                         .add(
                                 nameOf(record) + " is from a deleted topic that was also named " + source.topic()
-                                        + ". Discard it, restore that topic, or copy it into the new one with \"to\":\"source\".");
+                                        + ". Discard it, restore that topic, or choose the source topic as the destination, which copies it into the new one.");
             } else if (isInPlace(record, to)) {
                 bySource.computeIfAbsent(source, absent -> new ArrayList<>()).add(record);
             } else {
@@ -175,7 +175,7 @@ final class Redrive {
                         + ". Change its filter, or discard the DLQ record."
                 : "The original record at offset " + offset + " of " + source
                         + " was removed by compaction or truncation."
-                        + " Discard the DLQ record, or redrive a copy with \"to\":\"topic\" or \"to\":\"source\"."
+                        + " Discard the DLQ record, or redrive a copy by choosing the source topic or another topic as the destination."
                         + " A copy in a compacted topic replaces the newer value of its key.";
     }
 
