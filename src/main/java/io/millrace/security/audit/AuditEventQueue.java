@@ -1,5 +1,6 @@
 package io.millrace.security.audit;
 
+import io.millrace.common.text.EmbeddedMessage;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -87,10 +88,9 @@ public final class AuditEventQueue {
 
     /**
      * Records that a write failed and must be retried.
-     *
-     * @param reason a clause without a trailing period
      */
-    public void failed(String reason) {
+    public void failed(String message) {
+        String reason = EmbeddedMessage.asClause(message);
         if (writeError.isEmpty()) {
             log.error(
                     "The audit log cannot be written to {}: {}. Up to {} events are buffered, and further events"

@@ -7,6 +7,7 @@ import io.millrace.common.SystemClock;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.ChildProcess;
 import io.millrace.testkit.CommittedReader;
+import io.millrace.testkit.ExpectedErrors;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.HttpNode;
 import io.millrace.testkit.InProcessCommand;
@@ -64,6 +65,7 @@ import org.junit.jupiter.api.io.TempDir;
 @RequiresFeature({"queues", "schedules"})
 @Tag("slow")
 @Tag("fault")
+@ExpectedErrors("^AuditEventQueue: The audit log cannot be written to the audit topic") // Its leader is killed.
 class ClusterBackupIT {
     private static final int BACKUPS = Rounds.of("millrace.cluster.backups", 3, 30);
     private static final Map<String, String> SETTINGS = SmallInternalTopics.and(Map.of(
