@@ -285,7 +285,10 @@ public final class AdminTransactionResource {
                                 + "' has no open transaction to abort. Its state is " + row.state()
                                 + ".");
             }
-            AbortPlan plan = new AbortPlan(dryRun, "The transaction is aborted and its producer is fenced.", details);
+            AbortPlan plan = new AbortPlan(
+                    dryRun,
+                    "The producer is fenced, and the transaction is aborted unless the producer commits it first.",
+                    details);
             return dryRun
                     ? Future.succeededFuture(plan)
                     : untilCompleted(
