@@ -11,6 +11,7 @@ import io.millrace.testkit.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,6 +100,44 @@ class ProfilesTest {
         String login = Base64.getEncoder().encodeToString(("ann:" + PASSWORD).getBytes(StandardCharsets.UTF_8));
         // A late response makes a command send a second request, which asks about outages.
         assertThat(received.stream().distinct()).containsExactly("null", "Basic " + login);
+    }
+
+    @Test
+    void skipsHttpAddressesWhoseBrokerIsDownFrozenOrStarting() throws IOException {
+        HttpServer starting = serverThatResponds(503);
+        HttpServer ready = serverThatResponds(200);
+        try (ServerSocket frozen = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            String down = "http://" + other;
+
+            assertThat(chosenOf(down, "http://127.0.0.1:" + frozen.getLocalPort(), url(starting), url(ready)))
+                    .isEqualTo(url(ready));
+            assertThat(chosenOf(down, url(starting))).isEqualTo(url(starting));
+            assertThat(chosenOf(down, "http://" + prod)).isEqualTo(down);
+        } finally {
+            starting.stop(0);
+            ready.stop(0);
+        }
+    }
+
+    private String chosenOf(String... addresses) {
+        assertThat(run("profile create prod --replace --http " + String.join(",", addresses)))
+                .isZero();
+        return errors("token revoke 1 --yes").replaceFirst("(?s)^Using profile 'prod' \\((.*?)\\).*", "$1");
+    }
+
+    private static String url(HttpServer server) {
+        return "http://127.0.0.1:" + server.getAddress().getPort();
+    }
+
+    private static HttpServer serverThatResponds(int status) throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(status, 0);
+            exchange.getResponseBody().write("{}".getBytes(StandardCharsets.UTF_8));
+            exchange.close();
+        });
+        server.start();
+        return server;
     }
 
     @Test

@@ -52,6 +52,7 @@ public final class BrokerHttpClient {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration READY_TIMEOUT = Duration.ofSeconds(3);
     /** The first digit of a successful status code. */
     private static final int SUCCESS = 2;
 
@@ -116,6 +117,29 @@ public final class BrokerHttpClient {
     public static BrokerHttpClient anonymous(String address) {
         return new BrokerHttpClient(
                 address, Map.of(), Map.of(), new OutageWarnings(Optional.empty()), WaitPolicy.READ_ONLY);
+    }
+
+    /**
+     * Returns whether a broker serves clients. An open port does not show that, because the broker may be starting or
+     * frozen. Never prompts for a password.
+     *
+     * @throws CommandFailure if the broker does not respond
+     */
+    static boolean isReady(String address, Map<String, String> settings) {
+        BrokerHttpClient client = new BrokerHttpClient(
+                address.replaceFirst("^(.*//)?.*@", "$1"),
+                settings,
+                Map.of(),
+                new OutageWarnings(Optional.empty()),
+                WaitPolicy.READ_ONLY);
+        try {
+            return client.new Session()
+                    .send("GET", "/health/ready", "", READY_TIMEOUT)
+                    .isOk();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw CommandFailure.failed("Interrupted while waiting for " + client.displayAddress + ".", e);
+        }
     }
 
     /** Returns a client whose requests, including the response body, take at most this long by default. */

@@ -222,7 +222,7 @@ public final class ClientOptions implements ConnectionOptions {
             }
         }
         throw CommandFailure.failed("Cannot connect to a broker at " + bootstrap() + " (" + String.join("; ", refusals)
-                + "). If no broker is running, start one with 'bin/millrace start'. If it is waiting for other"
+                + "). If no broker is running, start one with 'millrace start'. If it is waiting for other"
                 + " brokers, check its log or /ready on its HTTP port.");
     }
 

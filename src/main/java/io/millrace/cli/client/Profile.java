@@ -2,12 +2,8 @@ package io.millrace.cli.client;
 
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.common.text.Redaction;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.net.URI;
-import java.net.URL;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -19,6 +15,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.common.config.ConfigDef;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The addresses and credentials of one cluster under a name. Immutable.
@@ -29,7 +27,7 @@ import org.apache.kafka.common.config.ConfigDef;
 public record Profile(String name, Path file, Map<String, String> settings) {
     public static final String HTTP_ADDRESS = "http.address";
 
-    private static final int CONNECT_TIMEOUT_MS = 2_000;
+    private static final Logger log = LoggerFactory.getLogger(Profile.class);
 
     public Profile {
         settings = Map.copyOf(settings);
@@ -81,30 +79,31 @@ public record Profile(String name, Path file, Map<String, String> settings) {
     }
 
     /**
-     * Returns the HTTP address, or the first of several that accepts connections. Fails without one, because the default
-     * address belongs to another cluster.
+     * Returns the HTTP address. Of several, it is the first whose broker is ready, or else the first that responds. Fails
+     * without one, because the default address belongs to another cluster.
      */
     String requireHttp() {
         List<String> addresses = httpAddresses();
         if (addresses.isEmpty()) {
             throw missing("HTTP", HTTP_ADDRESS);
         }
-        return addresses.stream()
-                .filter(address -> addresses.size() > 1 && acceptsConnections(address))
-                .findFirst()
-                .orElse(addresses.get(0));
-    }
-
-    private static boolean acceptsConnections(String address) {
-        try (Socket socket = new Socket()) {
-            URL url = URI.create(origin(address)).toURL();
-            socket.connect(
-                    new InetSocketAddress(url.getHost(), url.getPort() < 0 ? url.getDefaultPort() : url.getPort()),
-                    CONNECT_TIMEOUT_MS);
-            return true;
-        } catch (IOException | IllegalArgumentException unreachable) {
-            return false; // If no address works, the request to the first one reports the cause.
+        if (addresses.size() == 1) {
+            return addresses.get(0);
         }
+        Map<String, String> loaded = ClientSettings.load(file);
+        List<String> notReady = new ArrayList<>();
+        for (String address : addresses) {
+            try {
+                if (BrokerHttpClient.isReady(address, loaded)) {
+                    return address;
+                }
+                notReady.add(address);
+            } catch (CommandFailure unreachable) {
+                // If no address works, the request to the first one reports the cause.
+                log.debug("No response from {}", Redaction.ofAddress(address), unreachable);
+            }
+        }
+        return (notReady.isEmpty() ? addresses : notReady).get(0);
     }
 
     private CommandFailure missing(String port, String key) {
