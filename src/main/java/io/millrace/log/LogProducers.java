@@ -21,7 +21,7 @@ public final class LogProducers {
         return state().inTransaction(producerId, producerEpoch);
     }
 
-    /** Returns the latest markers and aborted records. Any thread. */
+    /** Returns the markers and aborted records. Any thread. */
     public SkippedOffsets skippedOffsets() {
         return state().skipped();
     }

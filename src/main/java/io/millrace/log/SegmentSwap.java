@@ -28,7 +28,7 @@ public final class SegmentSwap {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentSwap.class);
 
     private final LogState state;
-    private final AtomicLong swaps = new AtomicLong();
+    private final AtomicLong swappedBelow = new AtomicLong();
 
     SegmentSwap(LogState state) {
         this.state = state;
@@ -58,9 +58,9 @@ public final class SegmentSwap {
         return state.firstDirtyOffset();
     }
 
-    /** Returns how many outputs have replaced segments since the log was opened. Any thread. */
-    public long swapCount() {
-        return swaps.get();
+    /** Returns the offset below which compaction may have removed records, including a pass that is still running. Any thread. */
+    public long compactedBelow() {
+        return Math.max(firstDirtyOffset(), swappedBelow.get());
     }
 
     /** Records the value of {@link #firstDirtyOffset}, capped at the log end. */
@@ -154,7 +154,7 @@ public final class SegmentSwap {
         }
         segment.rename(directory, "");
         segment.markCompactionOutput();
-        swaps.incrementAndGet();
+        swappedBelow.accumulateAndGet(current.get(at + sources.size()).baseOffset(), Math::max);
         state.segments().replaceAll(next);
         state.manifest().update();
         for (LogSegment source : sources) {

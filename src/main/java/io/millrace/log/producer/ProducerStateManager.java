@@ -261,7 +261,11 @@ public final class ProducerStateManager {
         clearProducers();
         loading = true;
         loadNewestSnapshot(logStartOffset, nowMs);
-        skipped.load(snapshots.directory());
+        if (!skipped.isLoaded()) {
+            boolean hadTransactions = producers.onHeap().stream()
+                    .anyMatch(state -> state.inTransaction() || state.coordinatorEpoch() >= 0);
+            skipped.load(snapshots.directory(), hadTransactions ? endOffset : logStartOffset, hadTransactions);
+        }
         skipped.truncateFrom(endOffset);
         loading = false;
     }
@@ -334,7 +338,7 @@ public final class ProducerStateManager {
     public void truncateFullyAndStartAt(long offset) throws IOException {
         clearProducers();
         snapshots.deleteOutside(NEVER, NEVER);
-        skipped.truncateFrom(offset);
+        skipped.skipUnseen(endOffset, offset);
         loading = false;
         endOffset = offset;
         lastSnapshotOffset = offset;
@@ -346,6 +350,7 @@ public final class ProducerStateManager {
      */
     public void onLogStart(long logStartOffset) throws IOException {
         dropDeletedTransactions(logStartOffset);
+        skipped.onLogStart(logStartOffset);
         endOffset = Math.max(endOffset, logStartOffset);
         lastSnapshotOffset = snapshots.newest().orElse(logStartOffset);
     }
@@ -358,7 +363,7 @@ public final class ProducerStateManager {
     /** Writes a snapshot at {@link #endOffset} unless there is one. */
     public void takeSnapshot() throws IOException {
         if (!loading && (endOffset > lastSnapshotOffset || dependsOnBatchesBelow(endOffset))) {
-            skipped.save(snapshots.directory());
+            skipped.save(snapshots.directory(), endOffset);
             snapshots.write(endOffset, producers);
             lastSnapshotOffset = endOffset;
         }

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  *  run               tag 10000  due time int64
  *  snapshot, update  tag 10000  done, failed int64
  *  snapshot          tag 10001  unlisted offset int64 · the runs from that offset on
+ *  snapshot, update  tag 10002  the offset below which the log was compacted when the group started int64
  * </pre>
  */
 public final class ShareEventCodec implements EventCodec<ShareEvent> {
@@ -38,6 +39,7 @@ public final class ShareEventCodec implements EventCodec<ShareEvent> {
     private static final int DUE_TAG = 10_000;
     private static final int TOTALS_TAG = 10_000;
     private static final int UNLISTED_TAG = 10_001;
+    private static final int COMPACTED_TAG = 10_002;
 
     @Override
     public EncodedEvent encode(ShareEvent event) {
@@ -66,6 +68,7 @@ public final class ShareEventCodec implements EventCodec<ShareEvent> {
                                 .toList(),
                         (out, runs) -> writeRuns(out.writeLong(unlisted), runs));
             }
+            writeCompactedBelow(value, state.totals());
             return new EncodedEvent(key(SNAPSHOT, event.key()), value.end().finish());
         }
         if (event instanceof ShareEvent.Update update) {
@@ -75,6 +78,7 @@ public final class ShareEventCodec implements EventCodec<ShareEvent> {
                     .writeLong(update.startOffset());
             writeRuns(value, update.changes());
             writeCounts(value, update.settledCount(), update.totals());
+            update.totals().ifPresent(totals -> writeCompactedBelow(value, totals));
             return new EncodedEvent(key(UPDATE, event.key()), value.end().finish());
         }
         return new EncodedEvent(key(SNAPSHOT, event.key()), null);
@@ -111,6 +115,10 @@ public final class ShareEventCodec implements EventCodec<ShareEvent> {
                     totals.get(),
                     (out, each) -> out.writeLong(each.done()).writeLong(each.failed()));
         }
+    }
+
+    private static void writeCompactedBelow(RecordWriter value, ShareTotals totals) {
+        totals.compactedBelow().ifPresent(offset -> value.tagged(COMPACTED_TAG, offset, RecordWriter::writeLong));
     }
 
     @Override
@@ -183,6 +191,8 @@ public final class ShareEventCodec implements EventCodec<ShareEvent> {
                     settledCount = body.readInt();
                 } else if (tag == TOTALS_TAG) {
                     totals = Optional.of(new ShareTotals(body.readLong(), body.readLong()));
+                } else if (tag == COMPACTED_TAG) {
+                    totals = totals.map(counts -> counts.withCompactedBelow(Optional.of(body.readLong())));
                 } else if (tag == UNLISTED_TAG) {
                     unlistedOffset = body.readLong();
                     runs.addAll(body.readArray(ShareEventCodec::run));

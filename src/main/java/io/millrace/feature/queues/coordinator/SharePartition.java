@@ -264,9 +264,7 @@ public final class SharePartition {
 
     /** Archives records that have been written to the DLQ or have nothing to write. */
     public void archive(long first, long last) {
-        for (Run<Delivery> run : records.takeArchiving(first, last)) {
-            records.completeAsFailed(run, removed.jobCount(run));
-        }
+        records.takeArchiving(first, last).forEach(removed::complete);
         advance();
     }
 
@@ -291,7 +289,7 @@ public final class SharePartition {
      */
     public boolean redrive(long offset, int times) {
         // Its DLQ record can be redriven before the write of that record is confirmed.
-        records.takeArchiving(offset, offset).forEach(records::completeAsFailed);
+        records.takeArchiving(offset, offset).forEach(removed::complete);
         boolean settled = offset < startOffset()
                 || records.within(offset, offset).stream()
                         .anyMatch(run -> run.value().state().isTerminal());

@@ -126,6 +126,11 @@ final class ShareRecords {
         return totals;
     }
 
+    /** Keeps the first value that it is given. */
+    void initCompactedBelow(long offset) {
+        totals = totals.withCompactedBelow(totals.compactedBelow().or(() -> Optional.of(offset)));
+    }
+
     /** Returns the number of acquired records. */
     long lockCount() {
         return locks.count();

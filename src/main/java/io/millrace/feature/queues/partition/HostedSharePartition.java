@@ -11,7 +11,6 @@ import io.millrace.common.config.group.ShareConfig;
 import io.millrace.feature.queues.coordinator.Acknowledgement;
 import io.millrace.feature.queues.coordinator.Acknowledgement.AcknowledgeType;
 import io.millrace.feature.queues.coordinator.AcquiredRun;
-import io.millrace.feature.queues.coordinator.RemovedOffsets;
 import io.millrace.feature.queues.coordinator.ShareCounts;
 import io.millrace.feature.queues.coordinator.ShareLimits;
 import io.millrace.feature.queues.coordinator.SharePartition;
@@ -60,17 +59,14 @@ final class HostedSharePartition {
             PartitionId partitionId,
             String topic,
             SharePartition partition,
-            ShareStateWriter writes,
-            boolean startsNow) {
+            ShareStateWriter writes) {
         this.partitionId = partitionId;
         this.topic = topic;
         this.partition = partition;
         this.writes = writes;
         this.services = host.services();
         this.host = host;
-        RemovedOffsets removed = new RemovedLogOffsets(services, partitionId, startsNow);
-        partition.removed().setOffsets(removed);
-        this.deadLetterWriter = new ShareDeadLetterWriter(host, this, partition, writes, removed);
+        this.deadLetterWriter = new ShareDeadLetterWriter(host, this, partition, writes);
         this.delays = new JobDelays(host, this, partition);
         this.fetcher = new ShareFetcher(host, this, partition, writes);
     }

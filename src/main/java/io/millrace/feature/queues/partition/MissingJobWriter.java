@@ -4,12 +4,14 @@ import io.millrace.common.Outcome;
 import io.millrace.common.config.group.DeadLetterConfig;
 import io.millrace.feature.queues.coordinator.OffsetRuns;
 import io.millrace.feature.queues.coordinator.OffsetRuns.Run;
-import io.millrace.feature.queues.coordinator.RemovedOffsets;
+import io.millrace.feature.queues.coordinator.RemovedJobs;
 import io.millrace.feature.queues.dlq.DeadLetterMetadata;
 import io.millrace.feature.queues.dlq.DeadLetterWriter;
 import io.vertx.core.Future;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.LongBinaryOperator;
 import java.util.stream.LongStream;
 
 /**
@@ -23,14 +25,14 @@ final class MissingJobWriter {
     private static final long PERIOD_MS = 3_600_000;
 
     private final ShareServices services;
-    private final RemovedOffsets offsets;
+    private final RemovedJobs removed;
     private long periodEndMs = Long.MIN_VALUE;
     private long singlesLeft;
     private boolean summarized;
 
-    MissingJobWriter(ShareServices services, RemovedOffsets offsets) {
+    MissingJobWriter(ShareServices services, RemovedJobs removed) {
         this.services = services;
-        this.offsets = offsets;
+        this.removed = removed;
     }
 
     /** Returns whether the latest write was a summary. A pause after it lets the next one cover more. */
@@ -44,12 +46,14 @@ final class MissingJobWriter {
         OffsetRuns<Boolean> unlisted = new OffsetRuns<>();
         runs.forEach(run -> unlisted.put(run.first(), run.last(), true));
         summarized = false;
+        List<Long> redriven = new ArrayList<>();
         return services.deadLetterWriter()
                 .writeRedriven(failure, config, offset -> {
                     boolean wanted = unlisted.at(offset).isPresent();
                     unlisted.remove(offset, offset);
-                    return wanted;
+                    return wanted && redriven.add(offset);
                 })
+                .onSuccess(copied -> redriven.forEach(removed::onRedriven))
                 .compose(copied -> copied instanceof Outcome.Done<Integer>
                         ? writePointers(unlisted.all(), failure, cause, config)
                         : Future.succeededFuture(copied));
@@ -58,9 +62,9 @@ final class MissingJobWriter {
     private Future<Outcome<Integer>> writePointers(
             List<Run<Boolean>> runs, DeadLetterMetadata failure, String cause, DeadLetterConfig config) {
         boolean delivered = failure.deliveries() > 0;
-        RemovedOffsets known = delivered ? RemovedOffsets.UNCOMPACTED : offsets;
+        LongBinaryOperator jobCount = delivered ? (first, last) -> last - first + 1 : removed::jobCount;
         long count = runs.stream()
-                .mapToLong(run -> known.jobCount(run.first(), run.last()))
+                .mapToLong(run -> jobCount.applyAsLong(run.first(), run.last()))
                 .sum();
         if (count == 0) {
             return Future.succeededFuture(Outcome.done(0));
@@ -68,12 +72,15 @@ final class MissingJobWriter {
         DeadLetterWriter writer = services.deadLetterWriter();
         LongStream jobs = runs.stream()
                 .flatMapToLong(run -> LongStream.rangeClosed(run.first(), run.last()))
-                .filter(offset -> known.jobCount(offset, offset) > 0);
+                .filter(offset -> jobCount.applyAsLong(offset, offset) > 0);
         if (delivered) {
             return writer.writeMissing(failure, config, jobs, cause + " removed this record after it was delivered.");
         }
-        if (count <= singlesLeft()) {
-            return writer.writeMissing(failure, config, jobs, cause + " removed this job before it was done.")
+        // Far behind its end, a log has only the number of jobs, and not their offsets.
+        long[] singles = count <= singlesLeft() ? jobs.toArray() : new long[0];
+        if (singles.length == count) {
+            return writer.writeMissing(
+                            failure, config, LongStream.of(singles), cause + " removed this job before it was done.")
                     .onSuccess(written -> singlesLeft -= written.fold(records -> records, error -> 0));
         }
         summarized = true;

@@ -4,26 +4,12 @@ import io.millrace.common.PartitionId;
 import io.millrace.feature.queues.coordinator.RemovedOffsets;
 import io.millrace.log.PartitionLog;
 import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ViewRegistration;
 import io.millrace.partition.HostedPartition;
 import java.util.Optional;
 
-/**
- * Asks the leader's log about removed offsets. The gaps that compaction had left before a group started held no jobs of that group.
- * A later compaction or another load makes them indistinguishable from lost jobs, so all gaps count from then on. Immutable.
- */
-final class RemovedLogOffsets implements RemovedOffsets {
-    private final ShareServices services;
-    private final PartitionId id;
-
-    /** The log's count of swaps when the group started, or -1 if that was before this load. */
-    private final long swapsAtStart;
-
-    RemovedLogOffsets(ShareServices services, PartitionId id, boolean startsNow) {
-        this.services = services;
-        this.id = id;
-        this.swapsAtStart = startsNow ? log().map(log -> log.swap().swapCount()).orElse(0L) : -1;
-    }
-
+/** Asks the leader's log about removed offsets. Immutable. */
+record RemovedLogOffsets(ShareServices services, PartitionId id) implements RemovedOffsets {
     private Optional<PartitionLog> log() {
         ClusterImage image = services.cluster().image();
         return image.topic(id.topicId())
@@ -31,9 +17,20 @@ final class RemovedLogOffsets implements RemovedOffsets {
                 .map(HostedPartition::log);
     }
 
+    /** A filter may have left out any record. */
     @Override
-    public long jobCount(long first, long last) {
-        long skipped = log().map(log -> log.producers().skippedOffsets().count(first, last))
+    public long minJobCount(long first, long last) {
+        long size = last - first + 1;
+        return view().filter(view -> !view.filter().isEmpty() && !view.emitsTombstones())
+                        .isPresent()
+                ? 0
+                : log().map(log -> size - log.producers().skippedOffsets().maxCount(first, last))
+                        .orElse(0L);
+    }
+
+    @Override
+    public long maxJobCount(long first, long last) {
+        long skipped = log().map(log -> log.producers().skippedOffsets().countListed(first, last))
                 .orElse(0L);
         return last - first + 1 - skipped;
     }
@@ -41,10 +38,18 @@ final class RemovedLogOffsets implements RemovedOffsets {
     /** The gaps of a view are the records that its filter leaves out. */
     @Override
     public boolean areGapsJobs() {
-        return !services.cluster().image().views().byId().containsKey(id.topicId())
+        return view().isEmpty()
                 && log().filter(log ->
-                                log.config().cleanupCompact() || log.swap().firstDirtyOffset() > 0)
-                        .filter(log -> log.swap().swapCount() != swapsAtStart)
+                                log.config().cleanupCompact() || log.swap().compactedBelow() > 0)
                         .isPresent();
+    }
+
+    @Override
+    public long compactedBelow() {
+        return log().map(log -> log.swap().compactedBelow()).orElse(0L);
+    }
+
+    private Optional<ViewRegistration> view() {
+        return Optional.ofNullable(services.cluster().image().views().byId().get(id.topicId()));
     }
 }

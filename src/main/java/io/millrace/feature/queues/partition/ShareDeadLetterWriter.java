@@ -11,7 +11,6 @@ import io.millrace.feature.queues.coordinator.AcquireRequest.Batch;
 import io.millrace.feature.queues.coordinator.ArchivingRun;
 import io.millrace.feature.queues.coordinator.DeliveryFailure;
 import io.millrace.feature.queues.coordinator.OffsetRuns.Run;
-import io.millrace.feature.queues.coordinator.RemovedOffsets;
 import io.millrace.feature.queues.coordinator.SharePartition;
 import io.millrace.feature.queues.dlq.AutomaticDlq;
 import io.millrace.feature.queues.dlq.DeadLetterMetadata;
@@ -60,16 +59,12 @@ final class ShareDeadLetterWriter {
     private boolean closed;
 
     ShareDeadLetterWriter(
-            HostedShareGroup host,
-            HostedSharePartition share,
-            SharePartition partition,
-            ShareStateWriter writes,
-            RemovedOffsets removed) {
+            HostedShareGroup host, HostedSharePartition share, SharePartition partition, ShareStateWriter writes) {
         this.host = host;
         this.share = share;
         this.partition = partition;
         this.writes = writes;
-        this.missing = new MissingJobWriter(host.services(), removed);
+        this.missing = new MissingJobWriter(host.services(), partition.removed());
         this.waits = new DeadLetterWaits(host.services().vertx(), partition);
     }
 

@@ -26,6 +26,7 @@ import java.util.function.Consumer;
 final class SharePartitionLoader {
     private final HostedShareGroup host;
     private final ShareServices services;
+    private final PartitionId id;
     private final ShareKey key;
     private final String topic;
     private final int leaderEpoch;
@@ -40,6 +41,7 @@ final class SharePartitionLoader {
             Consumer<OperationError> onLost) {
         this.host = host;
         this.services = host.services();
+        this.id = place;
         this.key = new ShareKey(host.groupId(), place.topicId(), place.partition());
         this.topic = topic;
         this.leaderEpoch = registration.leaderEpoch();
@@ -68,12 +70,13 @@ final class SharePartitionLoader {
     private Future<Outcome<HostedSharePartition>> restore(ShareState state, ShareLimits limits) {
         SharePartition partition = new SharePartition(
                 limits, state.startOffset(), onMonotonicClock(state), state.totals(), services.delayPages());
+        partition.removed().setOffsets(new RemovedLogOffsets(services, id));
         return restoreDelays(partition, state.unlistedOffset()).map(error -> {
             if (error.isPresent()) {
                 partition.close();
                 return new Outcome.Refused<>(error.get());
             }
-            return Outcome.done(host(state, partition, writes(state, partition)));
+            return Outcome.done(host(partition, writes(state, partition)));
         });
     }
 
@@ -108,10 +111,11 @@ final class SharePartitionLoader {
             }
             long offset = found.orElseThrow();
             SharePartition partition = SharePartition.beginning(limits, offset, services.delayPages());
+            partition.removed().setOffsets(new RemovedLogOffsets(services, id));
             ShareStateWriter writes = writes(state, partition);
             return writes.whenPersisted()
                     .map(refusal -> refusal.<Outcome<HostedSharePartition>>map(Outcome.Refused::new)
-                            .orElseGet(() -> Outcome.done(host(state, partition, writes))));
+                            .orElseGet(() -> Outcome.done(host(partition, writes))));
         });
     }
 
@@ -133,14 +137,8 @@ final class SharePartitionLoader {
         });
     }
 
-    private HostedSharePartition host(ShareState state, SharePartition partition, ShareStateWriter writes) {
-        return new HostedSharePartition(
-                host,
-                new PartitionId(key.topicId(), key.partition()),
-                topic,
-                partition,
-                writes,
-                state.startOffset() == ShareState.UNSET || state.leaderEpoch() == ShareCommand.ANY_EPOCH);
+    private HostedSharePartition host(SharePartition partition, ShareStateWriter writes) {
+        return new HostedSharePartition(host, id, topic, partition, writes);
     }
 
     private ShareStateWriter writes(ShareState state, SharePartition partition) {

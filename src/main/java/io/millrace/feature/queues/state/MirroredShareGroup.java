@@ -116,7 +116,8 @@ public final class MirroredShareGroup implements ShareStateCopy {
             done = there.totals().done();
             if (changes.isEmpty()
                     && here.startOffset() == there.startOffset()
-                    && here.totals().equals(there.totals())) {
+                    && here.totals().done() == done
+                    && here.totals().failed() == there.totals().failed()) {
                 return Future.succeededFuture(fromOffset != ShareState.ALL_LISTED);
             }
             if (mode != Mode.REPLACE && isAheadHere(here)) {

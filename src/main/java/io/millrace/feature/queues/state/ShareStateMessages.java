@@ -25,6 +25,7 @@ final class ShareStateMessages {
                             ShareCommand.Delete.class,
                             ShareCommand.ReadDelays.class,
                             ShareCommand.ReadPage.class)
+                    .omit(ShareTotals.class, "compactedBelow", Optional.empty())
                     .convert(ShareCommand.Write.class, Write.class, Write::of, Write::restore)
                     .convert(ShareState.class, State.class, State::of, State::restore)) {};
 
@@ -63,7 +64,8 @@ final class ShareStateMessages {
             List<Run> changes,
             boolean reserved,
             Optional<ShareTotals> totals,
-            List<Long> dueMs) {
+            List<Long> dueMs,
+            Optional<Long> compactedBelow) {
         static Write of(ShareCommand.Write write) {
             return new Write(
                     write.key(),
@@ -74,12 +76,19 @@ final class ShareStateMessages {
                     Run.of(write.changes()),
                     true,
                     write.totals(),
-                    dueTimes(write.changes()));
+                    dueTimes(write.changes()),
+                    write.totals().flatMap(ShareTotals::compactedBelow));
         }
 
         ShareCommand.Write restore() {
             return new ShareCommand.Write(
-                    key, stateEpoch, leaderEpoch, startOffset, completedCount, Run.restore(changes, dueMs), totals);
+                    key,
+                    stateEpoch,
+                    leaderEpoch,
+                    startOffset,
+                    completedCount,
+                    Run.restore(changes, dueMs),
+                    totals.map(counts -> counts.withCompactedBelow(compactedBelow)));
         }
     }
 
@@ -93,7 +102,8 @@ final class ShareStateMessages {
             ShareTotals totals,
             List<Long> dueMs,
             long unlistedOffset,
-            long delayedCount) {
+            long delayedCount,
+            Optional<Long> compactedBelow) {
         static State of(ShareState state) {
             return new State(
                     state.stateEpoch(),
@@ -105,7 +115,8 @@ final class ShareStateMessages {
                     state.totals(),
                     dueTimes(state.runs()),
                     state.unlistedOffset(),
-                    state.delayedCount());
+                    state.delayedCount(),
+                    state.totals().compactedBelow());
         }
 
         ShareState restore() {
@@ -115,7 +126,7 @@ final class ShareStateMessages {
                     startOffset,
                     settledCount,
                     Run.restore(runs, dueMs),
-                    totals,
+                    totals.withCompactedBelow(compactedBelow),
                     unlistedOffset,
                     delayedCount);
         }
