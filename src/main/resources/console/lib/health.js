@@ -6,6 +6,7 @@ export const HEALTH = {
   keeping_up: { label: 'keeping up', tone: 'good' },
   unknown: { label: 'unknown', tone: '' },
   catching_up: { label: 'catching up', tone: 'accent' },
+  failing: { label: 'failing', tone: 'bad', alert: 'failed_jobs' },
   falling_behind: { label: 'falling behind', tone: 'warn', alert: 'group_falling_behind' },
   stopped: { label: 'stopped', tone: 'warn', alert: 'unassigned_partitions' },
   stalled: { label: 'stalled', tone: 'bad', alert: 'group_stalled' },
@@ -26,5 +27,5 @@ export function healthText(of) {
   return of.health === 'catching_up' ? `catching up, ${roughly(of.catch_up_ms)} left` : healthOf(of).label;
 }
 
-/** Whether an alert only repeats the health of its group. */
-export const isHealthAlert = ({ name }) => name === 'lag' || Object.values(HEALTH).some(({ alert }) => alert === name);
+/** Whether an alert only repeats the health of its group. Jobs also fail in healthy groups. */
+export const isHealthAlert = ({ name }) => name === 'lag' || (name !== HEALTH.failing.alert && Object.values(HEALTH).some(({ alert }) => alert === name));

@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "health",
         description =
-                "Show whether groups are keeping up, catching up, falling behind, stalled, stopped or losing records. Uses the HTTP API.")
+                "Show whether groups are keeping up, catching up, failing, falling behind, stalled, stopped or losing records. Uses the HTTP API.")
 final class GroupHealthCommand implements Callable<Integer> {
     private static final int PAGE_SIZE = 10_000;
 

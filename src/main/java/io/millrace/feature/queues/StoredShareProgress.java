@@ -41,7 +41,13 @@ final class StoredShareProgress implements ShareProgress {
         return state.startOffset() == ShareState.UNSET
                 ? StartOffset.Missing.NOT_STARTED
                 : new StartOffset.Shared(
-                        state.startOffset(), Math.max(0, state.settledCount()), state.delayedCount(), blocking, bound);
+                        state.startOffset(),
+                        Math.max(0, state.settledCount()),
+                        state.delayedCount(),
+                        blocking,
+                        bound,
+                        state.totals().done(),
+                        state.totals().failed());
     }
 
     /**

@@ -8,7 +8,16 @@ import org.jspecify.annotations.Nullable;
 
 /** The health of a group or of one of its partitions. */
 public record GroupHealth(
-        @OneOf({"keeping_up", "unknown", "catching_up", "falling_behind", "stopped", "stalled", "losing_records"})
+        @OneOf({
+            "keeping_up",
+            "unknown",
+            "catching_up",
+            "failing",
+            "falling_behind",
+            "stopped",
+            "stalled",
+            "losing_records"
+        })
         String health,
 
         @Doc("Estimated time until there is no lag, while catching up") @Nullable

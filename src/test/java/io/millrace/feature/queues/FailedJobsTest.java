@@ -126,6 +126,9 @@ class FailedJobsTest {
 
         Await.untilAsserted("the jobs are reported", () -> {
             assertThat(http.get("/metrics").body()).contains(gauge + "200.0");
+            assertThat(http.get("/admin/groups/refusers/lag").json().getString("health"))
+                    .isEqualTo("failing");
+            assertThat(http.get("/metrics").body()).contains("consumergroup=\"refusers\",health=\"failing\"");
             assertThat(http.get("/admin/alerts").body())
                     .contains("failed_jobs", "dlq.queue.refusers has 200 unresolved records");
         });

@@ -60,7 +60,9 @@ final class HealthEvaluator {
                     : group.view().members().isEmpty() && waitingMs > rules.stalledMs()
                             ? Health.of(HealthStatus.STOPPED, waitingMs)
                             : Health.UNKNOWN;
-            return partition.lost() > 0 ? health.losingRecordsIn(0) : health;
+            return partition.lost() > 0
+                    ? health.losingRecordsIn(0)
+                    : new RecentFailures().observe(partition).limit(health);
         });
     }
 
@@ -91,7 +93,9 @@ final class HealthEvaluator {
                 .values()
                 .forEach(assigned -> evaluateMember(group.view(), assigned, previous, sinceCommitMs));
         return group.withHealth(
-                isRebalanceBlocked(), partition -> progress(partition).health());
+                isRebalanceBlocked(),
+                partition ->
+                        progress(partition).failures().limit(progress(partition).health()));
     }
 
     /**

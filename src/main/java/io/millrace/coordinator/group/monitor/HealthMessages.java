@@ -43,6 +43,9 @@ public final class HealthMessages {
             case CATCHING_UP ->
                 subject + " is catching up: its lag is " + lag(affected) + ", with about "
                         + Amounts.duration(affected.get(0).health().catchUpMs().orElseThrow()) + " left.";
+            case FAILING ->
+                subject + " is failing: most of its latest jobs in " + names(affected)
+                        + " have failed. 'millrace queue failed' shows the reasons. Fix the cause, then redrive the jobs.";
             case FALLING_BEHIND ->
                 subject + " is falling behind in " + names(affected) + ": its lag of " + lag(affected)
                         + " is not shrinking. "

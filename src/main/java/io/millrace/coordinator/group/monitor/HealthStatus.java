@@ -15,6 +15,9 @@ public enum HealthStatus {
     /** There is a backlog, and it is shrinking. */
     CATCHING_UP,
 
+    /** Most of the jobs that a share group has finished lately have failed. */
+    FAILING,
+
     /** The consumers make progress, but the backlog is growing, or is large and not shrinking. */
     FALLING_BEHIND,
 
@@ -42,8 +45,8 @@ public enum HealthStatus {
                 .orElse(UNKNOWN);
     }
 
-    /** Returns whether this status raises an alert. */
+    /** Returns whether this status needs attention. */
     public boolean isUnhealthy() {
-        return compareTo(FALLING_BEHIND) >= 0;
+        return compareTo(FAILING) >= 0;
     }
 }

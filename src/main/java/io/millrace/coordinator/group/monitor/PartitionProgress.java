@@ -19,6 +19,7 @@ final class PartitionProgress {
     private final long[] endOffsets = new long[BACKLOG_CHECKS];
 
     private final RetentionForecast forecast = new RetentionForecast();
+    private final RecentFailures failures = new RecentFailures();
     private long consumed = -1;
     private long delayed;
     private long firstEndOffset;
@@ -45,6 +46,7 @@ final class PartitionProgress {
         }
         unassignedSinceMs = assigned ? NEVER : Math.min(unassignedSinceMs, nowMs);
         advance = 0;
+        failures.observe(partition);
         if (partition.lag().isPresent()) {
             observeOffsets(
                     partition,
@@ -126,6 +128,10 @@ final class PartitionProgress {
 
     long unassignedMs(long nowMs) {
         return Math.max(0, nowMs - unassignedSinceMs);
+    }
+
+    RecentFailures failures() {
+        return failures;
     }
 
     RetentionForecast forecast() {

@@ -12,11 +12,20 @@ public sealed interface StartOffset {
      * @param completed the later records whose delivery is complete
      * @param delayed the later records that were released with a delay that has not ended
      * @param bound a message that names the bound of the broker that holds back records, if one does
+     * @param done the jobs that were accepted since the group started
+     * @param failed the jobs that have failed since then, and were not redriven
      */
-    record Shared(long offset, long completed, long delayed, Optional<BlockingRecord> blocking, Optional<String> bound)
+    record Shared(
+            long offset,
+            long completed,
+            long delayed,
+            Optional<BlockingRecord> blocking,
+            Optional<String> bound,
+            long done,
+            long failed)
             implements StartOffset {
         public Shared(long offset, long completed) {
-            this(offset, completed, 0, Optional.empty(), Optional.empty());
+            this(offset, completed, 0, Optional.empty(), Optional.empty(), 0, 0);
         }
     }
 

@@ -323,7 +323,7 @@ class HealthEvaluatorTest {
         group.hung = true;
         group.produceRate = second -> 0;
         group.produce(delayed + waiting);
-        group.start = new StartOffset.Shared(0, 0, delayed, Optional.empty(), bound);
+        group.start = new StartOffset.Shared(0, 0, delayed, Optional.empty(), bound, 0, 0);
     }
 
     @RepeatedTest(SEEDS)
@@ -350,5 +350,21 @@ class HealthEvaluatorTest {
 
         assertThat(group.run(300)).isEqualTo(HealthStatus.UNKNOWN);
         assertThat(group.raised).isEmpty();
+    }
+
+    private HealthStatus finishJobs(long done, long failed) {
+        group.start = new StartOffset.Shared(0, 0, 0, Optional.empty(), Optional.empty(), done, failed);
+        return group.run(600);
+    }
+
+    @RepeatedTest(SEEDS)
+    void isFailingWhileMostOfTheLatestJobsHaveFailed() {
+        delayRecords(0, 0, Optional.empty());
+
+        assertThat(finishJobs(1_000_000, 5_000)).isEqualTo(HealthStatus.KEEPING_UP);
+        assertThat(finishJobs(1_000_000, 5_060)).isEqualTo(HealthStatus.FAILING);
+        assertThat(finishJobs(1_000_030, 5_060)).isEqualTo(HealthStatus.KEEPING_UP);
+        assertThat(finishJobs(1_000_030, 6_000)).isEqualTo(HealthStatus.FAILING);
+        assertThat(finishJobs(1_000_030, 5_060)).as("after a redrive").isEqualTo(HealthStatus.KEEPING_UP);
     }
 }
