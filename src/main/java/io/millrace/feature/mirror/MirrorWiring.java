@@ -8,6 +8,7 @@ import io.millrace.feature.BrokerFeature;
 import io.millrace.feature.BrokerServices;
 import io.millrace.feature.FeatureContext;
 import io.millrace.feature.HttpContext;
+import io.millrace.feature.MirrorAdmission;
 import io.millrace.feature.mirror.controller.MirrorDecisions;
 import io.millrace.feature.mirror.http.MirrorResource;
 import io.millrace.feature.mirror.runtime.MirrorHealthChecks;
@@ -23,6 +24,7 @@ import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.runtime.ImageListener;
 import io.millrace.security.plugin.SaslPlugins;
+import io.vertx.core.Promise;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +44,10 @@ final class MirrorWiring implements BrokerFeature {
     private final FeatureContext context;
     private final BrokerContext broker;
     private final OpenLinks openLinks;
+
+    /** Links open before the other features have started. */
+    private final Promise<MirrorAdmission> admission = Promise.promise();
+
     private @Nullable MirrorService service;
 
     MirrorWiring(FeatureContext context) {
@@ -56,6 +62,7 @@ final class MirrorWiring implements BrokerFeature {
                 context.partitions(),
                 new KafkaSources(broker.vertx(), broker.config().mirrorSettingsDirectory(), plugins),
                 context.controller(),
+                (topicId, batches) -> admission.future().compose(started -> started.admit(topicId, batches)),
                 broker.clock());
     }
 
@@ -67,6 +74,7 @@ final class MirrorWiring implements BrokerFeature {
     @Override
     public void start(BrokerServices services) {
         broker.steps().doneAsync("mirroring", openLinks::stop);
+        admission.complete(context.extensions().find(MirrorAdmission.class).orElse(MirrorAdmission.IMMEDIATE));
         service = new MirrorService(
                 new MirrorService.Dependencies(
                         broker.vertx(),

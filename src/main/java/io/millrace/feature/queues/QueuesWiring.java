@@ -15,8 +15,10 @@ import io.millrace.feature.BrokerServices;
 import io.millrace.feature.CoordinatorLifecycle;
 import io.millrace.feature.FeatureContext;
 import io.millrace.feature.HttpContext;
+import io.millrace.feature.MirrorAdmission;
 import io.millrace.feature.QueueRegistry;
 import io.millrace.feature.queues.coordinator.ShareEventCodec;
+import io.millrace.feature.queues.dlq.MirroredDlqAdmission;
 import io.millrace.feature.queues.http.admin.QueueAdminResource;
 import io.millrace.feature.queues.http.admin.QueueService;
 import io.millrace.feature.queues.http.dlq.DeadLetterRoutes;
@@ -102,6 +104,11 @@ final class QueuesWiring implements BrokerFeature {
                         ShareStateCopy.Factory.class,
                         group -> new MirroredShareGroup(
                                 group, services.groups().internal(), services.cluster(), coordination.states()));
+        context.extensions()
+                .provide(
+                        MirrorAdmission.class,
+                        new MirroredDlqAdmission(
+                                services.cluster(), deadLetters.topics().sources()));
         context.extensions().provide(AcquisitionLocks.class, shares::expireLocks);
         started = new Started(services, shares, offsets, deadLetters);
     }

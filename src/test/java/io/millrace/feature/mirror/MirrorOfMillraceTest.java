@@ -8,6 +8,7 @@ import io.millrace.testkit.HttpNode;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.RequiresFeature;
 import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
@@ -277,5 +280,49 @@ class MirrorOfMillraceTest {
                         .get()
                         .get(partition))
                 .startOffset();
+    }
+
+    private static void rejectOneJob(HttpNode node, String topic) {
+        String queue = "/api/v1/topics/" + topic + "/queues/workers/";
+        node.http().createTopic(topic, 1);
+        node.http().produceNumbers(topic, 0, 1);
+        JsonObject job = Await.until(
+                        "the job is delivered",
+                        Await.PATIENCE,
+                        () -> node.http().post(queue + "receive", "").json().getJsonArray("records"),
+                        jobs -> !jobs.isEmpty())
+                .getJsonObject(0);
+        node.http()
+                .post(
+                        queue + "reject",
+                        JsonObject.of("receipts", List.of(job.getString("receipt")))
+                                .encode());
+    }
+
+    @Test
+    @RequiresFeature("queues")
+    void listsTheSourceOfADlqRecordBeforeItIsReadable() throws Exception {
+        String offsets = "/topics/dlq.queue.workers/partitions/0/offsets";
+        try (HttpNode east = HttpNode.start(dir.resolve("east"), "share.coordinator.state.topic.num.partitions", "1");
+                HttpNode west = HttpNode.start(dir.resolve("west"))) {
+            rejectOneJob(east, "orders");
+            Await.until("the job has failed", () -> east.http().get(offsets).status() == 200);
+            link(west, east, false);
+            Await.until("it is mirrored", () -> west.http().get(offsets).body().contains("\"end_offset\":1"));
+
+            try (KafkaProducer<String, String> producer = Clients.producer(east.bootstrap(), Map.of())) {
+                ProducerRecord<String, String> record = new ProducerRecord<>("dlq.queue.workers", "4711");
+                record.headers().add("__dlq.errors.topic", "payroll".getBytes(StandardCharsets.UTF_8));
+                record.headers().add("__dlq.errors.partition", "0".getBytes(StandardCharsets.UTF_8));
+                record.headers().add("__dlq.errors.offset", "0".getBytes(StandardCharsets.UTF_8));
+                producer.send(record).get();
+            }
+
+            Await.until("it is mirrored", () -> west.http().get(offsets).body().contains("\"end_offset\":2"));
+            assertThat(west.http()
+                            .get("/admin/topics/dlq.queue.workers/configs")
+                            .body())
+                    .contains("payroll");
+        }
     }
 }

@@ -287,4 +287,28 @@ class DlqPrivacyTest {
                         .getLong("records"))
                 .isZero();
     }
+
+    @Test
+    void deletesTheFailedJobsOfAQueueOnlyWithPermissionOnEverySource() throws Exception {
+        deny("ledger", AclOperation.DELETE);
+
+        Answer denied = deleteQueue("tellers", "tellers,ledger");
+
+        assertThat(denied.status()).as(denied.body()).isEqualTo(403);
+        assertThat(get("/topics/tellers").status()).isEqualTo(200);
+        assertThat(get("/topics/dlq.queue.tellers").status()).isEqualTo(200);
+        Answer allowed = deleteQueue("couriers", "couriers,letters");
+        assertThat(allowed.status()).as(allowed.body()).isEqualTo(200);
+        assertThat(get("/topics/dlq.queue.couriers").status()).isEqualTo(404);
+    }
+
+    /** Creates a queue whose DLQ the caller may not delete directly, and deletes the queue as the caller. */
+    private Answer deleteQueue(String name, String sources) throws Exception {
+        operator("PUT", "/admin/queues/" + name, "{}");
+        create(
+                "dlq.queue." + name,
+                Map.of("errors.deadletterqueue.group.enable", "true", "errors.deadletterqueue.sources", sources));
+        deny("dlq.queue." + name, AclOperation.DELETE);
+        return world.send(World.CALLER, "DELETE", "/admin/queues/" + name, "");
+    }
 }

@@ -190,6 +190,7 @@ public final class MirrorConfigSync {
         Map<String, Optional<String>> actual = effective(broker, here.overrides());
         Map<String, Optional<String>> expected = effective(broker, initialConfigs(image, topic));
         return topic.configs().keySet().stream()
+                .filter(name -> !name.equals(DlqSources.KEY)) // Each cluster maintains it.
                 .filter(name -> !NEVER_SYNCED.contains(name) && !Objects.equals(actual.get(name), expected.get(name)))
                 .sorted()
                 .map(name -> "%s is %s in this cluster and %s in the source cluster"

@@ -5,11 +5,13 @@ import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
+import io.millrace.feature.MirrorAdmission;
 import io.millrace.feature.mirror.compare.QuietPeriod;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.replica.FetchPoint;
 import io.millrace.partition.role.LeaderFetchResult;
 import io.vertx.core.Context;
+import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -29,6 +31,7 @@ public final class MirroredPartition {
 
     private final HostedPartition hosted;
     private final Context context;
+    private final MirrorAdmission admission;
     private final Clock clock;
 
     private volatile long sourceEnd = UNKNOWN;
@@ -48,7 +51,8 @@ public final class MirroredPartition {
     private volatile long firstEnd;
     private volatile boolean wasComplete;
 
-    MirroredPartition(HostedPartition hosted, Context context, Clock clock) {
+    MirroredPartition(HostedPartition hosted, Context context, MirrorAdmission admission, Clock clock) {
+        this.admission = admission;
         this.hosted = hosted;
         this.context = context;
         this.clock = clock;
@@ -82,10 +86,15 @@ public final class MirroredPartition {
 
     /**
      * Applies a fetch response from the source. The callback runs on another thread and gets false if the response is
-     * stale.
+     * stale, which includes one that overtakes a response that waits for its admission.
      */
     public void apply(LeaderFetchResult said, Consumer<Outcome<Boolean>> answer) {
-        hosted.appendFromSource(context, DivergentTailBackup.INSTANCE, said)
+        Future<Outcome<TopicId>> admitted = said instanceof LeaderFetchResult.Records fetched
+                ? admission.admit(topicId(), fetched.records())
+                : Future.succeededFuture(Outcome.done(topicId()));
+        admitted.compose(outcome -> outcome instanceof Outcome.Done<TopicId>
+                        ? hosted.appendFromSource(context, DivergentTailBackup.INSTANCE, said)
+                        : Future.succeededFuture(outcome.<Boolean>propagate()))
                 .onComplete(
                         answer::accept,
                         broken -> answer.accept(Outcome.refused(

@@ -2,6 +2,7 @@ package io.millrace.feature.mirror.runtime;
 
 import io.millrace.common.Clock;
 import io.millrace.common.PartitionId;
+import io.millrace.feature.MirrorAdmission;
 import io.millrace.feature.mirror.controller.MirrorDecisions;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.MetadataDelta;
@@ -36,6 +37,7 @@ public final class OpenLinks implements ImageListener {
     private final int nodeId;
     private final HostedPartitions directory;
     private final MirrorSources sources;
+    private final MirrorAdmission admission;
     private final Clock clock;
     private final Context context;
     private final LeaderEpochBumper epochBumper;
@@ -71,7 +73,9 @@ public final class OpenLinks implements ImageListener {
             HostedPartitions directory,
             MirrorSources sources,
             MetadataCommands metadata,
+            MirrorAdmission admission,
             Clock clock) {
+        this.admission = admission;
         this.nodeId = nodeId;
         this.directory = directory;
         this.sources = sources;
@@ -249,7 +253,7 @@ public final class OpenLinks implements ImageListener {
             }
         });
         wanted.forEach((place, hosted) -> open.partitions().computeIfAbsent(place, first -> {
-            MirroredPartition partition = new MirroredPartition(hosted, context, clock);
+            MirroredPartition partition = new MirroredPartition(hosted, context, admission, clock);
             source.startFetching(partition);
             return partition;
         }));

@@ -42,7 +42,7 @@ public final class DeadLetterTopics {
         String source = DlqSources.entry(failure.source().topic(), Optional.of(failure.sourceId()));
         return find(failure.groupId(), source, config)
                 .compose(found -> found instanceof Outcome.Done<TopicRegistration> dlq
-                        ? sources.admit(dlq.value(), source)
+                        ? sources.admit(dlq.value(), List.of(source))
                         : Future.succeededFuture(found));
     }
 

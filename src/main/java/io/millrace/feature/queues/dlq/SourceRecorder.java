@@ -53,10 +53,11 @@ public final class SourceRecorder {
                         dlq));
     }
 
-    /** Adds a source, and completes when its records can be written. Only a DLQ that had other readers needs time for that. */
-    Future<Outcome<TopicRegistration>> admit(TopicRegistration dlq, String entry) {
-        return add(dlq, List.of(entry), false).compose(added -> {
-            long waitMs = !isAutomatic(dlq) || entry.equals(dlq.overrides().get(DlqSources.KEY))
+    /** Adds sources, and completes when their records can be written. Only a DLQ that had other readers needs time for that. */
+    Future<Outcome<TopicRegistration>> admit(TopicRegistration dlq, List<String> entries) {
+        return add(dlq, entries, false).compose(added -> {
+            long waitMs = !isAutomatic(dlq)
+                            || String.join(",", entries).equals(dlq.overrides().get(DlqSources.KEY))
                     ? 0
                     : untilSettledMs(dlq.id());
             return waitMs > 0 ? vertx.timer(waitMs, TimeUnit.MILLISECONDS).map(added) : Future.succeededFuture(added);

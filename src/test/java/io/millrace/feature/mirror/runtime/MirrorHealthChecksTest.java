@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.PartitionId;
 import io.millrace.common.TopicId;
+import io.millrace.feature.MirrorAdmission;
 import io.millrace.feature.mirror.runtime.MirrorHealthChecks.Finding;
 import io.millrace.feature.mirror.runtime.OpenLinks.OpenLink;
 import io.millrace.log.file.FileOpener;
@@ -34,8 +35,11 @@ class MirrorHealthChecksTest {
         for (int record = 0; record < 3; record++) {
             node.appended(id, 0);
         }
-        partition =
-                new MirroredPartition(node.directory.find(id, 0).orElseThrow(), node.vertx.getOrCreateContext(), clock);
+        partition = new MirroredPartition(
+                node.directory.find(id, 0).orElseThrow(),
+                node.vertx.getOrCreateContext(),
+                MirrorAdmission.IMMEDIATE,
+                clock);
         MirrorLink link = new MirrorLink("east", Map.of(), NameFilter.ALL, NameFilter.ALL, 0);
         OpenLink open = new OpenLink(
                 link,

@@ -3,6 +3,7 @@ package io.millrace.feature.mirror.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.Outcome;
+import io.millrace.feature.MirrorAdmission;
 import io.millrace.log.file.FileOpener;
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange.MirrorLinked;
@@ -42,7 +43,8 @@ class OpenLinksTest {
                 running.apply(List.of(new MirrorLinked(link.with(link.options().withPaused(true)))));
         try (HostedNode node = new HostedNode(dir, 1, FileOpener.SYSTEM)) {
             Context context = node.vertx.getOrCreateContext();
-            OpenLinks links = new OpenLinks(node.vertx, 1, node.directory, UNUSABLE, READ_ONLY, new ManualClock(0));
+            OpenLinks links = new OpenLinks(
+                    node.vertx, 1, node.directory, UNUSABLE, READ_ONLY, MirrorAdmission.IMMEDIATE, new ManualClock(0));
             links.onImage(MetadataDelta.between(running.image(), paused.image()))
                     .await();
 
