@@ -62,7 +62,7 @@ function RestoreDialog({ topic, onDone, onClose }) {
       confirm=${(plan) => (plan.missing.length ? name : '')} onDone=${onDone} onClose=${onClose}
       done=${(result) => [`Restored topic ${result.topic}${result.missing.length ? ', but records may be missing' : ''}.`, ...(result.warnings ?? []).slice(0, 1)].join(' ')}
       plan=${(plan) => html`<p>${plural(plan.partitions, 'partition')} and <strong>${recordCount(plan.records, plan.records_estimated)}</strong> will be restored, with the topic's configs and committed offsets.
-        ${plan.views && `These views come back with it: ${plan.views.join(', ')}.`}</p>
+        ${plan.views && ` These views come back with it: ${plan.views.join(', ')}.`}</p>
         ${plan.missing.length > 0 && html`<p><strong>These records may be lost:</strong></p>`}<${Lines} lines=${plan.missing} /><${Lines} lines=${plan.warnings} />`}>
     <${Field} label="Name" name="name" value=${name} onInput=${setName} autofocus hint="Choose another name if the original one is in use." />
   <//>`;

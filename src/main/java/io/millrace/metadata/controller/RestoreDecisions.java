@@ -42,7 +42,7 @@ record RestoreDecisions(TopicNameIndex names) {
             return reject(
                     Reason.TOPIC_ALREADY_EXISTS,
                     "Topic " + name
-                            + " already exists. Restore the deleted topic under a different name (--as), or delete the"
+                            + " already exists. Restore the deleted topic under a different name, or delete the"
                             + " existing topic first.");
         }
         if (!newName.equals(name) && (InternalTopics.contains(newName) || InternalTopics.isReplayed(newName))) {

@@ -98,7 +98,6 @@ public record ResetPlan(List<Change> changes, List<Move> moves) {
     /** Such an offset would be clamped to the end, so that the group skips all records. */
     private static String timestampAsOffsetMessage(long offset, Instant time) {
         return "Offset " + offset + " is beyond the end of every partition. Did you mean the time " + time
-                + "? Reset to a timestamp instead: --to @" + time.toEpochMilli()
-                + " (to=timestamp). To skip all records, use --to latest (to=latest).";
+                + "? Reset to that timestamp instead. To skip all records, reset to the latest offset.";
     }
 }

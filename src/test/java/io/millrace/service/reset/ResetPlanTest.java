@@ -51,7 +51,8 @@ class ResetPlanTest {
     @ValueSource(longs = {1_767_225_600L, 1_767_225_600_000L, 1_767_225_600_000_000L, 1_767_225_600_000_000_000L})
     void rejectsATimestampAsTheOffset(long offset) {
         assertThat(plan(new ResetTarget.Offset(offset), BOUNDS).error().message())
-                .contains("2026-01-01T00:00:00Z", "@1767225600000");
+                .contains("2026-01-01T00:00:00Z", "timestamp")
+                .doesNotContain("--");
     }
 
     @ParameterizedTest

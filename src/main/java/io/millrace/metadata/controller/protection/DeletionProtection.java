@@ -79,7 +79,7 @@ public final class DeletionProtection {
         return isEnabled(topic.overrides())
                 ? Optional.of(new OperationError(
                         Reason.POLICY_VIOLATION,
-                        "Topic %s has deletion protection, so %s. To proceed anyway, first run: millrace topic alter %s -c %s=false"
+                        "Topic %s has deletion protection, so %s. To proceed anyway, first unprotect the topic: millrace topic alter %s -c %s=false"
                                 .formatted(topic.name(), consequence, topic.name(), KEY)))
                 : Optional.empty();
     }
