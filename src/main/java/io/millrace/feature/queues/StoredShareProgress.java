@@ -32,14 +32,14 @@ final class StoredShareProgress implements ShareProgress {
                 .send(new ShareCommand.Read(key, ShareCommand.ANY_EPOCH))
                 .compose(outcome -> Future.all(blocking, bound)
                         .map(done -> outcome.fold(
-                                state -> startOffset(state, blocking.result(), bound.result()),
+                                state -> startOffset(groupId, state, blocking.result(), bound.result()),
                                 StoredShareProgress::missing)));
     }
 
-    private static StartOffset startOffset(
-            ShareState state, Optional<BlockingRecord> blocking, Optional<String> bound) {
+    private StartOffset startOffset(
+            String groupId, ShareState state, Optional<BlockingRecord> blocking, Optional<String> bound) {
         return state.startOffset() == ShareState.UNSET
-                ? StartOffset.Missing.NOT_STARTED
+                ? beforeFirstFetch(groupId)
                 : new StartOffset.Shared(
                         state.startOffset(),
                         Math.max(0, state.settledCount()),
@@ -48,6 +48,17 @@ final class StoredShareProgress implements ShareProgress {
                         bound,
                         state.totals().done(),
                         state.totals().failed());
+    }
+
+    /** Jobs wait for a queue's first worker as they do for any later one. */
+    private StartOffset beforeFirstFetch(String groupId) {
+        var config = coordination.settings().of(groupId);
+        if (config.resetsToEarliest()) {
+            return StartOffset.Missing.STARTS_AT_EARLIEST;
+        }
+        return config.resetByDuration().isPresent()
+                ? StartOffset.Missing.NOT_OBSERVED
+                : StartOffset.Missing.NOT_STARTED;
     }
 
     /**

@@ -37,8 +37,11 @@ public sealed interface StartOffset {
         /** The consumer may have started anywhere, so the whole log counts as lag. */
         NOT_OBSERVED,
 
-        /** The share group has not fetched from the partition yet, and has no lag in it. */
+        /** The share group has not fetched from the partition yet. It will start at the end, so it has no lag there. */
         NOT_STARTED,
+
+        /** The share group has not fetched from the partition yet. It will start at the beginning, so the whole log is its lag. */
+        STARTS_AT_EARLIEST,
 
         /** The share coordinator did not respond. */
         UNAVAILABLE
@@ -52,6 +55,6 @@ public sealed interface StartOffset {
         if (this instanceof Reset reset) {
             return Optional.of(reset.offset());
         }
-        return this == Missing.NOT_OBSERVED ? Optional.of(0L) : Optional.empty();
+        return this == Missing.NOT_OBSERVED || this == Missing.STARTS_AT_EARLIEST ? Optional.of(0L) : Optional.empty();
     }
 }

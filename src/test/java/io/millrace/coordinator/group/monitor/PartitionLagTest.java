@@ -29,6 +29,18 @@ class PartitionLagTest {
     }
 
     @Test
+    void shareGroupThatWillStartAtTheBeginningLagsByTheWholeLogAndHasLostNothing() {
+        PartitionView fresh = new PartitionView(TopicId.ZERO, Looks.PARTITION, Optional.empty(), Optional.empty());
+
+        PartitionLag lag =
+                PartitionLag.of(fresh, StartOffset.Missing.STARTS_AT_EARLIEST, Optional.of(log(10, 30, 30)), NOW_MS);
+
+        assertThat(lag.lag()).contains(20L);
+        assertThat(lag.isLagAssumed()).isFalse();
+        assertThat(lag.lost()).isZero();
+    }
+
+    @Test
     void countsFromTheStartOffsetWithoutACommit() {
         PartitionView fresh = new PartitionView(TopicId.ZERO, Looks.PARTITION, Optional.empty(), Optional.of("m-1"));
         Optional<LogView> log = Optional.of(log(0, 30, 30));
