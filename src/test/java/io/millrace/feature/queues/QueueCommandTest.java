@@ -230,6 +230,16 @@ class QueueCommandTest {
     }
 
     @Test
+    void planOfADeletionCountsTheUnfinishedJobs() {
+        succeed("queue create backlog");
+        assertThat(succeed("queue delete backlog --dry-run")).doesNotContain("unfinished");
+
+        call("POST", "/api/v1/topics/backlog/batch", "{\"records\":[{\"value\":\"a\"},{\"value\":\"b\"}]}");
+
+        assertThat(succeed("queue delete backlog --dry-run")).contains("2 unfinished jobs in topic backlog");
+    }
+
+    @Test
     void deletesNothingWithoutEveryPermission() {
         succeed("queue create ann-foreign");
 
@@ -248,6 +258,46 @@ class QueueCommandTest {
         assertThat(run("queue redrive mailers 0:5").exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(succeed("queue redrive mailers --all --yes --json")).contains("\"redriven\":1");
         assertThat(run("queue delete mailers --yes").err()).contains("Stop its workers");
+    }
+
+    @Test
+    void listsAndRedrivesAFailedJobByTheIdThatItsWorkerShows() {
+        succeed("queue create named");
+        call("POST", "/api/v1/topics/named/records", "{\"to\":\"ann\"}");
+        String path = "/api/v1/topics/named/queues/named";
+        String receipt = call("POST", path + "/receive", "")
+                .getJsonArray("records")
+                .getJsonObject(0)
+                .getString("receipt");
+        assertThat(send("POST", path + "/accept", "{\"receipts\":[\"" + receipt + "\"]}")
+                        .status())
+                .isBetween(200, 204);
+        failOneJob("named", "named");
+        assertThat(succeed("queue failed named")).startsWith("named-0-1 ");
+        assertThat(succeed("queue redrive named 0:0 --dry-run")).contains("1 failed job");
+
+        Run redrive = run("queue redrive named named-0-0 named-0-1");
+
+        assertThat(redrive.out()).contains("Redrove 1 job");
+        assertThat(redrive.err()).contains("named-0-0 is not a failed job").doesNotContain("named-0-1");
+        assertThat(call("POST", path + "/receive", "")
+                        .getJsonArray("records")
+                        .getJsonObject(0)
+                        .getLong("offset"))
+                .isEqualTo(1);
+    }
+
+    @Test
+    void jobsAreLagBeforeTheFirstWorkerStarts() {
+        succeed("queue create unattended");
+
+        call("POST", "/api/v1/topics/unattended/batch", "{\"records\":[{\"value\":\"a\"},{\"value\":\"b\"}]}");
+
+        Await.until(
+                "the jobs count as lag",
+                () -> call("GET", "/admin/groups/unattended/watch", "").getLong("lag") == 2);
+        assertThat(call("GET", "/admin/groups/unattended/watch", "").getString("health_message"))
+                .doesNotContain("no lag");
     }
 
     @Test

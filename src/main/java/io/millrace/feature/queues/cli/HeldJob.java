@@ -38,13 +38,18 @@ final class HeldJob {
         this.console = console;
         this.connection = connection;
         this.queuePath = queuePath;
-        this.id = record.getString("topic") + "-" + record.getInteger("partition") + "-" + record.getLong("offset");
+        this.id = idOf(record);
         this.attempt = record.getInteger("delivery_count");
         this.value = Base64.getDecoder().decode(Objects.requireNonNullElse(record.getString("value_base64"), ""));
         this.identity = id + "@" + record.getLong("timestamp") + "#" + Arrays.hashCode(value);
         this.receipt = record.getString("receipt");
         this.intervalMs = lockMs / EXTENSIONS_PER_LOCK;
         this.nextExtensionMs = SystemClock.INSTANCE.monotonicMs() + intervalMs;
+    }
+
+    /** Returns the ID that the worker and the queue commands show for a received or failed record. */
+    static String idOf(JsonObject record) {
+        return record.getString("topic") + "-" + record.getInteger("partition") + "-" + record.getLong("offset");
     }
 
     String id() {

@@ -69,7 +69,7 @@ final class QueueFailedCommand implements Callable<Integer> {
 
     private void print(JsonObject job) {
         printed++;
-        console.println(job.getString("id") + "  " + job.getString("reason") + " after "
+        console.println(HeldJob.idOf(job) + "  " + job.getString("reason") + " after "
                 + DisplayFormat.count(job.getLong("delivery_count"), "attempt") + ", at "
                 + Instant.ofEpochMilli(job.getLong("failed_at")).truncatedTo(ChronoUnit.SECONDS));
         String value = job.containsKey("value_base64")

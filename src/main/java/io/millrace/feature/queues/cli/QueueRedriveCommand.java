@@ -13,10 +13,13 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -33,6 +36,7 @@ final class QueueRedriveCommand implements Callable<Integer> {
 
     private static final int MAX_PER_REQUEST = 500;
     private static final int MAX_PER_RUN = 1_000_000;
+    private static final Pattern POSITION = Pattern.compile("[0-9]+:[0-9]+");
 
     private final Console console;
 
@@ -103,16 +107,27 @@ final class QueueRedriveCommand implements Callable<Integer> {
         return found;
     }
 
+    /** Returns the DLQ positions of the chosen jobs. The HTTP API identifies a failed job by its position, so that is accepted too. */
     private List<String> findChosen(BrokerHttpClient broker, String path) throws InterruptedException {
-        Set<String> failed = new HashSet<>();
-        for (String id : ids) {
-            QueueSelection.forEachFailed(broker, path, id, 1, job -> failed.add(job.getString("id")));
-            if (!failed.contains(id)) {
-                failures.add(id + " is not a failed job of queue " + queue.name()
-                        + ". It may have been redriven or discarded.");
+        Set<String> chosen = Set.copyOf(ids);
+        Set<String> unknown = new LinkedHashSet<>(ids);
+        Set<String> found = new LinkedHashSet<>();
+        Consumer<JsonObject> select = job -> Stream.of(HeldJob.idOf(job), job.getString("id"))
+                .filter(chosen::contains)
+                .forEach(id -> {
+                    unknown.remove(id);
+                    found.add(job.getString("id"));
+                });
+        if (ids.stream().allMatch(POSITION.asMatchPredicate())) {
+            for (String id : ids) {
+                QueueSelection.forEachFailed(broker, path, id, 1, select);
             }
+        } else {
+            QueueSelection.forEachFailed(broker, path, "0:0", Integer.MAX_VALUE, select);
         }
-        return ids.stream().distinct().filter(failed::contains).toList();
+        unknown.forEach(id -> failures.add(
+                id + " is not a failed job of queue " + queue.name() + ". It may have been redriven or discarded."));
+        return List.copyOf(found);
     }
 
     private int report(Result result, String text) {

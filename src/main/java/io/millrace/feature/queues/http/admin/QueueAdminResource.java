@@ -8,7 +8,6 @@ import io.millrace.http.spec.Param;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
 import io.vertx.core.Future;
-import java.util.List;
 
 /** Serves {@code /admin/queues}. Immutable. */
 public record QueueAdminResource(QueueService queues) {
@@ -51,8 +50,10 @@ public record QueueAdminResource(QueueService queues) {
 
     private Future<QueuePlan> delete(ApiRequest request) {
         String name = request.pathParameter("queue");
-        return queues.delete(name, request.queryFlag("keep_topic"), request.permissions(), request.dryRun())
-                .map(deletion ->
-                        new QueuePlan(request.dryRun(), name, deletion.changes(), List.of(), deletion.topics(), true));
+        return queues.unfinishedJobs(name, request.permissions())
+                .compose(notes -> queues.delete(
+                                name, request.queryFlag("keep_topic"), request.permissions(), request.dryRun())
+                        .map(deletion -> new QueuePlan(
+                                request.dryRun(), name, deletion.changes(), notes, deletion.topics(), true)));
     }
 }

@@ -2,6 +2,7 @@ package io.millrace.feature.queues.http.admin;
 
 import io.millrace.common.Clock;
 import io.millrace.common.config.group.ShareConfig;
+import io.millrace.common.text.Amounts;
 import io.millrace.feature.HttpContext;
 import io.millrace.feature.QueueRegistry;
 import io.millrace.feature.queues.http.admin.QueueGroups.Group;
@@ -23,6 +24,7 @@ import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -71,6 +73,29 @@ public final class QueueService implements QueueRegistry {
                 .compose(group -> latestImage()
                         .compose(image ->
                                 new QueueDeletion(http, configs, groups, image, group, caller).run(keepTopic, dryRun)));
+    }
+
+    /** Returns a sentence for each topic of a queue in which a deletion would abandon jobs. */
+    Future<List<String>> unfinishedJobs(String name, CallerPermissions caller) {
+        return groups.find(name)
+                .compose(
+                        group -> summaries(entries(name, group.topics(), caller).toList()))
+                .map(topics -> topics.stream()
+                        .flatMap(topic -> unfinishedJobs(topic).stream())
+                        .toList());
+    }
+
+    private static Optional<String> unfinishedJobs(QueueSummary summary) {
+        QueueCountsResource.JobCounts jobs = summary.jobs();
+        if (jobs == null) {
+            return Optional.of("The number of unfinished jobs in topic " + summary.topic() + " is unknown.");
+        }
+        // The waiting jobs can include transaction markers.
+        long unfinished = jobs.waiting() + jobs.locked() + jobs.delayed();
+        return unfinished == 0
+                ? Optional.empty()
+                : Optional.of("Up to " + Amounts.count(unfinished, "unfinished job") + " in topic " + summary.topic()
+                        + " will not be delivered.");
     }
 
     /** This broker's own image may lack a change that another broker has just confirmed. */
