@@ -107,7 +107,7 @@ function TopicList({ pages, search, sort, onSort, chosen, onChoose }) {
     return search
       ? html`<${Empty} title="No topics match “${search}”">The search is case-insensitive and matches any part of a name.<//>`
       : seesAll
-        ? html`<${Empty} title="No topics">Create a topic here, with bin/millrace topic create, or with any Kafka client.<//>`
+        ? html`<${Empty} title="No topics">Create a topic here, with millrace topic create, or with any Kafka client.<//>`
         : html`<${Empty} title="No accessible topics">Ask an administrator for permissions on the topics that you need.<//>`;
   }
   // Hide the owner column if no topic on the first page has an owner.

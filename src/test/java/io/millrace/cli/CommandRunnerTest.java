@@ -123,7 +123,7 @@ class CommandRunnerTest {
         assertThat(exitCode).isEqualTo(ExitCode.FAILED);
         assertThat(captured.err())
                 .contains("Cannot connect to a broker at " + address)
-                .contains("bin/millrace start", "/ready")
+                .contains("'millrace start'", "/ready")
                 .doesNotContain("\tat ");
     }
 

@@ -6,9 +6,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class TimeoutOptionTest {
-    /** These commands start a broker or work on files. */
+    /** These commands start a broker, work on files or only print. */
     private static final List<String> LOCAL_COMMANDS = List.of("""
-            start, dev-cluster, load-classes, restore, completion, version, dump-log, cluster ca, cluster init, cluster recover,
+            start, dev-cluster, load-classes, restore, completion, help, version, dump-log, cluster ca, cluster init, cluster recover,
             inspect, log-dir recover, log-dir reset-metadata,
             profile create, profile use, profile delete, profile list, profile show""".split(",\\s"));
 
