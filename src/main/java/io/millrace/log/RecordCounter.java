@@ -67,6 +67,11 @@ public final class RecordCounter {
         return budgetBytes >= 0 && isIncomplete();
     }
 
+    /** Returns whether the count leaves out a transaction because its marker was not found. */
+    public boolean hasUndecided() {
+        return !undecided.isEmpty();
+    }
+
     private boolean isIncomplete() {
         return nextOffset < toOffset || !undecided.isEmpty();
     }

@@ -58,8 +58,11 @@ public final class RestoreRounds implements AutoCloseable {
     private final List<LossyProxy> proxies = new ArrayList<>();
     private final Map<String, ChildProcess> clients = new TreeMap<>();
 
-    /** The topics that have had the name, with their numbers of offsets when they lost it. */
-    private final Map<String, Long> renamed = new TreeMap<>();
+    /** The topics that have had the name, with the numbers of records that their restores reported, unless those were estimates. */
+    private final Map<String, Long> exactCounts = new TreeMap<>();
+
+    /** The end offsets of those topics after their restores. */
+    private final Map<TopicPartition, Long> renamed = new HashMap<>();
 
     RestoreRounds(Path home, int brokers) {
         this.brokers = brokers;
@@ -189,10 +192,15 @@ public final class RestoreRounds implements AutoCloseable {
     }
 
     private void rename(String id) {
-        String name = "orders-" + renamed.size();
+        String name = "orders-" + renamed.size() / 2;
         JsonObject restored = restore("id=" + id + "&as=" + name);
         assertThat(restored.getString("id")).isNotEqualTo(id);
-        renamed.put(name, restored.getLong("records"));
+        try (KafkaConsumer<String, String> consumer = Clients.consumer(cluster.bootstrap(), Map.of())) {
+            renamed.putAll(consumer.endOffsets(List.of(new TopicPartition(name, 0), new TopicPartition(name, 1))));
+        }
+        if (!restored.getBoolean("records_estimated")) {
+            exactCounts.put(name, restored.getLong("records"));
+        }
     }
 
     private JsonObject restore(String query) {
@@ -232,13 +240,11 @@ public final class RestoreRounds implements AutoCloseable {
                 KafkaConsumer<String, String> committed =
                         Clients.consumer(cluster.bootstrap(), Map.of("isolation.level", "read_committed"))) {
             stored.put(new TopicPartition("ledger", 0), new ArrayList<>());
-            Stream.concat(Stream.of("orders"), renamed.keySet().stream())
+            Stream.concat(Stream.of("orders"), renamed.keySet().stream().map(TopicPartition::topic))
                     .forEach(topic -> IntStream.range(0, 2)
                             .forEach(index -> stored.put(new TopicPartition(topic, index), new ArrayList<>())));
             Map<TopicPartition, Long> ends = all.endOffsets(stored.keySet());
-            Map<String, Long> sizes = new HashMap<>();
-            ends.forEach((partition, end) -> sizes.merge(partition.topic(), end, Long::sum));
-            assertThat(sizes)
+            assertThat(ends)
                     .as("no record has reached a topic under its new name")
                     .containsAllEntriesOf(renamed);
             committed.assign(stored.keySet());
@@ -250,6 +256,9 @@ public final class RestoreRounds implements AutoCloseable {
                 return ends.entrySet().stream().allMatch(end -> committed.position(end.getKey()) >= end.getValue());
             });
         }
+        Map<String, Long> sizes = new HashMap<>();
+        stored.forEach((partition, values) -> sizes.merge(partition.topic(), (long) values.size(), Long::sum));
+        assertThat(sizes.entrySet()).as("the restores have counted all records").containsAll(exactCounts.entrySet());
         assertThat(ledger.check(stored)).isEmpty();
     }
 

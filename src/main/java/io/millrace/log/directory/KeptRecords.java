@@ -19,14 +19,16 @@ final class KeptRecords {
     static RecordAmount count(KeptLogs.Entry entry, FileOpener opener, long budgetBytes) {
         KeptLog log = entry.log();
         ByteBuffer window = ByteBuffer.allocate(BatchCursor.LOOKUP_WINDOW_BYTES);
-        return new RecordCounter(log.startOffset(), log.endOffset(), Long.MAX_VALUE, budgetBytes)
-                .count(entry.directory(), counter -> {
-                    for (Path segment : LogFiles.segmentsFrom(entry.directory(), log.startOffset())) {
-                        if (counter.needsMore()) {
-                            add(counter, new SegmentFile(opener, segment, (int) Files.size(segment)), window);
-                        }
-                    }
-                });
+        RecordCounter counter = new RecordCounter(log.startOffset(), log.endOffset(), Long.MAX_VALUE, budgetBytes);
+        RecordAmount amount = counter.count(entry.directory(), unused -> {
+            for (Path segment : LogFiles.segmentsFrom(entry.directory(), log.startOffset())) {
+                if (counter.needsMore()) {
+                    add(counter, new SegmentFile(opener, segment, (int) Files.size(segment)), window);
+                }
+            }
+        });
+        // The deletion may have come between a commit and its marker, and only the coordinator knows.
+        return counter.hasUndecided() ? new RecordAmount(amount.records(), amount.bytes(), true) : amount;
     }
 
     private static void add(RecordCounter counter, SegmentFile file, ByteBuffer window) throws IOException {
