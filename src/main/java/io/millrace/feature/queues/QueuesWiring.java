@@ -21,6 +21,7 @@ import io.millrace.feature.queues.coordinator.ShareEventCodec;
 import io.millrace.feature.queues.dlq.MirroredDlqAdmission;
 import io.millrace.feature.queues.http.admin.QueueAdminResource;
 import io.millrace.feature.queues.http.admin.QueueService;
+import io.millrace.feature.queues.http.admin.QueueStart;
 import io.millrace.feature.queues.http.dlq.DeadLetterRoutes;
 import io.millrace.feature.queues.http.dlq.UnresolvedDeadLetters;
 import io.millrace.feature.queues.http.queue.QueueCountsResource;
@@ -164,7 +165,12 @@ final class QueuesWiring implements BrokerFeature {
         QueueCountsResource counts = new QueueCountsResource(
                 broker.clock(), cluster, leaders, http.services().logViews());
         counts.addTo(routes);
-        QueueService queues = new QueueService(broker.vertx(), broker.clock(), http, counts);
+        QueueService queues = new QueueService(
+                broker.vertx(),
+                broker.clock(),
+                http,
+                counts,
+                new QueueStart(broker.vertx(), broker.clock(), started().offsets(), routed));
         context.extensions().provide(QueueRegistry.class, queues);
         new QueueAdminResource(queues).addTo(routes);
         new ShareGroupResource(

@@ -301,6 +301,50 @@ class QueueCommandTest {
     }
 
     @Test
+    void listsTheJobsThatAreRemovedBeforeTheFirstWorkerStarts() throws IOException {
+        succeed("queue create trimmed");
+        apply("queues: [{name: trimmed-from-file}]", "--yes");
+
+        for (String queue : List.of("trimmed", "trimmed-from-file")) {
+            call("POST", "/api/v1/topics/" + queue + "/batch", "{\"records\":[{\"value\":\"a\"},{\"value\":\"b\"}]}");
+            succeed("topic trim " + queue + " --before 1 --yes");
+
+            assertThat(succeed("queue failed " + queue)).startsWith(queue + "-0-0  expired");
+            assertThat(call("GET", "/api/v1/topics/" + queue + "/queues/" + queue, "")
+                            .getMap())
+                    .containsEntry("waiting", 1)
+                    .containsEntry("failed", 1);
+        }
+    }
+
+    @Test
+    void countsADelayedJobBeforeTheFirstWorkerStarts() {
+        succeed("queue create reminders");
+
+        call(
+                "POST",
+                "/api/v1/topics/reminders/batch",
+                "{\"records\":[{\"value\":\"a\",\"headers\":{\"deliver-after\":\"1h\"}}]}");
+
+        assertThat(call("GET", "/api/v1/topics/reminders/queues/reminders", "").getMap())
+                .containsEntry("waiting", 0)
+                .containsEntry("delayed", 1);
+    }
+
+    @Test
+    void creationSaysWhichEarlierJobsReturn() {
+        succeed("queue create returning");
+        failOneJob("returning", "returning");
+        call("DELETE", "/admin/topics/returning", "");
+        assertThat(succeed("queue create returning")).doesNotContain("listed again");
+
+        succeed("queue create undeleted");
+        succeed("queue delete undeleted --yes");
+        succeed("topic restore undeleted --yes");
+        assertThat(succeed("queue create undeleted --yes")).contains("Each of its records is a job");
+    }
+
+    @Test
     void exportsWhatAFileDeclares() throws IOException {
         apply("""
                 topics: {tuned: {partitions: 2, configs: {retention.ms: 1d}}}

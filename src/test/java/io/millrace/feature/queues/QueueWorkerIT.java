@@ -138,7 +138,13 @@ class QueueWorkerIT {
             assertThat(worker.awaitExit(Await.PATIENCE)).isEqualTo(2);
 
             assertThat(worker.stderr()).contains("no-such-interpreter");
-            assertThat(counts("broken").getMap()).containsEntry("waiting", 1).containsEntry("started", false);
+            assertThat(counts("broken").getMap()).containsEntry("waiting", 1).containsEntry("locked", 0);
+            assertThat(http.post("/api/v1/topics/broken/queues/broken/receive", "{}")
+                            .json()
+                            .getJsonArray("records")
+                            .getJsonObject(0)
+                            .getInteger("delivery_count"))
+                    .isEqualTo(1);
         }
     }
 

@@ -206,6 +206,11 @@ public final class RoutedShares {
         });
     }
 
+    /** Makes the leader load a group's state, which persists its start offset if it has none. Returns the log start offset. */
+    public Future<Outcome<Long>> load(String groupId, PartitionId place) {
+        return redeliver(groupId, place, List.of(), 0);
+    }
+
     /** Redelivers acknowledged records to a group. Returns the log start offset. */
     public Future<Outcome<Long>> redeliver(String groupId, PartitionId place, List<Long> offsets, int times) {
         int leader = leaderOf(place);

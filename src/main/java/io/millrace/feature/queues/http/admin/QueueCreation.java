@@ -66,7 +66,7 @@ final class QueueCreation {
         boolean exists = !createsGroup || topic.filter(QueueConfigs::isOwnTopic).isPresent();
         if (createsGroup || group.topics().contains(name)) {
             requireVisibleTopic();
-            topic.ifPresentOrElse(found -> checkTopic(found, exists), this::planTopic);
+            topic.ifPresentOrElse(found -> checkTopic(found, createsGroup), this::planTopic);
         } else {
             requireNoCounts("Queue '" + name + "' exists, and consumes a topic with another name.");
         }
@@ -110,7 +110,7 @@ final class QueueCreation {
         changes.add("Create topic " + name + ", which keeps jobs until they are finished.");
     }
 
-    private void checkTopic(TopicRegistration topic, boolean queueExists) {
+    private void checkTopic(TopicRegistration topic, boolean createsGroup) {
         int partitions = topic.partitions().size();
         int replicas = topic.partitions().get(0).targetReplicas().size();
         if (Objects.requireNonNullElse(request.partitions(), partitions) != partitions
@@ -118,7 +118,7 @@ final class QueueCreation {
             requireNoCounts("Topic " + name + " exists, with " + Amounts.count(partitions, "partition")
                     + " and replication factor " + replicas + ".");
         }
-        if (!queueExists) {
+        if (createsGroup) {
             notes.add("Topic " + name + " exists and is not changed. Each of its records is a job.");
         }
         if (topic.isView() || !caller.has(RoutePermission.onTopic(Operation.DESCRIBE_CONFIGS, name))) {
@@ -170,7 +170,7 @@ final class QueueCreation {
             notes.add("Group " + name + " keeps the configs that it already has: " + String.join(", ", kept) + ".");
         }
         String dlq = configs.effective(wanted).deadLetters().topic();
-        if (image.topic(dlq).isPresent() && caller.canSeeTopic(dlq)) {
+        if (topics.isEmpty() && image.topic(dlq).isPresent() && caller.canSeeTopic(dlq)) {
             notes.add("Topic " + dlq + " exists. Any failed jobs of an earlier queue " + name
                     + " in it are listed again.");
         }

@@ -37,15 +37,17 @@ public final class QueueService implements QueueRegistry {
     private final QueueConfigs configs;
     private final QueueGroups groups;
     private final QueueCountsResource counts;
+    private final QueueStart start;
 
     /** One topic of a queue. */
     private record Source(String name, TopicRegistration topic) {}
 
-    public QueueService(Vertx vertx, Clock clock, HttpContext http, QueueCountsResource counts) {
+    public QueueService(Vertx vertx, Clock clock, HttpContext http, QueueCountsResource counts, QueueStart start) {
         this.http = http;
         this.configs = new QueueConfigs(http.services().configs());
         this.groups = new QueueGroups(vertx, clock, http);
         this.counts = counts;
+        this.start = start;
     }
 
     static RequestRejectedException notFound(String name) {
@@ -63,7 +65,19 @@ public final class QueueService implements QueueRegistry {
                 .recover(failure -> failure instanceof RequestRejectedException rejected
                                 && rejected.problem().code() == ProblemCode.TOPIC_EXISTS
                         ? attempt.get()
-                        : Future.failedFuture(failure));
+                        : Future.failedFuture(failure))
+                .compose(plan ->
+                        dryRun ? Future.succeededFuture(plan) : start(name).map(plan));
+    }
+
+    /** An existing queue can consume topics with other names only. Its workers have started it there. */
+    private Future<Void> start(String name) {
+        return topicsOf(name)
+                .compose(topics -> latestImage()
+                        .compose(image -> image.topic(name)
+                                .filter(topic -> topics.contains(name))
+                                .map(start::start)
+                                .orElseGet(Future::succeededFuture)));
     }
 
     @Override
@@ -210,7 +224,7 @@ public final class QueueService implements QueueRegistry {
         return latestImage()
                 .compose(image -> image.topic(name).isPresent()
                                 && !QueueConfigs.storedIn(image, name).isEmpty()
-                        ? groups.create(name)
+                        ? groups.create(name).compose(created -> start(name))
                         : Future.failedFuture(new RequestRejectedException(
                                 ProblemCode.ILLEGAL_STATE, "Its topic or its group configs could not be created.")));
     }

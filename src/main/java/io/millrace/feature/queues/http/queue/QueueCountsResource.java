@@ -50,7 +50,7 @@ public record QueueCountsResource(Clock clock, ClusterView cluster, LeaderCounts
             long done,
 
             @Doc(
-                    "Jobs that were rejected, reached the delivery limit or were deleted by retention, and were not redriven")
+                    "Jobs that were rejected, reached the delivery limit or were deleted by retention, and were not redriven in place")
             long failed) {
         JobCounts plus(JobCounts other) {
             return new JobCounts(
@@ -72,7 +72,7 @@ public record QueueCountsResource(Clock clock, ClusterView cluster, LeaderCounts
             @Doc("The topic") String topic,
             @Doc("The name of the queue") String queue,
 
-            @Doc("Whether a worker has ever received from the queue")
+            @Doc("Whether the queue was created, explicitly or by a receive")
             boolean started,
 
             @JsonUnwrapped JobCounts counts,
@@ -95,8 +95,8 @@ public record QueueCountsResource(Clock clock, ClusterView cluster, LeaderCounts
                                 .and(RequiredPermissions.onGroup(Operation.DESCRIBE)),
                         "Returns the number of a queue's jobs in each state")
                 .application()
-                .description("Each job is in exactly one count. The request does not create the queue. Until a worker"
-                        + " receives from it, all jobs are waiting.")
+                .description("Each job is in exactly one count. The request does not create the queue. Until it"
+                        + " exists, all jobs are waiting.")
                 .responseExample("""
                         {"topic":"orders","queue":"billing","started":true,"waiting":120,"locked":16,"delayed":7,"done":5400,
                         "failed":2,"oldest_job_age_ms":64000,"oldest_waiting_age_ms":900,"limits":[],

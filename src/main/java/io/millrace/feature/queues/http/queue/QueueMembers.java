@@ -168,7 +168,7 @@ final class QueueMembers {
         return AsyncLoop.inBatches(
                         queue.partitions(),
                         MAX_CONCURRENT_LOADS,
-                        partition -> shares.redeliver(queue.groupId(), partition, List.of(), 0)
+                        partition -> shares.load(queue.groupId(), partition)
                                 .onSuccess(outcome -> all.compareAndSet(true, outcome instanceof Outcome.Done<Long>)))
                 .map(done -> all.get());
     }
