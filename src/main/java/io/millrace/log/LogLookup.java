@@ -194,7 +194,7 @@ public final class LogLookup {
         return count(fromOffset, new RecordCounter(fromOffset, toOffsetExclusive, Long.MAX_VALUE, budgetBytes));
     }
 
-    /** Counts the records from an offset on that are past a limit of {@code config}. Late timestamps count by whole batches. */
+    /** Counts the records from an offset on that are past a limit of {@code config}. */
     public RecordAmount countPastLimits(TopicConfig config, long fromOffset, long highWatermark, long budgetBytes)
             throws IOException {
         long end = expired.endOffset(config, fromOffset, highWatermark);

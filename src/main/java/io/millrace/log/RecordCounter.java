@@ -40,7 +40,7 @@ public final class RecordCounter {
         void readInto(RecordCounter counter) throws IOException;
     }
 
-    /** Creates a counter of the batches whose timestamps are all before {@code beforeMs}. */
+    /** Creates a counter of the records whose timestamps are before {@code beforeMs}. */
     public RecordCounter(long fromOffset, long toOffsetExclusive, long beforeMs, long budgetBytes) {
         this.fromOffset = fromOffset;
         this.toOffset = toOffsetExclusive;
@@ -105,7 +105,7 @@ public final class RecordCounter {
                             .isPresent()) {
                 records += ended;
             }
-        } else if (first < toOffset && batch.maxTimestampMs() < beforeMs) {
+        } else if (first < toOffset) {
             long count = recordsIn(cursor, first, Math.min(toOffset, nextOffset));
             bytes += cursor.sizeBytes() * count / Math.max(1, batch.recordCount());
             if (!batch.isTransactional()) {
@@ -116,19 +116,21 @@ public final class RecordCounter {
         }
     }
 
-    /** Only a part of a batch that compaction has left with gaps needs its records read. */
-    private static long recordsIn(BatchCursor cursor, long first, long end) throws IOException, CorruptRecordException {
+    /** Reads the records only of a batch with timestamps from {@code beforeMs} on, or of a part of a batch with gaps. */
+    private long recordsIn(BatchCursor cursor, long first, long end) throws IOException, CorruptRecordException {
         RecordBatch batch = cursor.batch();
-        if (batch.recordCount() == batch.lastOffsetDelta() + 1) {
+        boolean allBefore = batch.maxTimestampMs() < beforeMs;
+        if (allBefore && batch.recordCount() == batch.lastOffsetDelta() + 1) {
             return end - first;
         }
-        if (first == batch.baseOffset() && end == batch.nextOffset()) {
+        if (allBefore && first == batch.baseOffset() && end == batch.nextOffset()) {
             return batch.recordCount();
         }
+        budgetBytes -= allBefore ? 0 : Math.max(0, cursor.sizeBytes() - BatchCursor.LOOKUP_WINDOW_BYTES);
         long count = 0;
         try (RecordReader reader = RecordReader.open(cursor.readWhole())) {
             while (reader.next()) {
-                count += reader.offset() >= first && reader.offset() < end ? 1 : 0;
+                count += reader.offset() >= first && reader.offset() < end && reader.timestampMs() < beforeMs ? 1 : 0;
             }
         }
         return count;

@@ -95,6 +95,20 @@ class HttpPlansTest {
     }
 
     @Test
+    void aLowerRetentionCountsOldRecordsInTheBatchOfANewOne() {
+        http.createTopic("late", 1);
+        JsonObject old = JsonObject.of("value", 1, "timestamp", System.currentTimeMillis() - 7_200_000);
+        JsonObject records = JsonObject.of("records", JsonArray.of(JsonObject.of("value", 0), old, old));
+        assertThat(http.postKafka("/topics/late", "json", records.encode()).status())
+                .isEqualTo(200);
+
+        JsonObject loss = loss("late", "delete", plan("/admin/topics/late/configs", "{\"retention.ms\":3600000}"));
+
+        assertThat(loss.getLong("records")).isZero();
+        assertThat(loss.getLong("later_records")).isEqualTo(2);
+    }
+
+    @Test
     void aChosenSegmentSizeDefersTheLoss() {
         http.createTopic("segmented", 1);
         http.produceNumbers("segmented", 0, 10);
