@@ -40,8 +40,8 @@ function Directory({ broker, directory, advice, onDone }) {
   return html`<${Panel} title=${place} actions=${reason ? html`<${Badge} tone="bad">offline<//>` : html`<span class="quiet">${bytes(usable)} free of ${bytes(total)}, ${plural(replicas.length, 'log')}</span>`}>
     ${reason ? html`<p class="inside">${reason}</p>` : html`<div class="inside"><${Meter} share=${1 - usable / total} label="Disk usage of ${place}" /></div>`}
     ${advice && html`<p class="inside loss"><${Icon} name="warning" /><span>${advice}</span></p>`}
-    ${!advice && !reason && html`<p class="inside quiet">The free space at which producers are throttled and then rejected depends on
-      <${Link} href="${brokerHref(broker)}?tab=settings&setting=disk.min.free.bytes">disk.min.free.bytes<//>.</p>`}
+    ${!advice && !reason && html`<p class="inside quiet">The free space at which producers are throttled and then rejected
+      depends on <${Link} href="${brokerHref(broker)}?tab=settings&setting=disk.min.free.bytes">disk.min.free.bytes<//>.</p>`}
     <div class="inside"><${Choice} label="Group disk usage" options=${VIEWS} value=${view} onChange=${setView} /></div>
     ${view === 'topics' ? html`<${DiskTopics} broker=${broker} place=${place} replicas=${replicas} onDone=${onDone} />` : replicas.length > 200
       ? html`<div class="log-dir"><${VirtualTable} ...${table} pages=${localPages(rows)} /></div>`

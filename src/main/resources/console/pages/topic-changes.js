@@ -51,27 +51,29 @@ const EMPTY_COLUMNS = [
   { key: 'partition', title: 'Partition', number: true, width: '96px', cell: ({ partition }) => partition },
   { key: 'from', title: 'Start offset', number: true, cell: (plan) => count(plan.log_start_offset) },
   { key: 'to', title: 'End offset', number: true, cell: (plan) => count(plan.end_offset) },
-  { key: 'records', title: 'Records to delete', number: true, cell: (plan) => plan.message ?? count(plan.records) },
+  { key: 'records', title: 'Records to delete', number: true, cell: (plan) => count(plan.records) },
 ];
 
-/** Reports the deleted records, and the partitions that did not confirm the deletion. */
-function emptied(topic, { records, records_estimated: estimated, partitions, missing_partitions: missing }) {
+/** The sentences about the partitions whose records a plan or a result does not count. */
+export function notEmptied({ dry_run: dryRun, partitions, missing_partitions: missing }) {
   const open = partitions.filter(({ message }) => message);
-  const gone = `Deleted ${recordCount(records, estimated)} from ${topic}.`;
-  return [gone,
-    open.length > 0 && `${plural(open.length, 'partition')} did not confirm the deletion: ${open[0].message.replace(/\.?$/, '.')}`,
-    missing > 0 && `${plural(missing, 'partition')} could not be reached and may still contain records.`].filter(Boolean).join(' ');
+  return [
+    open.length > 0 && `${plural(open.length, 'partition')} ${dryRun ? 'cannot be emptied' : 'did not confirm the deletion'}: ${open[0].message.replace(/\.?$/, '.')}`,
+    missing > 0 && (dryRun
+      ? `${plural(missing, 'partition')} cannot be reached. The records there are not counted, and are deleted only if their broker returns before you confirm.`
+      : `${plural(missing, 'partition')} could not be reached and may still contain records.`)].filter(Boolean);
 }
 
 export function EmptyTopicDialog({ topic, onDone, onClose }) {
   return html`<${PlanDialog} title="Empty ${topic}" action="Delete all records" confirm=${topic}
       run=${(dryRun) => post(path`/admin/topics/${topic}/empty`, undefined, { dry_run: dryRun })}
-      done=${(result) => emptied(topic, result)} onDone=${onDone} onClose=${onClose}
-      plan=${(plan) => html`<p>This permanently deletes <strong>${recordCount(plan.records, plan.records_estimated)}</strong> in ${plural(plan.partitions.length, 'partition')}.
+      done=${(result) => [`Deleted ${recordCount(result.records, result.records_estimated)} from ${topic}.`, ...notEmptied(result)].join(' ')} worth=${(plan) => plan.partitions.some(({ message }) => !message)}
+      onDone=${onDone} onClose=${onClose}
+      plan=${(plan) => html`<p>This permanently deletes <strong>${recordCount(plan.records, plan.records_estimated)}</strong> in ${plural(plan.partitions.filter(({ message }) => !message).length, 'partition')}.
         The topic and its configuration are kept, and offsets are not reset. Disk space is freed immediately on a nearly full disk, and otherwise after a few minutes.</p>
-        <${Dependents} plans=${[plan]} /><${Use} use=${plan.use} />
-        ${plan.partitions.some(({ records, message }) => records > 0 || message) && html`<${Table} label="Records to delete" columns=${EMPTY_COLUMNS}
-          rows=${plan.partitions.filter(({ records, message }) => records > 0 || message)} rowKey=${({ partition }) => partition} />`}`} />`;
+        <${Warnings} warnings=${notEmptied(plan)} /><${Dependents} plans=${[plan]} /><${Use} use=${plan.use} />
+        ${plan.partitions.some(({ records }) => records > 0) && html`<${Table} label="Records to delete" columns=${EMPTY_COLUMNS}
+          rows=${plan.partitions.filter(({ records }) => records > 0)} rowKey=${({ partition }) => partition} />`}`} />`;
 }
 
 /** States what remains after a deletion. */

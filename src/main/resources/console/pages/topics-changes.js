@@ -8,7 +8,7 @@ import { Dependents, Losses, Warnings, recordCount } from '../components/Consequ
 import { Field } from '../components/Field.js';
 import { PlanDialog } from '../components/PlanDialog.js';
 import { Table } from '../components/Table.js';
-import { PurgeChoice, restorableText } from './topic-changes.js';
+import { PurgeChoice, notEmptied, restorableText } from './topic-changes.js';
 
 const AT_ONCE = 8;
 
@@ -24,7 +24,16 @@ async function each(topics, ask) {
   return answers;
 }
 
-const done = (answers) => answers.filter(({ refused }) => !refused).length;
+const accepted = (answers) => answers.filter(({ refused }) => !refused).map(({ topic }) => topic);
+const done = (answers) => accepted(answers).length;
+
+/** Returns the `run` of a dialog. The change leaves out the topics that the shown plan has refused. */
+const runEach = (topics, ask) => (dryRun, shown) => each(dryRun ? topics : accepted(shown), (topic) => ask(topic, dryRun));
+
+const refusals = (answers) => answers.filter(({ refused }) => refused).map(({ topic, refused }) => `${topic}: ${refused.message}`);
+
+/** The message after a change, with the first topics on which it failed. */
+const report = (summary, problems) => [summary, ...problems.slice(0, 3), problems.length > 3 && `${plural(problems.length - 3, 'more topic')} had problems.`].filter(Boolean).join(' ');
 
 /** The part of a plan that has its records. Emptying spares the partitions that refuse it. */
 const counted = (plan) => ('records' in plan && plan.use?.records !== null ? plan : plan.use ?? {});
@@ -44,26 +53,37 @@ function Gone({ answers, children }) {
   const unknown = answers.some(({ plan }) => plan?.use?.records === null);
   const fates = [...new Set(answers.filter(({ plan }) => plan).map(({ plan }) => (plan.restorable ? restorableText(plan.restorable) : '')))];
   const permanent = fates.every((fate) => !fate);
-  return html`<p><strong>${unknown ? 'An unknown number of records' : recordCount(sum(answers, (plan) => counted(plan).records), plans(answers).some((plan) => counted(plan).records_estimated))}</strong> (${unknown ? 'size unknown' : bytes(sum(answers, (plan) => plan.use?.bytes))}) in ${plural(done(answers), 'topic')} will be ${permanent ? 'permanently ' : ''}deleted. ${children}
-    ${!permanent && (fates.length === 1 ? fates[0] : 'Not all of them can be restored in the same way. Delete them one by one to see the plan for each.')}</p>
+  return html`<p><strong>${unknown ? 'An unknown number of records' : recordCount(sum(answers, (plan) => counted(plan).records), plans(answers).some((plan) => counted(plan).records_estimated))}</strong> (${unknown ? 'size unknown' : bytes(sum(answers, (plan) => plan.use?.bytes))}) in ${plural(done(answers), 'topic')} will be ${permanent ? 'permanently ' : ''}deleted. ${children}</p>
+    ${!permanent && html`<p>${fates.length === 1 ? fates[0] : 'Not all of them can be restored in the same way. Delete them one by one to see the plan for each.'}</p>`}
     <${Table} label="Topics" columns=${COLUMNS} rows=${answers} rowKey=${({ topic }) => topic} />`;
 }
 
 export function DeleteTopicsDialog({ topics, onDone, onClose }) {
   const [purge, setPurge] = useState(false);
   return html`<${PlanDialog} wide inputs=${[purge]} title="Delete ${plural(topics.length, 'topic')}" action="Delete topics" confirm=${plural(topics.length, 'topic')} onDone=${onDone} onClose=${onClose}
-    run=${(dryRun) => each(topics, (topic) => remove(path`/admin/topics/${topic}`, { dry_run: dryRun, purge }))}
-    done=${(answers) => `Deleted ${plural(done(answers), 'topic')}.`} plan=${(answers) => html`<${Gone} answers=${answers}>The topics will be deleted too.<//>
+    run=${runEach(topics, (topic, dryRun) => remove(path`/admin/topics/${topic}`, { dry_run: dryRun, purge }))}
+    done=${(answers) => report(`Deleted ${plural(done(answers), 'topic')}.`, refusals(answers))} plan=${(answers) => html`<${Gone} answers=${answers}>The topics will be deleted too.<//>
       <${Warnings} warnings=${warnings(answers)} /><${Dependents} deleted plans=${plans(answers)} />`}>
     <${PurgeChoice} purge=${purge} onChange=${setPurge} />
   <//>`;
 }
 
+/** Empties a topic. The broker refuses by partition, and the topic counts as refused if no partition is left. */
+async function empty(topic, dryRun) {
+  const plan = await post(path`/admin/topics/${topic}/empty`, undefined, { dry_run: dryRun });
+  if (plan.partitions.every(({ message }) => message)) throw new Error(plan.partitions[0]?.message ?? 'No partition can be reached.');
+  return plan;
+}
+
+/** Names the topics that are emptied only in part. */
+const spared = (answers) => plans(answers).filter((plan) => notEmptied(plan).length).map((plan) => `${plan.topic}: ${notEmptied(plan).join(' ')}`);
+
 export function EmptyTopicsDialog({ topics, onDone, onClose }) {
   return html`<${PlanDialog} wide title="Empty ${plural(topics.length, 'topic')}" action="Delete all records" confirm=${plural(topics.length, 'topic')} onDone=${onDone} onClose=${onClose}
-    run=${(dryRun) => each(topics, (topic) => post(path`/admin/topics/${topic}/empty`, undefined, { dry_run: dryRun }))}
-    done=${(answers) => `Emptied ${plural(done(answers), 'topic')}.`} plan=${(answers) => html`<${Gone} answers=${answers}>The topics and their configuration are kept.<//>
-      <${Dependents} plans=${plans(answers)} />`} />`;
+    run=${runEach(topics, empty)}
+    done=${(answers) => report(`Deleted the records of ${plural(done(answers), 'topic')}.`, [...refusals(answers), ...spared(answers)])}
+    plan=${(answers) => html`<${Gone} answers=${answers}>The topics and their configuration are kept.<//>
+      <${Warnings} warnings=${spared(answers)} /><${Dependents} plans=${plans(answers)} />`} />`;
 }
 
 /** Sets one config on all selected topics. */
@@ -75,11 +95,11 @@ export function ConfigureTopicsDialog({ topics, onDone, onClose }) {
   const change = { [name]: value.trim() === '' ? null : value.trim() };
   const lost = (answers) => answers.flatMap(({ plan }) => plan?.losses ?? []);
   return html`<${PlanDialog} title=${topics.length === 1 ? `Edit config of ${topics[0]}` : `Edit config of ${plural(topics.length, 'topic')}`} action="Save" inputs=${[change]} onDone=${onDone} onClose=${onClose}
-      run=${(dryRun) => each(topics, (topic) => patch(path`/admin/topics/${topic}/configs`, { configs: change }, { dry_run: dryRun }))}
+      run=${runEach(topics, (topic, dryRun) => patch(path`/admin/topics/${topic}/configs`, { configs: change }, { dry_run: dryRun }))}
       confirm=${(answers) => (lost(answers).length ? plural(topics.length, 'topic') : '')}
-      done=${(answers) => `Updated ${name} for ${plural(done(answers), 'topic')}.`}
+      done=${(answers) => report(`Updated ${name} for ${plural(done(answers), 'topic')}.`, refusals(answers))}
       plan=${(answers) => html`<p><code>${name}</code> of ${plural(done(answers), 'topic')} will be set to ${value.trim() === '' ? 'the broker default' : html`<code>${value.trim()}</code>`}.</p>
-        ${answers.filter(({ refused }) => refused).map(({ topic, refused }) => html`<p key=${topic}>${topic}: ${refused.message}</p>`)}
+        ${refusals(answers).map((refusal) => html`<p key=${refusal}>${refusal}</p>`)}
         <${Warnings} warnings=${warnings(answers)} /><${Losses} losses=${lost(answers)} unresponsive=${[...new Set(plans(answers).flatMap((plan) => plan.unresponsive_brokers ?? []))]} />`}>
     <div class="fields">
       <${Field} label="Config" kind="select" name="setting" value=${name} onInput=${(next) => { setName(next); setValue(''); }}

@@ -28,7 +28,7 @@ const columns = (chosen, choose, owned, troubled) => [
   { key: 'state', title: 'State', spare: true, width: troubled ? '160px' : '92px', cell: (topic) => html`<${TopicState} topic=${topic} />` },
   { key: 'partitions', title: 'Partitions', spare: true, number: true, sortable: true, width: '102px', cell: ({ partitions }) => count(partitions) },
   { key: 'replication_factor', title: 'Replicas', spare: true, number: true, width: '84px', cell: ({ replication_factor: replicas }) => replicas },
-  { key: 'records', title: 'Records', number: true, sortable: true, width: '92px', cell: ({ records }) => orUnknown(compact, records) },
+  { key: 'records', title: 'Records', number: true, sortable: true, width: '92px', about: 'From start to end offset, so transaction markers, aborted records and compacted records count too', cell: (topic) => (topic.view_of ? '–' : orUnknown(compact, topic.records)) },
   { key: 'size', title: 'Size', number: true, sortable: true, width: '88px', about: 'Total size of the leader replicas', cell: (topic) => (topic.view_of ? '–' : orUnknown(bytes, topic.size_bytes)) },
   { key: 'rate', title: 'Bytes in', spare: true, number: true, sortable: true, width: '96px', cell: (topic) => (topic.view_of ? '–' : orUnknown(bytesPerSecond, topic.bytes_in_per_s)) },
   { key: 'out', title: 'Bytes out', spare: true, number: true, width: '96px', cell: (topic) => orUnknown(bytesPerSecond, topic.bytes_out_per_s) },

@@ -150,6 +150,23 @@ class TopicsPageIT {
     }
 
     @Test
+    void emptyingSeveralTopicsLeavesOutACompactedOneAndSaysWhy() {
+        http.createTopic("mixed-plain", 1);
+        http.produceNumbers("mixed-plain", 0, 10);
+        http.post("/admin/topics", "{\"topic_name\":\"mixed-keyed\",\"configs\":{\"cleanup.policy\":\"compact\"}}");
+        browser.open("/console/topics?search=mixed-");
+        browser.click("input[aria-label='Select mixed-plain']");
+        browser.click("input[aria-label='Select mixed-keyed']");
+
+        browser.press("Empty");
+
+        assertThat(browser.await("dialog .plan", "is compacted").getText()).contains("10 records", "in 1 topic will");
+        browser.type("dialog [name=confirm]", "2 topics");
+        browser.press("Delete all records");
+        browser.await(".toast", "Deleted the records of 1 topic.");
+    }
+
+    @Test
     void addingPartitionsToACompactedTopicNeedsAConfirmation() {
         http.post("/admin/topics", "{\"topic_name\":\"keyed\",\"configs\":{\"cleanup.policy\":\"compact\"}}");
         browser.open("/console/topics/keyed");

@@ -98,6 +98,11 @@ class WorstDayIT {
             browser.await("dialog .plan .badge.bad", "2 replicas instead of 3");
             browser.press("Cancel");
 
+            browser.open("/console/topics/only-there?tab=partitions");
+            browser.press("Empty");
+            browser.await("dialog .plan .loss", "1 partition cannot be reached");
+            browser.press("Cancel");
+
             browser.open("/console/partitions/only-there/0");
             browser.press("Reassign");
             browser.await("dialog .plan", "offline and cannot be reassigned");
