@@ -117,7 +117,7 @@ public record PartitionRegistration(
         return eligibleReplicas().isEmpty()
                 ? "none of its replicas " + replicas
                         + " is known to have every committed record; start all of these brokers with their log directories,"
-                        + " or run 'millrace partition elect --unclean'"
+                        + " or elect a leader on the partition's page in the console or with 'millrace partition elect --unclean'"
                 : "none of its in-sync replicas " + eligibleReplicas() + " is available; start one of these brokers";
     }
 

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 final class ClusterConditions {
     private static final String NO_ELIGIBLE_REPLICA =
             " The last in-sync replicas may have lost records. Start all replicas with their log directories mounted."
-                    + " If a disk is permanently lost, run 'millrace partition elect --unclean', which shows each replica's"
+                    + " If a disk is permanently lost, use the partition's page in the console or 'millrace partition elect --unclean', which shows each replica's"
                     + " end offset and elects the most recent log.";
     private static final String LEADERLESS = "offline_partitions";
     private static final String UNDER_MIN_ISR = "under_min_isr";

@@ -54,7 +54,7 @@ public record BrokerRetirement(List<String> replaced, List<String> reduced) {
                 if (!partition.hasLeader() || partition.leader() == nodeId) {
                     return Outcome.refused(
                             Reason.INVALID_REQUEST,
-                            "Partition %s has no leader. Start its surviving replicas, or run 'millrace partition elect --unclean', and then try again."
+                            "Partition %s has no leader. Start its surviving replicas, or elect a leader on its page in the console or with 'millrace partition elect --unclean', and then try again."
                                     .formatted(name));
                 }
                 List<Integer> kept = replace(partition.replicas(), nodeId, List.of());

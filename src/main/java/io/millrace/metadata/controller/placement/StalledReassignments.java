@@ -38,7 +38,8 @@ public final class StalledReassignments {
         return ReplicaRemoval.awaited(partition, partition.targetReplicas(), minimum).stream()
                 .filter(node -> !planner.isActive(node))
                 .findFirst()
-                .map(down -> "A reassignment is waiting for broker " + down
-                        + ", which is down. Start it, or run 'millrace partition reassign TOPIC --cancel'.");
+                .map(
+                        down -> "A reassignment is waiting for broker " + down
+                                + ", which is down. Start it, or cancel the reassignment on the console's Partitions page or with 'millrace partition reassign TOPIC --cancel'.");
     }
 }

@@ -157,8 +157,7 @@ final class GroupDeadLetterResource {
             throw new RequestRejectedException(
                     ProblemCode.ILLEGAL_STATE,
                     "Group " + groupId
-                            + " has no DLQ topic. Set errors.deadletterqueue.topic.name with kafka-configs --entity-type"
-                            + " groups, or on the group's page in the console.");
+                            + " has no DLQ topic. Set errors.deadletterqueue.topic.name in the group's configuration.");
         }
         boolean dryRun = request.dryRun();
         return reads.span(topic, partition).compose(span -> {
