@@ -125,6 +125,26 @@ class ProfilesTest {
         return errors("token revoke 1 --yes").replaceFirst("(?s)^Using profile 'prod' \\((.*?)\\).*", "$1");
     }
 
+    @Test
+    void keepsThePathPrefixOfAProxy() throws IOException {
+        HttpServer proxy = serverThatResponds(404);
+        List<String> received = new CopyOnWriteArrayList<>();
+        proxy.createContext("/millrace/", exchange -> {
+            received.add(String.valueOf(exchange.getRequestHeaders().getFirst("Authorization")));
+            exchange.sendResponseHeaders(404, -1);
+            exchange.close();
+        });
+        try {
+            assertThat(run("profile create prod --replace --user ann --http " + url(proxy) + "/millrace"))
+                    .isZero();
+            run("token list");
+        } finally {
+            proxy.stop(0);
+        }
+
+        assertThat(received).singleElement().asString().startsWith("Basic ");
+    }
+
     private static String url(HttpServer server) {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }

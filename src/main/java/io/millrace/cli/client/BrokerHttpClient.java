@@ -307,9 +307,8 @@ public final class BrokerHttpClient {
                 int status = connection.getResponseCode();
                 if (status / 100 != SUCCESS) {
                     try (InputStream body = connection.getErrorStream()) {
-                        Response error = new Response(
-                                status,
-                                Json.decodeValue(Buffer.buffer(body == null ? new byte[0] : body.readAllBytes())));
+                        Response error =
+                                decode(status, Buffer.buffer(body == null ? new byte[0] : body.readAllBytes()));
                         onError.accept(error);
                         requireSuccess(error);
                     }
@@ -325,8 +324,6 @@ public final class BrokerHttpClient {
                 throw CommandFailure.failed(describe(new HttpTimeoutException(path), Optional.empty()), late);
             } catch (IOException failed) {
                 throw CommandFailure.failed(describe(failed, Optional.empty()), failed);
-            } catch (DecodeException notJson) {
-                throw notABrokerError();
             }
         }
 
@@ -363,9 +360,14 @@ public final class BrokerHttpClient {
         }
     }
 
-    private CommandFailure notABrokerError() {
-        return CommandFailure.failed(
-                "The server at " + displayAddress + " is not a Millrace broker: its response is not JSON.");
+    private Response decode(int status, Buffer body) {
+        try {
+            return new Response(status, Json.decodeValue(body));
+        } catch (DecodeException notJson) {
+            throw CommandFailure.failed("The server at " + displayAddress + " responded with status " + status
+                    + " and without JSON, so it is not a Millrace broker. Check the address. If it is a proxy, check that it"
+                    + " reaches a broker.");
+        }
     }
 
     /** Binds a successful response to the route's record. An error response fails the command. */
@@ -460,10 +462,6 @@ public final class BrokerHttpClient {
             throw CommandFailure.failed("The port at " + displayAddress + " requires HTTPS. Use --http https://"
                     + displayAddress.replaceFirst(".*//", "") + ". " + TRUSTSTORE_HINT);
         }
-        try {
-            return new Response(response.statusCode(), Json.decodeValue(response.body()));
-        } catch (DecodeException e) {
-            throw notABrokerError();
-        }
+        return decode(response.statusCode(), Buffer.buffer(response.body()));
     }
 }

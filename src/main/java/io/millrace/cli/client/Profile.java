@@ -58,7 +58,7 @@ public record Profile(String name, Path file, Map<String, String> settings) {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns whether an address has the scheme, host and port of one of this profile's HTTP addresses. */
+    /** Returns whether an address has the scheme, host, port and path prefix of one of this profile's HTTP addresses. */
     boolean hasHttp(String address) {
         return httpAddresses().stream().anyMatch(own -> origin(own).equals(origin(address)));
     }

@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
 final class ProfileCreateCommand implements Callable<Integer> {
     private static final String HOST = "(\\[[0-9A-Fa-f:.%\\w]+]|[\\w.-]+)";
     private static final String BROKER = "(\\w+://)?" + HOST + ":\\d{1,5}";
-    private static final String HTTP = "(https?://)?([^:/@]+@)?" + HOST + "(:\\d{1,5})?/?";
+    private static final String HTTP = "(https?://)?([^:/@]+@)?" + HOST + "(:\\d{1,5})?(/[^\\s,?#@]*)?";
 
     private final Console console;
     private final ProfileStore store;
@@ -145,8 +145,9 @@ final class ProfileCreateCommand implements Callable<Integer> {
                     + "'. Expected a comma-separated list of host:port pairs.");
         }
         if (address != null && !address.matches(HTTP + "(\\s*,\\s*(?=https?://)" + HTTP + ")*")) {
-            throw CommandFailure.usage("Invalid HTTP address '" + Redaction.ofAddress(address)
-                    + "'. Expected host:port or https://host:port. To save a password, use --user.");
+            throw CommandFailure.usage(
+                    "Invalid HTTP address '" + Redaction.ofAddress(address)
+                            + "'. Expected host:port or https://host:port, and a proxy's path prefix if there is one. To save a password, use --user.");
         }
     }
 

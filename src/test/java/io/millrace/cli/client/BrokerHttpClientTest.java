@@ -67,6 +67,13 @@ class BrokerHttpClientTest {
     }
 
     @Test
+    void namesTheStatusOfAProxyWhoseBrokersAreDown() {
+        server.createContext("/subjects", exchange -> respond(exchange, 503, "text/html", "<h1>No server</h1>"));
+
+        assertThatThrownBy(() -> client.get("/subjects")).hasMessageContainingAll("status 503", "proxy");
+    }
+
+    @Test
     void aTimeoutOutlastsTheRestartOfItsBroker() throws Exception {
         int port = FreePorts.next();
         BrokerHttpClient waiting = new BrokerHttpClient(
