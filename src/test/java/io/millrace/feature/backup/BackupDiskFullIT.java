@@ -4,6 +4,7 @@ import static io.millrace.feature.backup.Backups.backUp;
 import static io.millrace.feature.backup.Backups.createTopic;
 import static io.millrace.feature.backup.Backups.failure;
 import static io.millrace.feature.backup.Backups.produce;
+import static io.millrace.feature.backup.Backups.restore;
 import static io.millrace.feature.backup.Backups.values;
 import static io.millrace.feature.backup.Backups.verify;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -30,7 +31,14 @@ class BackupDiskFullIT {
             node.start();
             createTopic(node.bootstrap(), "orders", 1, Map.of());
             produce(node.bootstrap(), "orders", values(0, 100, 10_000));
-            backUp(node.http(), target);
+            long sizeBytes = backUp(node.http(), target).getLong("size_bytes");
+
+            // The bytes fit, but each file takes whole blocks.
+            other.leave(sizeBytes + 4096);
+            Path data = other.root().resolve("restored");
+            assertThat(restore(1, target, "--data", data.toString(), "--config", "/dev/null"))
+                    .contains("Nothing was restored, because the copy to [" + data, "free up disk space");
+            assertThat(data).doesNotExist();
             produce(node.bootstrap(), "orders", values(100, 500, 10_000));
 
             other.leave(1 << 20);

@@ -187,13 +187,14 @@ final class BackupUpdate implements AutoCloseable {
                 .mapToLong(SnapshotListing.Disk::reservedBytes)
                 .sum();
         if (totalBytes > 0 && usableBytes - reservedBytes < bytes) {
-            throw new BackupException("Not enough disk space for the backup in " + backup.root() + ": it needs another "
-                    + Amounts.bytes(bytes) + ", and " + Amounts.bytes(usableBytes) + " are free"
-                    + (reservedBytes > 0
-                            ? ", of which it leaves " + Amounts.bytes(reservedBytes)
-                                    + " because the broker seems to use this disk"
-                            : "")
-                    + ". Free up space, or choose another disk.");
+            throw new BackupException(
+                    "Not enough disk space for the backup in " + backup.root() + ": it needs at least another "
+                            + Amounts.bytes(bytes) + ", and " + Amounts.bytes(usableBytes) + " are free"
+                            + (reservedBytes > 0
+                                    ? ", of which it leaves " + Amounts.bytes(reservedBytes)
+                                            + " because the broker seems to use this disk"
+                                    : "")
+                            + ". Free up space, or choose another disk.");
         }
     }
 

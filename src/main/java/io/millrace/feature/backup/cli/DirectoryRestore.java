@@ -222,8 +222,14 @@ public final class DirectoryRestore implements Restoration {
                             : Placement.onCluster(original, brokers),
                     config.nodeId(),
                     new Progress("Copied", manifest.sizeBytes(), context.clock(), context.console()::printErr));
-        } catch (IOException failed) {
+        } catch (BackupException | AccessDeniedException failed) {
             throw failure(failed);
+        } catch (IOException failed) {
+            throw CommandFailure.failed(
+                    "Nothing was restored, because the copy to " + config.logDirs() + " failed: "
+                            + FileErrorMessages.describe(failed) + ". To repeat it, first "
+                            + FileErrorMessages.remedy(failed) + ".",
+                    failed);
         }
         return List.of("Copied " + Amounts.bytes(manifest.sizeBytes()) + ", and verified the copy.");
     }
