@@ -40,6 +40,11 @@ final class HealthRoutes {
         add(router, "/health/safe-to-stop", this::safeToStop);
     }
 
+    /** Returns whether a request target is that of a health check, without resolving dot segments or escapes. */
+    static boolean serves(String target) {
+        return target.matches("/(health/[a-z-]+|healthy|ready)(\\?.*)?");
+    }
+
     /** Also registers HEAD, which load balancers and monitors use. */
     private static void add(Router router, String path, Handler<RoutingContext> handler) {
         router.route(path).method(HttpMethod.GET).method(HttpMethod.HEAD).handler(handler);

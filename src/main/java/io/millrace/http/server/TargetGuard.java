@@ -3,6 +3,7 @@ package io.millrace.http.server;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpVersion;
 import java.util.Optional;
 
 /** Rejects requests with an unparsable target before the router treats them as an internal error. Stateless. */
@@ -11,8 +12,8 @@ final class TargetGuard {
 
     /** Returns the error in a request's target, or empty if it is valid. */
     static Optional<Problem> rejection(HttpServerRequest request) {
-        if (request.authority() == null) {
-            return invalidTarget("The request has no Host header, which HTTP/1.1 requires.");
+        if (request.authority() == null && !isHealthCheckWithoutHost(request)) {
+            return invalidTarget("The request has no Host header. Only a health check over HTTP/1.0 can omit it.");
         }
         String path = request.path();
         if (path == null || !path.startsWith("/")) {
@@ -24,6 +25,11 @@ final class TargetGuard {
                         "The URI " + request.uri()
                                 + " contains a '%' that is not followed by two hexadecimal digits. Encode a percent sign as %25.")
                 : Optional.empty();
+    }
+
+    /** That is what HAProxy sends by default. */
+    private static boolean isHealthCheckWithoutHost(HttpServerRequest request) {
+        return request.version() == HttpVersion.HTTP_1_0 && HealthRoutes.serves(request.uri());
     }
 
     private static Optional<Problem> invalidTarget(String detail) {

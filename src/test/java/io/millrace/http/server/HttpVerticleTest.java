@@ -324,6 +324,7 @@ class HttpVerticleTest {
                 "GET /things/%ZZ HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n",
                 "GET /things/a?depth=%1 HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n",
                 "GET /things/a HTTP/1.1\r\nConnection: close\r\n\r\n",
+                "GET /health/ready HTTP/1.1\r\nConnection: close\r\n\r\n",
                 "GET * HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n"
             })
     void takesATargetThatNobodyCanReadForTheClientsFault(String request) throws IOException {
@@ -500,6 +501,19 @@ class HttpVerticleTest {
         assertThat(statusFor("Console.Example")).isEqualTo(200);
         assertThat(statusFor("rebound.example")).isEqualTo(421);
         assertThat(statusFor("localhost.example")).isEqualTo(421);
+    }
+
+    @Test
+    void servesOnlyHealthChecksOverHttp10WithoutAHost() throws IOException {
+        assertThat(answerTo("GET /health/ready HTTP/1.0\r\n\r\n")).startsWith("HTTP/1.0 503 ");
+        open();
+
+        for (String request : List.of("GET /health/ready", "HEAD /health/live", "GET /ready", "GET /healthy")) {
+            assertThat(answerTo(request + " HTTP/1.0\r\n\r\n")).startsWith("HTTP/1.0 200 ");
+        }
+        for (String request : List.of("GET /things/a", "GET /health/../things/a")) {
+            assertThat(answerTo(request + " HTTP/1.0\r\n\r\n")).startsWith("HTTP/1.0 400 ");
+        }
     }
 
     @Test
