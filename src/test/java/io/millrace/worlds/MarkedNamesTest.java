@@ -132,6 +132,8 @@ class MarkedNamesTest {
             });
             assertThat(read(World.CALLER, "/metrics")).contains("topic=\"mine\"", "consumergroup=\"readers\"");
             assertThat(read(World.CALLER, "/admin/alerts")).contains("\"group\":\"readers\"");
+            assertThat(read(World.CALLER, "/admin/tokens")).contains("\"topics\":[\"mine\"],\"groups\":[\"*\"]");
+            assertThat(read(World.OPERATOR, "/admin/tokens")).contains("zqx-topic", "zqx-group");
             assertThat(read(World.CALLER, "/topics/mine/stream?from=earliest")).contains("data:");
         } finally {
             cleanups.forEach(Runnable::run);
@@ -243,6 +245,8 @@ class MarkedNamesTest {
         join("classic", "classic");
         join("readers", "consumer");
         operator("DELETE", "/admin/topics/zqx-deleted", "");
+        operator("POST", "/admin/tokens", """
+                {"name":"shop","operations":["read"],"topics":["mine","zqx-topic","zqx-*"],"groups":["*","zqx-group"]}""");
     }
 
     /** The member changes its subscription, which the rebalance history records, and then stalls. */

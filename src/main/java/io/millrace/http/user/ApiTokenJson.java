@@ -4,14 +4,18 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.millrace.http.CallerPermissions;
 import io.millrace.http.Page;
 import io.millrace.http.json.Doc;
 import io.millrace.http.json.OneOf;
 import io.millrace.http.json.Required;
+import io.millrace.security.access.ResourceKind;
+import io.millrace.security.access.ResourcePattern;
 import io.millrace.security.access.TokenScope;
 import io.millrace.security.delegation.ApiToken;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** The bodies of the routes for API tokens. */
@@ -54,11 +58,25 @@ public final class ApiTokenJson {
 
             @Doc("Reasons why a new token may not work as intended") @JsonInclude(NON_NULL) @Nullable
             List<String> warnings) {
-        static ApiTokenDescription of(ApiToken token) {
-            return of(token, null, null);
+        /** Of another user's token, omits the topics and groups that the reader may not describe. */
+        static ApiTokenDescription of(ApiToken token, CallerPermissions reader) {
+            boolean isOwn = token.isOwnerOrRequester(reader.caller().principal());
+            return of(
+                    token,
+                    (kind, name) -> isOwn || name.equals(ResourcePattern.WILDCARD) || reader.canSee(kind, name),
+                    null,
+                    null);
         }
 
-        static ApiTokenDescription of(ApiToken token, @Nullable String secret, @Nullable List<String> warnings) {
+        static ApiTokenDescription ofNew(ApiToken token, @Nullable String secret, List<String> warnings) {
+            return of(token, (kind, name) -> true, secret, warnings);
+        }
+
+        private static ApiTokenDescription of(
+                ApiToken token,
+                BiPredicate<ResourceKind, String> isShown,
+                @Nullable String secret,
+                @Nullable List<String> warnings) {
             TokenScope scope = token.scope();
             return new ApiTokenDescription(
                     token.id(),
@@ -68,8 +86,12 @@ public final class ApiTokenJson {
                     scope.operations().stream()
                             .map(operation -> operation.name().toLowerCase(Locale.ROOT))
                             .toList(),
-                    scope.topics(),
-                    scope.groups(),
+                    scope.topics().stream()
+                            .filter(topic -> isShown.test(ResourceKind.TOPIC, topic))
+                            .toList(),
+                    scope.groups().stream()
+                            .filter(group -> isShown.test(ResourceKind.GROUP, group))
+                            .toList(),
                     token.createdMs(),
                     token.expiryMs(),
                     secret,

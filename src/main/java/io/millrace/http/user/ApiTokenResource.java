@@ -82,7 +82,9 @@ public final class ApiTokenResource {
                 .toList();
         return new ApiTokenList(
                 page.in(found),
-                page.of(found).stream().map(ApiTokenDescription::of).toList());
+                page.of(found).stream()
+                        .map(token -> ApiTokenDescription.of(token, request.permissions()))
+                        .toList());
     }
 
     private Future<ApiTokenDescription> create(ApiRequest request, NewApiToken body) {
@@ -104,10 +106,10 @@ public final class ApiTokenResource {
         ApiTokenService.Issued issued = Problems.valueOf(tokens.generate(parsed, caller));
         List<String> warnings = warnings(issued.token(), caller);
         return request.dryRun()
-                ? Future.succeededFuture(ApiTokenDescription.of(issued.token(), null, warnings))
+                ? Future.succeededFuture(ApiTokenDescription.ofNew(issued.token(), null, warnings))
                 : tokens.store(issued.token())
                         .map(Problems::valueOf)
-                        .map(token -> ApiTokenDescription.of(
+                        .map(token -> ApiTokenDescription.ofNew(
                                 token, issued.secret().text().reveal(), warnings));
     }
 
@@ -205,8 +207,9 @@ public final class ApiTokenResource {
         if (!token.isOwnerOrRequester(permissions.caller().principal())) {
             permissions.require(RoutePermission.onCluster(Operation.ALTER));
         }
+        ApiTokenDescription description = ApiTokenDescription.of(token, permissions);
         return request.dryRun()
-                ? Future.succeededFuture(ApiTokenDescription.of(token))
-                : tokens.revoke(id).map(Problems::valueOf).map(ApiTokenDescription.of(token));
+                ? Future.succeededFuture(description)
+                : tokens.revoke(id).map(Problems::valueOf).map(description);
     }
 }
