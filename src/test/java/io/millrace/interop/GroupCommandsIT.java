@@ -25,6 +25,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Our own commands about groups, as a user types them; they work with Kafka as well. */
 @ExtendWith(BrokerExtension.class)
@@ -171,9 +173,7 @@ class GroupCommandsIT {
                             "delete",
                             "--keep-topic",
                             counts.name()))
-                    .contains(
-                            "permanently deleted: " + between.name() + ".",
-                            "not visible to you: " + between.name() + ".");
+                    .contains("permanently deleted: " + between.name() + ".");
             String done = succeed(
                     broker, "group", "reset-offsets", group, "--to", "earliest", "--state", "delete", "--execute");
             assertThat(done)
@@ -185,6 +185,39 @@ class GroupCommandsIT {
             assertThat(admin.listTopics().names().get())
                     .contains(orders, foreign.name())
                     .doesNotContain(between.name(), counts.name());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void changesNothingIfATopicAlsoFitsAnotherApplication(boolean otherIsLonger, ClientSession session)
+            throws Exception {
+        TestBroker broker = session.broker();
+        TopicPartition orders = new TopicPartition(session.topic(1, Map.of()), 0);
+        session.fill(orders.topic(), 5);
+        String application = otherIsLonger ? group : group + "-eu";
+        String ambiguous = group + "-eu-counts-changelog";
+        try (Admin admin = Clients.admin(broker.bootstrap())) {
+            admin.createTopics(List.of(new NewTopic(ambiguous, 1, (short) 1)))
+                    .all()
+                    .get();
+            for (String id : List.of(group, application)) {
+                admin.alterConsumerGroupOffsets(id, Map.of(orders, new OffsetAndMetadata(5)))
+                        .all()
+                        .get();
+            }
+            String reset = "group reset-offsets " + application + " --to earliest --state delete --execute";
+
+            try (ChildProcess rejected = run(broker, reset.split(" "))) {
+                assertThat(rejected.awaitExit(ClientSession.PATIENCE))
+                        .as(rejected.story())
+                        .isOne();
+                assertThat(rejected.stderr()).contains("Nothing was changed", ambiguous, "--keep-topic");
+            }
+
+            assertThat(succeed(broker, (reset + " --keep-topic " + ambiguous).split(" ")))
+                    .containsPattern(orders.topic() + " +0 +5 +0");
+            assertThat(admin.listTopics().names().get()).contains(ambiguous);
         }
     }
 

@@ -120,6 +120,8 @@ final class GroupResetOffsetsCommand implements Callable<Integer> {
                     : Optional.empty();
             List<String> internal = streams.map(StreamsState::topics).orElse(List.of());
             Optional<StreamsState> toDelete = streams.filter(any -> state.equals(Optional.of(State.DELETE)));
+            toDelete.ifPresent(deleted -> deleted.requireOwnership(
+                    committed.keySet().stream().map(TopicPartition::topic).toList()));
             List<TopicPartition> partitions = topics.isEmpty()
                     ? committed.keySet().stream()
                             .filter(partition -> !internal.contains(partition.topic()))

@@ -16,10 +16,14 @@ import org.apache.kafka.clients.admin.GroupListing;
  * The internal topics of a Kafka Streams application. Confined to its command.
  *
  * @param foreign topics whose names match but that may belong to another application; they are never deleted
- * @param byName whether the topics were identified only by their names
+ * @param ambiguous those of the topics that were identified only by a name that also fits another application ID
  */
-record StreamsState(String application, List<String> topics, List<String> foreign, boolean byName, Admin admin) {
-    /** The topology of a streams group names its topics. A classic group has none, so its topics are found by name. */
+record StreamsState(
+        String application, List<String> topics, List<String> foreign, List<String> ambiguous, Admin admin) {
+    /**
+     * The topology of a streams group names its topics. A classic group has none, so its topics are found by name. Such a topic
+     * belongs to another group if that group's topology names it, or if that group's id is the longer match.
+     */
     static StreamsState of(String groupId, List<String> kept, Admin admin)
             throws InterruptedException, ExecutionException {
         List<String> named = topicsMatchingName(groupId, admin);
@@ -31,21 +35,34 @@ record StreamsState(String application, List<String> topics, List<String> foreig
             }
         }
         own.removeAll(kept);
-        boolean byName = false;
+        List<String> ambiguous = List.of();
         if (!named.isEmpty()) {
             Optional<Set<String>> topology = new StreamsGroupAdmin(admin).internalTopics(groupId);
             if (topology.isPresent()) {
                 own.retainAll(topology.get());
             } else {
-                own.removeAll(ofOtherGroups(groupId, named, admin));
-                byName = true;
+                Set<String> shared = new HashSet<>();
+                for (GroupListing listing : admin.listGroups().all().get()) {
+                    String other = listing.groupId();
+                    List<String> matching = StreamsInternalTopics.of(other, named);
+                    if (other.length() > groupId.length()) {
+                        own.removeAll(matching);
+                    } else if (!other.equals(groupId) && !matching.isEmpty()) {
+                        new StreamsGroupAdmin(admin)
+                                .internalTopics(other)
+                                .ifPresentOrElse(own::removeAll, () -> shared.addAll(matching));
+                    }
+                }
+                ambiguous = own.stream()
+                        .filter(topic -> shared.contains(topic) || matchesLongerId(groupId, topic))
+                        .toList();
             }
         }
         return new StreamsState(
                 groupId,
                 own,
                 named.stream().filter(topic -> !own.contains(topic)).toList(),
-                byName,
+                ambiguous,
                 admin);
     }
 
@@ -55,20 +72,20 @@ record StreamsState(String application, List<String> topics, List<String> foreig
         return StreamsInternalTopics.of(groupId, admin.listTopics().names().get());
     }
 
-    /** A topic belongs to another group if that group's topology names it, or if that group's id is the longer match. */
-    private static Set<String> ofOtherGroups(String groupId, List<String> named, Admin admin)
-            throws InterruptedException, ExecutionException {
-        Set<String> claimed = new HashSet<>();
-        for (GroupListing listing : admin.listGroups().all().get()) {
-            String other = listing.groupId();
-            List<String> shared = StreamsInternalTopics.of(other, named);
-            if (other.length() > groupId.length()) {
-                claimed.addAll(shared);
-            } else if (!other.equals(groupId) && !shared.isEmpty()) {
-                new StreamsGroupAdmin(admin).internalTopics(other).ifPresent(claimed::addAll);
-            }
+    /**
+     * Fails if a topic may belong to an application whose group has expired or is hidden. Leaving the topic out instead could
+     * keep a part of the state.
+     *
+     * @param consumed the topics in which the group has committed offsets
+     */
+    void requireOwnership(List<String> consumed) {
+        List<String> unproven =
+                ambiguous.stream().filter(topic -> !consumed.contains(topic)).toList();
+        if (!unproven.isEmpty()) {
+            throw CommandFailure.failed("Nothing was changed, because these topics may belong to " + application
+                    + " or to an application with a similar ID: " + String.join(", ", unproven) + ". Delete those of "
+                    + application + " with 'millrace topic delete', and exclude the others with --keep-topic.");
         }
-        return claimed;
     }
 
     boolean isEmpty() {
@@ -82,14 +99,6 @@ record StreamsState(String application, List<String> topics, List<String> foreig
                         : List.of(
                                 "These internal topics will be permanently deleted: " + String.join(", ", topics) + ".",
                                 localState()));
-        List<String> ambiguous = topics.stream()
-                .filter(topic -> byName && matchesLongerId(topic))
-                .toList();
-        if (!ambiguous.isEmpty()) {
-            plan.add("Warning: these topics could also belong to an application with a longer ID whose group has"
-                    + " expired or is not visible to you: " + String.join(", ", ambiguous)
-                    + ". Exclude its topics with --keep-topic.");
-        }
         if (!foreign.isEmpty()) {
             plan.add("Not deleted, because they may belong to another application: " + DisplayFormat.names(foreign)
                     + ".");
@@ -97,7 +106,7 @@ record StreamsState(String application, List<String> topics, List<String> foreig
         return plan;
     }
 
-    private boolean matchesLongerId(String topic) {
+    private static boolean matchesLongerId(String application, String topic) {
         String longer = topic.substring(0, topic.indexOf('-', application.length() + 1));
         return !longer.matches(".*-(COGROUP)?K(STREAM|TABLE)") && StreamsInternalTopics.belongsTo(longer, topic);
     }
