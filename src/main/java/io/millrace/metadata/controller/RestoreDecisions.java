@@ -20,6 +20,8 @@ import io.millrace.metadata.ViewRegistration;
 import io.millrace.metadata.controller.placement.PlacementPlanner;
 import io.millrace.metadata.controller.placement.ReplicaPlacement;
 import io.millrace.metadata.controller.placement.TopicRestorePlan;
+import io.millrace.metadata.controller.security.AclDecisions;
+import io.millrace.security.access.AclEntry;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -71,13 +73,18 @@ record RestoreDecisions(TopicNameIndex names) {
                     "The topic was not restored, because it may be incomplete. "
                             + plan.missing().get(0) + ".");
         }
-        return commit(state, plan, !newName.equals(name));
+        return commit(state, plan, name);
     }
 
-    private Decision<Outcome<TopicRestorePlan>> commit(ClusterState state, TopicRestorePlan plan, boolean renamed) {
+    private Decision<Outcome<TopicRestorePlan>> commit(ClusterState state, TopicRestorePlan plan, String oldName) {
         TopicRegistration topic = plan.topic();
         TopicId id = topic.id();
-        List<MetadataChange> changes = new ArrayList<>(List.of(
+        boolean renamed = !topic.name().equals(oldName);
+        // ACLs are bound to names, so a user who is denied the records could otherwise read them under the new one.
+        List<AclEntry> denials = state.image().security().acls().denialsToCopy(oldName, topic.name());
+        List<MetadataChange> changes =
+                new ArrayList<>(AclDecisions.add(state, denials).changes());
+        changes.addAll(List.of(
                 new DeletedTopicForgotten(id), new TopicCreated(topic), new TopicSoftDeleted(id, Optional.empty())));
         if (!state.isSupported(ChangeKind.RESTORE_STATE)) {
             return renamed

@@ -48,14 +48,15 @@ public record AclSet(Map<ResourcePattern, List<AclEntry>> byPattern, Roles roles
         }
     }
 
-    /** Returns the DENY ACLs on a topic or its masked view that have no equivalent under another name. */
-    public List<AclEntry> denialsLostByRenaming(String topic, String newName) {
-        List<AclEntry> lost = new ArrayList<>(denialsLost(topic, newName));
-        lost.addAll(denialsLost(ResourcePattern.masked(topic), ResourcePattern.masked(newName)));
-        return lost.stream().distinct().toList();
+    /** Returns the DENY ACLs that a new name needs to be as protected as a topic and its masked view. */
+    public List<AclEntry> denialsToCopy(String topic, String newName) {
+        List<AclEntry> copies = new ArrayList<>(missingDenials(topic, newName));
+        copies.addAll(missingDenials(ResourcePattern.masked(topic), ResourcePattern.masked(newName)));
+        return copies.stream().distinct().toList();
     }
 
-    private List<AclEntry> denialsLost(String name, String newName) {
+    private List<AclEntry> missingDenials(String name, String newName) {
+        ResourcePattern target = new ResourcePattern(ResourceKind.TOPIC, newName, false);
         List<AclEntry> kept = denials(newName);
         return denials(name).stream()
                 .filter(denial -> kept.stream()
@@ -64,6 +65,7 @@ public record AclSet(Map<ResourcePattern, List<AclEntry>> byPattern, Roles roles
                                 && (other.host().equals(denial.host())
                                         || other.host().equals(AclEntry.ANY_HOST))
                                 && (denial.operationMask() & ~other.operationMask()) == 0))
+                .map(denial -> new AclEntry(target, denial.principal(), denial.host(), denial.operation(), false))
                 .toList();
     }
 

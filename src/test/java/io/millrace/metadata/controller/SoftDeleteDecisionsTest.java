@@ -275,15 +275,37 @@ class SoftDeleteDecisionsTest {
 
     @ParameterizedTest
     @CsvSource({"t, false", "t-before, false", "copy, false", "other, true"})
-    void thePlanWarnsIfTheNewNameEscapesADenyAcl(String newName, boolean warns) {
+    void theNewNameGetsTheDenyAclsThatItLacks(String newName, boolean copies) {
         ClusterState kept = delete(FINALIZED, "t")
                 .apply(List.of(deny("t", true, Operation.READ), deny("copy", false, Operation.ALL)));
 
-        List<String> warnings = restore(kept, newName).reply().orElseThrow().warnings();
+        Decision<Outcome<TopicRestorePlan>> restored = restore(kept, newName);
 
-        assertThat(warnings)
-                .hasSize(warns ? 1 : 0)
+        assertThat(restored.changes())
+                .filteredOn(MetadataChange.AclsChanged.class::isInstance)
+                .isEqualTo(copies ? List.of(deny(newName, false, Operation.READ)) : List.of());
+        assertThat(restored.reply().orElseThrow().warnings())
+                .hasSize(copies ? 1 : 0)
                 .allSatisfy(warning -> assertThat(warning).contains("DENY", "User:eve", newName));
+    }
+
+    @Test
+    void theNewNameKeepsItsOwnAclsAndGetsThoseOfTheMaskedView() {
+        ClusterState kept = delete(FINALIZED, "t")
+                .apply(List.of(
+                        deny("t", false, Operation.READ),
+                        deny("masked:t", false, Operation.READ),
+                        deny("other", false, Operation.WRITE)));
+
+        var acls =
+                kept.apply(restore(kept, "other").changes()).image().security().acls();
+
+        assertThat(acls.of(new ResourcePattern(ResourceKind.TOPIC, "other", false)))
+                .extracting(AclEntry::operation)
+                .containsExactlyInAnyOrder(Operation.READ, Operation.WRITE);
+        assertThat(acls.of(new ResourcePattern(ResourceKind.TOPIC, "masked:other", false)))
+                .extracting(AclEntry::operation)
+                .containsExactly(Operation.READ);
     }
 
     private static MetadataChange deny(String name, boolean prefixed, Operation operation) {

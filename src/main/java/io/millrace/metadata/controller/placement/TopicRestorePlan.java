@@ -99,7 +99,7 @@ public record TopicRestorePlan(
             warnings.add(
                     "Only the records in remote storage are restored, because the brokers have not kept their local logs.");
         }
-        describeLostDenials(image, topic.name(), name).ifPresent(warnings::add);
+        describeCopiedDenials(image, topic.name(), name).ifPresent(warnings::add);
         return new TopicRestorePlan(
                 new TopicRegistration(topic.id(), name, topic.overrides(), partitions),
                 publicId(image, deleted, name),
@@ -121,14 +121,12 @@ public record TopicRestorePlan(
         return TopicId.random(new SplittableRandom(hash.getMostSignificantBits() ^ hash.getLeastSignificantBits()));
     }
 
-    /** ACLs are bound to names, so they do not follow the records. */
-    private static Optional<String> describeLostDenials(ClusterImage image, String name, String newName) {
-        List<AclEntry> lost = image.security().acls().denialsLostByRenaming(name, newName);
-        return lost.stream()
+    private static Optional<String> describeCopiedDenials(ClusterImage image, String name, String newName) {
+        List<AclEntry> copies = image.security().acls().denialsToCopy(name, newName);
+        return copies.stream()
                 .findFirst()
-                .map(first -> "The records of " + name + " are protected by " + Amounts.count(lost.size(), "DENY ACL")
-                        + " that the name " + newName + " lacks" + (lost.size() > 1 ? ", such as: " : ": ") + first
-                        + ". To keep the protection, deny the same on " + newName + ".");
+                .map(first -> "The restore copies " + Amounts.count(copies.size(), "DENY ACL") + " from " + name
+                        + " to " + newName + (copies.size() > 1 ? ", such as: " : ": ") + first + ".");
     }
 
     private static List<Replica> complete(PartitionRegistration before, List<Replica> replicas) {
