@@ -140,6 +140,10 @@ class BackupCommandTest {
                     .contains(SEGMENT + " does not match its checksum");
             Files.delete(target.resolve(SEGMENT));
             assertThat(copied(node)).isGreaterThan(3_000_000);
+            assertThat(run(1, "backup", "--verify", target.toString()))
+                    .contains("  millrace.older/", "--keep")
+                    .doesNotContain("  " + SEGMENT);
+            run(0, "backup", target.toString(), "--keep", "1", "--http", http(node));
         }
         verify(target);
         assertThat(target.resolve(SEGMENT)).hasSameBinaryContentAs(data.resolve(SEGMENT));

@@ -181,8 +181,6 @@ class RestoreCommandTest {
 
             assertThat(last.getJsonArray("older_states_ms")).containsExactly(times.get(2), times.get(1));
             assertThat(last.getLong("copied_bytes")).isLessThan(10_000);
-            assertThat(backUp(http(node), target).getJsonArray("older_states_ms"))
-                    .hasSize(2);
         }
         verify(target);
         assertThat(Files.getAttribute(target.resolve("idle-0/00000000000000000000.log"), "unix:nlink"))
@@ -244,6 +242,21 @@ class RestoreCommandTest {
             assertThat(restore(0, restored, "--config", "/dev/null")).contains("standalone broker 1");
         } finally {
             System.clearProperty(StartRequest.DEFAULT_FILE_PROPERTY);
+        }
+    }
+
+    @Test
+    void keepsSevenStatesByDefaultAndNeverFewerThanItFinds() throws Exception {
+        try (HttpNode node = HttpNode.start(home.resolve("source"))) {
+            for (int taken = 0; taken < 9; taken++) {
+                assertThat(backUp(http(node), target).getJsonArray("older_states_ms"))
+                        .hasSize(Math.min(taken, 6));
+            }
+            assertThat(keep(node, 30).getJsonArray("older_states_ms")).hasSize(7);
+
+            assertThat(backUp(http(node), target).getJsonArray("older_states_ms"))
+                    .hasSize(7);
+            assertThat(keep(node, 1).getJsonArray("older_states_ms")).isEmpty();
         }
     }
 

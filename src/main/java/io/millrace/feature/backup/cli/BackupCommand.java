@@ -43,6 +43,7 @@ import picocli.CommandLine.Parameters;
             "The backup is as of one instant, and 'restore --from' restores it. A repeated backup copies only what is new."
         })
 public final class BackupCommand implements Callable<Integer> {
+    private static final int DEFAULT_STATES = 7;
     private static final int MAX_ATTEMPTS = 10;
     private static final long RETRY_BACKOFF_MS = 500;
 
@@ -63,8 +64,8 @@ public final class BackupCommand implements Callable<Integer> {
     @Option(
             names = "--keep",
             paramLabel = "count",
-            description = "Keep this many states, including the new one. They share unchanged files."
-                    + " Without it, the latest state is replaced, and older ones stay.")
+            description = "Keep this many states, including the new one. They share unchanged files." + " Default: "
+                    + DEFAULT_STATES + ", or as many as the directory has, if that is more.")
     private Optional<Integer> keep = Optional.empty();
 
     @Option(
@@ -115,14 +116,17 @@ public final class BackupCommand implements Callable<Integer> {
         if (keep.isPresent() && (verify || keep.get() < 1)) {
             throw CommandFailure.usage("--keep must be at least 1, and cannot be used with --verify.");
         }
-        if (change.dryRun() && !verify) {
-            change.stopIfDryRun(plan(root));
-        }
-        try (BackupDirectory backup = verify ? BackupDirectory.openToRead(root) : BackupDirectory.openToWrite(root)) {
-            if (verify) {
-                verify(backup);
-            } else {
-                writeOrAbandon(backup);
+        try {
+            if (change.dryRun() && !verify) {
+                change.stopIfDryRun(plan(root));
+            }
+            try (BackupDirectory backup =
+                    verify ? BackupDirectory.openToRead(root) : BackupDirectory.openToWrite(root)) {
+                if (verify) {
+                    verify(backup);
+                } else {
+                    writeOrAbandon(backup);
+                }
             }
             return ExitCode.OK;
         } catch (BackupException rejected) {
@@ -139,7 +143,7 @@ public final class BackupCommand implements Callable<Integer> {
     }
 
     /** The broker releases the snapshot at once, and does not count it as a backup. */
-    private String plan(Path root) throws InterruptedException {
+    private String plan(Path root) throws IOException, InterruptedException {
         RemoteSnapshot snapshot;
         try {
             snapshot = new RemoteSnapshot(node.httpClient(), Set.of());
@@ -153,8 +157,14 @@ public final class BackupCommand implements Callable<Integer> {
                 + Amounts.bytes(
                         files.stream().mapToLong(file -> file.sizeBytes()).sum()) + " in "
                 + Amounts.count(files.size(), "file") + "."
-                + keep.map(count -> " All but the latest " + Amounts.count(count, "state") + " will be deleted.")
-                        .orElse("");
+                + " All but the latest " + Amounts.count(statesToKeep(root), "state") + " will be deleted.";
+    }
+
+    /** A backup repeats every deletion, so by default it neither replaces the only state nor reduces the number of states. */
+    private int statesToKeep(Path root) throws IOException {
+        return keep.isPresent()
+                ? keep.get()
+                : Math.max(DEFAULT_STATES, OlderStates.in(root).size() + 1);
     }
 
     private void verify(BackupDirectory backup) throws IOException {
@@ -170,7 +180,8 @@ public final class BackupCommand implements Callable<Integer> {
         });
         if (!defects.isEmpty()) {
             throw CommandFailure.failed("The backup is corrupt in " + Amounts.count(defects.size(), "file")
-                    + ". To repair the latest state, delete its listed files and run 'millrace backup' again.");
+                    + ". To repair the latest state, delete its listed files and run 'millrace backup' again."
+                    + " An older state stays corrupt until later backups replace it, or a lower --keep removes it.");
         }
     }
 
@@ -204,10 +215,11 @@ public final class BackupCommand implements Callable<Integer> {
     }
 
     private void write(BackupDirectory backup) throws IOException, InterruptedException {
-        try (BackupUpdate update = new BackupUpdate(backup, keep.orElse(1) > 1)) {
+        int states = statesToKeep(backup.root());
+        try (BackupUpdate update = new BackupUpdate(backup, states > 1)) {
             for (int attempt = 1; ; attempt++) {
                 try {
-                    attempt(backup, update);
+                    attempt(backup, update, states);
                     return;
                 } catch (RemoteSnapshot.RetriableException lost) {
                     if (attempt == MAX_ATTEMPTS) {
@@ -221,7 +233,8 @@ public final class BackupCommand implements Callable<Integer> {
         }
     }
 
-    private void attempt(BackupDirectory backup, BackupUpdate update) throws IOException, InterruptedException {
+    private void attempt(BackupDirectory backup, BackupUpdate update, int states)
+            throws IOException, InterruptedException {
         RemoteSnapshot snapshot = new RemoteSnapshot(node.httpClient(), corrupt.keySet());
         BackupUpdate.Result copied;
         try {
@@ -245,8 +258,7 @@ public final class BackupCommand implements Callable<Integer> {
                     "The backup is complete, but the broker may not have recorded its time. " + unreachable.message());
         }
         List<String> warnings = new ArrayList<>(update.warnings(snapshot.listing()));
-        warnings.addAll(
-                new OlderStates(backup).keepOnly(keep.map(count -> count - 1).orElse(Integer.MAX_VALUE)));
+        warnings.addAll(new OlderStates(backup).keepOnly(states - 1));
         corrupt.values().stream()
                 .filter(earlier ->
                         findings.stream().noneMatch(found -> found.log().equals(earlier.log())))
