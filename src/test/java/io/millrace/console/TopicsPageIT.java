@@ -291,6 +291,7 @@ class TopicsPageIT {
             producer.send(new ProducerRecord<>("sales", "undecided")).get();
 
             browser.open("/console/topics/sales");
+            browser.press("Include uncommitted");
             browser.await("td .badge", "aborted");
             browser.await("td .badge", "open");
             browser.screenshot("topic-messages");
