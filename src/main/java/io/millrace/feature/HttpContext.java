@@ -1,6 +1,7 @@
 package io.millrace.feature;
 
 import io.millrace.cluster.rpc.PeerCalls;
+import io.millrace.common.concurrent.BackgroundBudget;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.app.BatchValidation;
 import io.millrace.http.cluster.ForwardedRequests;
@@ -26,6 +27,7 @@ import java.util.Optional;
  * @param brokers sends a request to all brokers
  * @param dependents finds what depends on a topic; features add their own sources
  * @param scanWorkers the thread that decompresses and filters records; it leaves the other CPUs to clients
+ * @param budget knows whether clients are writing
  */
 public record HttpContext(
         BrokerServices services,
@@ -43,7 +45,8 @@ public record HttpContext(
         RoutedProducers producerStates,
         BatchValidation validation,
         HttpMemory memory,
-        WorkerExecutor scanWorkers) {
+        WorkerExecutor scanWorkers,
+        BackgroundBudget budget) {
 
     /** Returns the message with which to reject changes, or empty if the HTTP API accepts them. */
     public Optional<String> readOnlyError() {

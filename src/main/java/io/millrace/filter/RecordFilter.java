@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A predicate on records. Not thread-safe.
+ * A predicate on records. The filters of this package allow concurrent calls of {@link #test}, but no other call at that time.
  *
  * <ol>
  * <li>The result depends only on the record.

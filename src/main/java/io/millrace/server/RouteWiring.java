@@ -4,6 +4,7 @@ import io.millrace.cli.terminal.BuildVersion;
 import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.common.Clock;
 import io.millrace.common.Extensions;
+import io.millrace.common.concurrent.BackgroundBudget;
 import io.millrace.common.concurrent.TimedWait;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.feature.BrokerFeature;
@@ -83,7 +84,7 @@ final class RouteWiring {
     private static final long JSON_WARM_UP_DELAY_MS = 2_000;
     private static final long NODE_TIMEOUT_MS = 5_000;
 
-    /** Searches use at most one CPU, leaving the others to produce and fetch traffic. */
+    /** While clients are writing, searches use at most one CPU. */
     private static final int SEARCH_THREADS = 1;
 
     private final BrokerConfig config;
@@ -91,6 +92,7 @@ final class RouteWiring {
     private final StartupSteps steps;
     private final RandomGenerator random;
     private final Executor background;
+    private final BackgroundBudget budget;
     private final HttpMemory memory;
     /** The services for read requests. */
     private final BrokerServices services;
@@ -115,6 +117,7 @@ final class RouteWiring {
         this.steps = context.broker().steps();
         this.random = context.broker().random();
         this.background = context.broker().scheduler().executor(1);
+        this.budget = context.broker().scheduler().budget();
         this.memory = memory;
         this.diagnostics = diagnostics;
         this.extensions = context.extensions();
@@ -183,7 +186,8 @@ final class RouteWiring {
                 producerStates,
                 new BatchValidation(services.configs(), validators, clock),
                 memory,
-                scanWorkers);
+                scanWorkers,
+                budget);
         features.forEach(feature -> feature.addRoutes(routes, http));
         tokens.addTo(routes);
         RestoredProducers producers = new RestoredProducers(vertx, diagnostics.clients(), services.cluster(), peers);

@@ -55,6 +55,11 @@ public final class BackgroundBudget implements MetricsSource {
         return new Disk().pacer();
     }
 
+    /** Returns whether a log was flushed recently, so that the budgets apply. */
+    public boolean areClientsWriting() {
+        return cpu.isShared(clock.nowNanos());
+    }
+
     /** Ends all pauses for good, so that they do not delay a shutdown. */
     public void lift() {
         lifted.countDown();

@@ -9,6 +9,7 @@ import io.millrace.feature.HttpContext;
 import io.millrace.feature.search.output.InternalRecordDecoder;
 import io.millrace.feature.search.query.CopyAttempts;
 import io.millrace.feature.search.query.RecordLookup;
+import io.millrace.feature.search.query.ScanWorkers;
 import io.millrace.feature.search.query.SearchResource;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.SequentialReads;
@@ -33,7 +34,7 @@ final class SearchWiring implements BrokerFeature {
         PayloadCodec codec = extensions.find(PayloadCodec.class).orElse(PayloadCodec.plain());
         new SearchResource(
                         broker.vertx(),
-                        http.scanWorkers(),
+                        ScanWorkers.create(broker.vertx(), http.scanWorkers(), http.budget()),
                         broker.clock(),
                         cluster,
                         internalRecords,

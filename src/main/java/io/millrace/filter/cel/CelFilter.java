@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A compiled CEL expression. Not thread-safe. */
+/** A compiled CEL expression. Several threads can test records at once. */
 final class CelFilter implements RecordFilter {
     private static final String OVER_BUDGET =
             "the expression exceeded its budget of " + TraversalBudget.MAX_ELEMENTS + " visited elements";
@@ -27,7 +27,7 @@ final class CelFilter implements RecordFilter {
     private final FieldSelection selection;
     private final boolean observesValueText;
     private final Optional<String> ambiguity;
-    private @Nullable String firstFailure;
+    private volatile @Nullable String firstFailure;
 
     CelFilter(
             Map<SizeClass, CelRuntime.Program> programs,

@@ -25,11 +25,9 @@ import io.millrace.filter.FilterCompilation.Invalid;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Compiles CEL expressions into filters. Stateless; the CEL environment is built on class initialization.
@@ -56,9 +54,8 @@ public final class CelFilters {
             Pattern.compile("(?:mismatched|extraneous) input ('.+?') expecting .*", Pattern.DOTALL);
     private static final CelCompiler COMPILER = compiler();
 
-    /** One for each size class. All programs share them, because a runtime is far larger than a program. */
-    private static final Map<SizeClass, CelRuntime> RUNTIMES = Stream.of(SizeClass.values())
-            .collect(Collectors.toUnmodifiableMap(size -> size, size -> runtime(size.maxIterations())));
+    /** One for each size class, created on first use. All programs share them, because a runtime is far larger than a program. */
+    private static final Map<SizeClass, CelRuntime> RUNTIMES = new ConcurrentHashMap<>();
 
     private static final CelRuntime LINEAR_RUNTIME = runtime(MAX_LINEAR_ITERATIONS);
 
@@ -141,7 +138,10 @@ public final class CelFilters {
             programs.put(SizeClass.LARGE, LINEAR_RUNTIME.createProgram(rewritten));
         } else {
             for (SizeClass size : SizeClass.values()) {
-                programs.put(size, Objects.requireNonNull(RUNTIMES.get(size)).createProgram(rewritten));
+                programs.put(
+                        size,
+                        RUNTIMES.computeIfAbsent(size, absent -> runtime(size.maxIterations()))
+                                .createProgram(rewritten));
             }
         }
         return new CelFilter(programs, UsedFields.of(tree), selection, operands.ambiguity());

@@ -4,10 +4,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * A field whose absence need not make an expression fail, as in {@code has(value.total)} or on one side of {@code ||}. If it is
- * misspelled, only a similar name in the records shows that. Confined to its filter.
+ * misspelled, only a similar name in the records shows that. Thread-safe.
  */
 final class TestedField {
     /** Shorter names are too often one edit apart by chance. */
@@ -18,9 +19,9 @@ final class TestedField {
 
     private final List<String> path;
     private final String name;
-    private Optional<String> similar = Optional.empty();
-    private int searched;
-    private boolean seen;
+    private final AtomicInteger searched = new AtomicInteger();
+    private volatile Optional<String> similar = Optional.empty();
+    private volatile boolean seen;
 
     TestedField(List<String> path) {
         this.path = path;
@@ -40,13 +41,15 @@ final class TestedField {
             parent = parent instanceof Map<?, ?> object ? object.get(path.get(step)) : null;
         }
         if (parent instanceof Map<?, ?> object) {
-            seen = object.containsKey(name);
-            if (similar.isEmpty() && searched < MAX_SEARCHED_RECORDS) {
-                searched++;
-                similar = object.keySet().stream()
+            if (object.containsKey(name)) {
+                seen = true;
+            } else if (similar.isEmpty() && searched.get() < MAX_SEARCHED_RECORDS) {
+                searched.incrementAndGet();
+                object.keySet().stream()
                         .map(String::valueOf)
                         .filter(this::resembles)
-                        .findFirst();
+                        .findFirst()
+                        .ifPresent(found -> similar = Optional.of(found));
             }
         }
     }

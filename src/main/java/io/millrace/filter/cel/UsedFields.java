@@ -13,15 +13,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Tracks the record fields that an expression references, such as {@code value.price}, and whether any record had them.
- * A field that never appears is probably misspelled, which would otherwise look like a filter without matches. Confined
- * to its filter.
+ * A field that never appears is probably misspelled, which would otherwise look like a filter without matches. Several
+ * threads can observe records at once.
  */
 final class UsedFields {
     private static final List<String> ROOTS = List.of("key", "value", "headers");
@@ -31,10 +31,10 @@ final class UsedFields {
     /** A field, identified by its path from a variable. */
     private static final class Field {
         private final List<String> path;
-        private boolean seen;
-        private boolean missed;
+        private volatile boolean seen;
+        private volatile boolean missed;
         /** The names that were found at the level where the field was expected. */
-        private final TreeSet<String> siblings = new TreeSet<>();
+        private final Set<String> siblings = new ConcurrentSkipListSet<>();
 
         Field(List<String> path) {
             this.path = path;
@@ -194,7 +194,9 @@ final class UsedFields {
         Object at = root;
         for (String name : field.path.subList(1, field.path.size())) {
             if (!(at instanceof Map<?, ?> object) || !object.containsKey(name)) {
-                field.missed |= failed;
+                if (failed && !field.missed) {
+                    field.missed = true;
+                }
                 if (at instanceof Map<?, ?> object && field.siblings.size() < MAX_SIBLINGS) {
                     object.keySet().forEach(sibling -> field.siblings.add(String.valueOf(sibling)));
                 }

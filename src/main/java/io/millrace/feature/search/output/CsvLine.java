@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Writes a record as a CSV row: its location, timestamp, key, headers, and its value or the requested fields. Text that
  * a spreadsheet would evaluate as a formula is prefixed with an apostrophe.
  *
- * <p>Confined to one worker at a time.
+ * <p>Immutable.
  */
 public final class CsvLine implements MatchWriter {
     /** Without it, spreadsheets assume a legacy character set. */

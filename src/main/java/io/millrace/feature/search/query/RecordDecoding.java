@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes and masks records for a search's filter and writer, which both see the same instance. Confined to the search,
+ * Decodes and masks records for a search's filter and writer, which both see the same instance. Confined to one lane of the search,
  * which alternates between a worker and an event loop.
  */
 final class RecordDecoding {

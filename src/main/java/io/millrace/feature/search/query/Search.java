@@ -1,43 +1,40 @@
 package io.millrace.feature.search.query;
 
 import io.millrace.common.Clock;
-import io.millrace.feature.search.output.MatchWriter;
-import io.millrace.feature.search.output.RecordBytes;
+import io.millrace.feature.search.query.ScanLane.Slice;
 import io.millrace.feature.search.query.SearchReadBuffer.BufferedRead;
 import io.millrace.feature.search.query.SearchReads.Gap;
 import io.millrace.feature.search.query.SearchReads.LogStartMoved;
 import io.millrace.feature.search.query.SearchReads.ReadResult;
-import io.millrace.filter.RecordFilter;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
-import io.millrace.http.decoding.PayloadDecoder;
-import io.millrace.http.records.RecordBudget;
 import io.millrace.http.stream.CheckpointStore;
 import io.millrace.http.stream.EventId;
 import io.millrace.http.stream.StreamPositions;
-import io.millrace.log.record.SchemaTag;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.WorkerExecutor;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A running search. It fetches the partitions that the merge is waiting for, scans them on a worker in time slices,
+ * A running search. It fetches the partitions that the merge is waiting for, scans them on workers in time slices,
  * emits the matches that are ready, and pauses while the client is behind.
  *
- * <p>Owned by the connection's event loop; one operation is in flight at a time ({@link #busy}). Memory is bounded by
- * one read of {@link SearchReads#READ_BYTES}, the {@link MatchMerge} buffer and one partition's window.
+ * <p>Owned by the connection's event loop; one read or one round of slices is in flight at a time ({@link #busy}). Memory is bounded by
+ * one read, the {@link MatchMerge} buffer and one partition's window.
  */
 final class Search {
     /** The memory reserved for one search. */
@@ -59,7 +56,7 @@ final class Search {
     /** The dependencies of a search. */
     record Dependencies(
             Vertx vertx,
-            WorkerExecutor workers,
+            ScanWorkers workers,
             Clock clock,
             RoutedReads reads,
             RoutedOffsets offsets,
@@ -68,9 +65,7 @@ final class Search {
 
     private final Dependencies dependencies;
     private final SearchRequest request;
-    private final RecordFilter filter;
-    private final MatchWriter writer;
-    private final PayloadDecoder decoding;
+    private final List<ScanLane> lanes;
     private final SearchSink sink;
     private final MatchMerge merge;
     private final SearchProgress progress;
@@ -79,15 +74,14 @@ final class Search {
     private final SearchReads reads;
     private final long startNanos;
 
-    /** The heap for the large records of the current read, in addition to {@link #RESERVED_BYTES}. */
-    private final HttpMemory.Reservation largeRecords;
-
     private final StreamPositions positions;
 
     /** The latest report of progress. While its ID waits for a checkpoint, no later match is sent. */
     private Future<?> reported = Future.succeededFuture();
 
-    private RecordBudget budget;
+    /** Lanes could take the memory for large records from each other again and again. */
+    private boolean hasLackedMemory;
+
     private int knownPartitions;
     private long emittedMatches;
     private int retries;
@@ -97,29 +91,17 @@ final class Search {
     private int idleTicks;
     private long timer = -1;
 
-    /**
-     * Creates a search.
-     *
-     * @param writer serializes matches for the sink
-     * @param decoding receives the schemas that the filter or writer needs
-     */
+    /** Creates a search. Its lanes must share what their filters report about failures. */
     Search(
             Dependencies dependencies,
             SearchRequest request,
             List<SearchPlan> plans,
-            RecordFilter filter,
-            MatchWriter writer,
-            PayloadDecoder decoding,
-            SearchSink sink,
-            HttpMemory.Reservation largeRecords) {
-        this.largeRecords = largeRecords;
-        this.budget = new RecordBudget(largeRecords, false);
+            List<ScanLane> lanes,
+            SearchSink sink) {
         this.dependencies = dependencies;
         this.request = request;
         this.knownPartitions = request.topic().partitions().size();
-        this.filter = filter;
-        this.writer = writer;
-        this.decoding = decoding;
+        this.lanes = lanes;
         this.sink = sink;
         this.progress = new SearchProgress(plans, request.skippedPartitions());
         this.positions = new StreamPositions(request.topic().id(), dependencies.checkpoints(), dependencies.clock());
@@ -157,15 +139,15 @@ final class Search {
         }
         if (ended) {
             readBuffer.releaseAll();
-            largeRecords.close();
+            releaseLargeRecords();
             return;
         }
         if (!reported.isComplete() || !emitMatches()) {
             return;
         }
-        Optional<BufferedRead> next = readBuffer.next();
-        if (next.isPresent()) {
-            scan(next.get());
+        List<BufferedRead> awaited = readBuffer.awaited();
+        if (!awaited.isEmpty()) {
+            scan(awaited);
             return;
         }
         readBuffer.trimTo(SearchReads.READ_BYTES);
@@ -244,55 +226,60 @@ final class Search {
                         new EventId(request.topic().id(), current).text(dependencies.cluster())));
     }
 
-    private void scan(BufferedRead turn) {
+    /** Runs a round of slices: one slice while clients are writing, and otherwise one of each read, in parallel. */
+    private void scan(List<BufferedRead> awaited) {
         busy = true;
-        long askedNanos = dependencies.clock().nowNanos();
-        dependencies
-                .workers()
-                .executeBlocking(
-                        () -> turn.cursor()
-                                .within(budget, request.isExport() && !(writer instanceof RecordBytes))
-                                .scan(filter, writer, dependencies.clock(), reads.partitionBytes()),
-                        false)
-                .onComplete(scanned -> {
-                    busy = false;
-                    if (ended) {
-                        advance();
-                    } else if (scanned.cause() instanceof RequestRejectedException tooLarge) {
-                        finish(SearchProgress.FAILED, tooLarge.problem().detail());
-                    } else if (scanned.succeeded() && turn.cursor().lacksMemory()) {
-                        take(turn, scanned.result());
-                        readBuffer.release(
-                                turn.scan()); // Waiting with the decompressed record could block the other searches.
-                        releaseLargeRecords();
-                        retryLater(Optional.of(HttpMemory.exhaustedError()));
-                    } else if (scanned.succeeded()) {
-                        take(turn, scanned.result());
-                        turn.cursor()
-                                .missingSchema()
-                                .ifPresentOrElse(
-                                        this::fetch,
-                                        () -> backOff(dependencies.clock().nowNanos()
-                                                - askedNanos
-                                                - BatchCursor.TIME_SLICE_NANOS));
-                    } else {
-                        failUnexpectedly(scanned.cause());
-                    }
-                });
+        boolean yields = dependencies.workers().mustYield();
+        int count = isParallel() ? awaited.size() : 1;
+        Queue<BufferedRead> queue = new ConcurrentLinkedQueue<>(awaited.subList(0, count));
+        long dueNanos = dependencies.clock().nowNanos() + BatchCursor.TIME_SLICE_NANOS;
+        List<Future<List<Slice>>> running = IntStream.range(0, Math.min(count, lanes.size()))
+                .mapToObj(index -> dependencies
+                        .workers()
+                        .forLane(index)
+                        .executeBlocking(
+                                () -> lanes.get(index).scan(queue, dependencies.clock(), reads.partitionBytes()),
+                                false))
+                .toList();
+        Future.join(running).onComplete(scanned -> {
+            busy = false;
+            if (ended) {
+                advance();
+            } else if (scanned.cause() instanceof RequestRejectedException tooLarge) {
+                finish(SearchProgress.FAILED, tooLarge.problem().detail());
+            } else if (scanned.failed()) {
+                failUnexpectedly(scanned.cause());
+            } else {
+                continueAfter(
+                        running.stream().flatMap(lane -> lane.result().stream()).toList(),
+                        yields ? dependencies.clock().nowNanos() - dueNanos : 0);
+            }
+        });
     }
 
-    private void releaseLargeRecords() {
-        largeRecords.close();
-        budget = new RecordBudget(largeRecords, false);
-    }
-
-    /** Fetches the schema that the next record needs, and then continues whether or not it was found. */
-    private void fetch(SchemaTag schema) {
+    private void continueAfter(List<Slice> slices, long lateNanos) {
+        slices.forEach(this::take);
+        if (slices.stream().anyMatch(slice -> slice.read().cursor().lacksMemory())) {
+            hasLackedMemory = true;
+            readBuffer.releaseAll(); // Waiting with a decompressed record could block the other searches.
+            releaseLargeRecords();
+            retryLater(Optional.of(HttpMemory.exhaustedError()));
+            return;
+        }
+        Future<?> fetched = Future.join(slices.stream().map(Slice::fetchSchema).toList());
+        if (fetched.isComplete()) {
+            backOff(lateNanos);
+            return;
+        }
         busy = true;
-        decoding.fetch(schema).onComplete(fetched -> {
+        fetched.onComplete(done -> {
             busy = false;
             advance();
         });
+    }
+
+    private void releaseLargeRecords() {
+        lanes.forEach(ScanLane::releaseLargeRecords);
     }
 
     /**
@@ -312,9 +299,11 @@ final class Search {
         });
     }
 
-    private void take(BufferedRead turn, ScanStep step) {
+    private void take(Slice slice) {
+        BufferedRead turn = slice.read();
+        ScanStep step = slice.step();
         changed = true;
-        progress.count(step, filter);
+        progress.count(step, slice.lane().filter());
         merge.update(turn.scan(), () -> turn.scan().accept(step));
         boolean restarted = !step.ended() && turn.scan().next() != step.nextOffset();
         if (step.ended() || restarted) {
@@ -322,9 +311,23 @@ final class Search {
         }
     }
 
+    /** A wide read is wasted if matches keep its partitions waiting. */
+    private boolean tryReadWide() {
+        return isParallel()
+                && progress.isLongAndSelective(emittedMatches)
+                && lanes.get(0).tryReserve(SearchReads.WIDE_READ_BYTES - SearchReads.READ_BYTES);
+    }
+
+    private boolean isParallel() {
+        return lanes.size() > 1
+                && scans.size() > 1
+                && !hasLackedMemory
+                && !dependencies.workers().mustYield();
+    }
+
     private void read(List<PartitionScan> wanted, int waitMs) {
         busy = true;
-        reads.read(wanted, waitMs).onComplete(read -> {
+        reads.read(wanted, waitMs, waitMs == 0 && tryReadWide()).onComplete(read -> {
             busy = false;
             if (ended) {
                 advance();

@@ -17,6 +17,8 @@ final class SearchProgress {
     /** The search failed, and a message gives the reason. */
     static final String FAILED = "failed";
 
+    private static final int MIN_RECORDS_PER_MATCH = 100;
+
     private final List<SearchPlan> plans;
     private final List<Integer> skippedPartitions;
     private final Map<Integer, Long> reportedPositions = new LinkedHashMap<>();
@@ -48,6 +50,11 @@ final class SearchProgress {
             unreadableBatches++;
             notice = sentence;
         });
+    }
+
+    /** Returns whether the search has scanned more than a wide read, and few of those records have matched. */
+    boolean isLongAndSelective(long matches) {
+        return bytes > SearchReads.WIDE_READ_BYTES && matches * MIN_RECORDS_PER_MATCH < records;
     }
 
     /** Records a skipped range. A scan may report the same range repeatedly. */

@@ -3,8 +3,8 @@ package io.millrace.feature.search.query;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** A search's fetched but unscanned data, at most one run of batches per scan. Owned by its event loop. */
 final class SearchReadBuffer {
@@ -20,11 +20,12 @@ final class SearchReadBuffer {
         bufferedReads.put(turn.scan(), turn);
     }
 
-    /** Returns the data of the scan that is furthest behind, among those that the merge is waiting for. */
-    Optional<BufferedRead> next() {
+    /** Returns the data of the scans that the merge is waiting for, the furthest behind first. */
+    List<BufferedRead> awaited() {
         return bufferedReads.values().stream()
                 .filter(turn -> turn.scan().matches.isEmpty())
-                .min(FURTHEST_BEHIND_FIRST);
+                .sorted(FURTHEST_BEHIND_FIRST)
+                .toList();
     }
 
     void release(PartitionScan walk) {

@@ -25,6 +25,8 @@ import java.util.stream.IntStream;
 final class SearchReads {
     /** The size of one read, unless a single batch is larger. */
     static final int READ_BYTES = 1 << 20;
+    /** The size of a read for several lanes. It has batches of several partitions, even if those are large. */
+    static final int WIDE_READ_BYTES = 4 * READ_BYTES;
     /** The maximum number of partitions in one read. */
     static final int PARTITIONS_AT_ONCE = 32;
 
@@ -66,18 +68,21 @@ final class SearchReads {
         return partitionBytes;
     }
 
-    Future<ReadResult> read(List<PartitionScan> walks, int waitMs) {
+    Future<ReadResult> read(List<PartitionScan> walks, int waitMs, boolean isWide) {
+        // A backward scan has no use for much more than its window.
+        int wideBytes = request.order() == SearchOrder.NEWEST ? 2 * MAX_PARTITION_BYTES : READ_BYTES;
         List<PartitionRead> partitions = walks.stream()
                 .map(walk -> new PartitionRead(
                         request.topic().id(),
                         request.topic().name(),
                         walk.partition(),
                         walk.next(),
-                        partitionBytes,
+                        isWide ? wideBytes : partitionBytes,
                         -1,
                         -1))
                 .toList();
-        FetchCommand command = new FetchCommand(request.isolation(), 1, READ_BYTES, waitMs, partitions);
+        FetchCommand command =
+                new FetchCommand(request.isolation(), 1, isWide ? WIDE_READ_BYTES : READ_BYTES, waitMs, partitions);
         return (waitMs > 0 ? reads.await(command) : Future.succeededFuture())
                 .compose(waited -> reads.read(command))
                 .compose(outcomes -> Future.all(IntStream.range(0, walks.size())

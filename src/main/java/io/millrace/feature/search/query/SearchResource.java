@@ -30,7 +30,6 @@ import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
 import io.millrace.http.cluster.VisibleTopics;
 import io.millrace.http.decoding.PayloadCodec;
-import io.millrace.http.decoding.PayloadDecoder;
 import io.millrace.http.masking.RecordMask;
 import io.millrace.http.records.FilterExpressions;
 import io.millrace.http.spec.Param;
@@ -38,10 +37,10 @@ import io.millrace.http.stream.CheckpointStore;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.security.access.Operation;
+import io.vertx.core.CompositeFuture;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
-import io.vertx.core.WorkerExecutor;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
@@ -51,6 +50,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -79,7 +79,7 @@ public final class SearchResource {
      */
     public SearchResource(
             Vertx vertx,
-            WorkerExecutor workers,
+            ScanWorkers workers,
             Clock clock,
             ClusterView cluster,
             InternalRecordDecoder internalRecords,
@@ -153,7 +153,7 @@ public final class SearchResource {
         query.addAll(request.query()).set("filter", request.queryValues("filter"));
         SearchRequest search =
                 SearchRequest.of(query, Optional.empty(), topic(request.pathParameter("topic"), request.permissions()));
-        return dependencies.workers().executeBlocking(() -> SearchExpression.of(search, query), false);
+        return dependencies.workers().single().executeBlocking(() -> SearchExpression.of(search, query), false);
     }
 
     private TopicRegistration topic(String name, CallerPermissions callerPermissions) {
@@ -210,7 +210,7 @@ public final class SearchResource {
                 List.of(tally),
                 context,
                 () -> new Output(
-                        new RecordBytes(),
+                        RecordBytes::new,
                         new SseSearchSink(context.response(), false, status -> AnalysisStatus.of(status, tally)),
                         true));
     }
@@ -220,18 +220,18 @@ public final class SearchResource {
      *
      * @param isForReaders whether records are displayed, as opposed to copied byte for byte
      */
-    private record Output(MatchWriter writer, SearchSink sink, boolean isForReaders) {}
+    private record Output(Supplier<MatchWriter> writers, SearchSink sink, boolean isForReaders) {}
 
     private Output responseOutput(SearchRequest request, HttpServerResponse response) {
         String name = request.topic().name();
         if (request.export() == SearchRequest.Export.CSV) {
             CsvLine table = new CsvLine(request.fields(), request.isUncommitted());
-            return new Output(table, ExportSearchSink.csv(response, name, table.headerRow()), true);
+            return new Output(() -> table, ExportSearchSink.csv(response, name, table.headerRow()), true);
         }
         return request.isExport()
-                ? new Output(new ExportLine(), ExportSearchSink.jsonLines(response, name), true)
+                ? new Output(ExportLine::new, ExportSearchSink.jsonLines(response, name), true)
                 : new Output(
-                        RecordView.truncatedTo(request.maxPayloadBytes())
+                        () -> RecordView.truncatedTo(request.maxPayloadBytes())
                                 .forTopic(name, internalRecords)
                                 .withFields(request.fields()),
                         new SseSearchSink(response, true, status -> status),
@@ -257,7 +257,7 @@ public final class SearchResource {
                 List.of(),
                 context,
                 () -> new Output(
-                        new RecordBytes(),
+                        RecordBytes::new,
                         new SendSink(dependencies.vertx(), dependencies.clock(), attempt.result(), response),
                         false));
     }
@@ -275,20 +275,20 @@ public final class SearchResource {
         SearchPermit place = acquirePermit();
         response.closeHandler(gone -> place.release());
         PayloadCodec seen = codec.visibleTo(StreamRoute.permissions(context));
-        Future<PayloadDecoder> decoder = seen.displayDecoder(
-                request.topic().name(), decodes ? request.topic().overrides() : Map.of());
+        // A mask and a tally are confined to one thread.
+        int lanes = mask.hidesFields() || !last.isEmpty() ? 1 : ScanWorkers.MAX_LANES;
+        Future<List<RecordDecoding>> decodings = Future.all(Stream.generate(() -> seen.displayDecoder(
+                                        request.topic().name(),
+                                        decodes ? request.topic().overrides() : Map.of())
+                                .map(decoder -> new RecordDecoding(decoder, mask)))
+                        .limit(lanes)
+                        .toList())
+                .map(CompositeFuture::list);
         Future<RecordFilter> filter =
-                dependencies.workers().executeBlocking(() -> filter(request, first, last, mask), false);
-        Future.all(filter, plans, decoder)
+                dependencies.workers().single().executeBlocking(() -> filter(request, first, last, mask), false);
+        Future.all(filter, plans, decodings)
                 .onSuccess(ready -> begin(
-                        request,
-                        filter.result(),
-                        plans.result(),
-                        new RecordDecoding(decoder.result(), mask),
-                        decodes,
-                        context,
-                        output,
-                        place))
+                        request, filter.result(), plans.result(), decodings.result(), decodes, context, output, place))
                 .onFailure(failure -> {
                     place.release();
                     reject(request, failure, response);
@@ -312,7 +312,7 @@ public final class SearchResource {
             SearchRequest request,
             RecordFilter filter,
             List<SearchPlan> plans,
-            RecordDecoding records,
+            List<RecordDecoding> decodings,
             boolean decodes,
             RoutingContext context,
             Supplier<Output> output,
@@ -321,15 +321,17 @@ public final class SearchResource {
             return;
         }
         Output made = output.get();
-        Search search = new Search(
-                dependencies,
-                request,
-                plans,
-                request.inTimeRange(decodes ? records.filter(filter) : filter),
-                decodes && made.isForReaders() ? records.writer(made.writer()) : made.writer(),
-                records.payloads(),
-                made.sink(),
-                memory.newReservation());
+        List<ScanLane> lanes = new ArrayList<>();
+        for (RecordDecoding records : decodings) {
+            MatchWriter writer = made.writers().get();
+            lanes.add(new ScanLane(
+                    request.inTimeRange(decodes ? records.filter(filter) : filter),
+                    decodes && made.isForReaders() ? records.writer(writer) : writer,
+                    records.payloads(),
+                    request.isExport() && !(writer instanceof RecordBytes),
+                    memory.newReservation()));
+        }
+        Search search = new Search(dependencies, request, plans, lanes, made.sink());
         made.sink().onEnd(() -> {
             search.end();
             place.release();

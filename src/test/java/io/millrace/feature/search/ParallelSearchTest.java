@@ -1,0 +1,101 @@
+package io.millrace.feature.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.millrace.testkit.Clients;
+import io.millrace.testkit.EventStream;
+import io.millrace.testkit.HttpNode;
+import io.millrace.testkit.Seeds;
+import io.vertx.core.json.JsonObject;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Searches that are long enough for wide reads, on a broker that no client writes to. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
+class ParallelSearchTest {
+    private static final int PARTITIONS = 5;
+    private static final int RECORDS = 60_000;
+
+    private final HttpNode node;
+
+    ParallelSearchTest(@TempDir Path dir) throws Exception {
+        node = HttpNode.start(dir);
+        node.http().createTopic("orders", PARTITIONS);
+        Random random = Seeds.random("ParallelSearchTest", 0);
+        List<Future<?>> sent = new ArrayList<>();
+        long startMs = System.currentTimeMillis();
+        try (KafkaProducer<String, String> producer =
+                Clients.producer(node.bootstrap(), Map.of("batch.size", 300_000, "linger.ms", 100))) {
+            for (int id = 0; id < RECORDS; id++) {
+                JsonObject value = JsonObject.of("id", id, "note", "x".repeat(random.nextInt(600)));
+                if (id == RECORDS / 2) {
+                    value.put("rare", true);
+                }
+                sent.add(producer.send(new ProducerRecord<>(
+                        "orders", random.nextInt(PARTITIONS), startMs + id, null, value.encode())));
+            }
+        }
+        for (Future<?> each : sent) {
+            each.get();
+        }
+    }
+
+    @AfterAll
+    void stop() {
+        node.close();
+    }
+
+    private static String search(String filter) {
+        return "/topics/orders/search?filter=" + URLEncoder.encode(filter, StandardCharsets.UTF_8);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"oldest,7", "oldest,997", "newest,7", "newest,997"})
+    void findsEachMatchOnceAndInOrder(String order, int step) {
+        List<Integer> expected = new ArrayList<>(
+                IntStream.range(0, RECORDS).filter(id -> id % step == 0).boxed().toList());
+        if (order.equals("newest")) {
+            Collections.reverse(expected);
+        }
+
+        String lines = node.http()
+                .get(search("value.id % " + step + " == 0") + "&export=true&order=" + order)
+                .body();
+
+        assertThat(lines.lines()
+                        .map(line -> new JsonObject(line).getJsonObject("value").getInteger("id"))
+                        .toList())
+                .isEqualTo(expected);
+    }
+
+    @Test
+    void countsTheFailuresOfAllLanesAndKnowsAFieldThatOneHasSeen() {
+        try (EventStream events = new EventStream(node.http().uri() + search("value.rare == true"), "")) {
+            JsonObject done = events.take("done", 1).get(0).fields();
+
+            assertThat(done.getMap())
+                    .containsEntry("records", RECORDS)
+                    .containsEntry("matches", 1)
+                    .containsEntry("failed", RECORDS - 1);
+            assertThat(done.encode()).doesNotContain("No record had");
+        }
+    }
+}
