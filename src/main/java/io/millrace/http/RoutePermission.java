@@ -1,5 +1,7 @@
 package io.millrace.http;
 
+import io.millrace.common.config.group.DeadLetterConfig;
+import io.millrace.common.config.topic.ScheduleSettings;
 import io.millrace.security.access.Access;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
@@ -71,7 +73,17 @@ public record RoutePermission(Operation operation, ResourceKind kind, String nam
     /** Returns the message that names this permission as missing, and the command that grants it. */
     public String denialMessage(String principal) {
         return principal + " is not authorized to " + operation + " " + new ResourcePattern(kind, name, false)
+                + (hasNameOfAutomaticDlq()
+                        ? ". An automatic DLQ also requires permission on its group and its source topics"
+                        : "")
                 + ". An administrator can grant the permission with: millrace acl grant " + grantCommand(principal);
+    }
+
+    /** Decided by the name alone, so that the message does not reveal whether a hidden DLQ exists. */
+    private boolean hasNameOfAutomaticDlq() {
+        return kind == ResourceKind.TOPIC
+                && (name.contains("." + DeadLetterConfig.AUTOMATIC_INFIX)
+                        || name.endsWith(ScheduleSettings.DLQ_SUFFIX));
     }
 
     /** Returns the arguments of the {@code millrace acl grant} command that grants this permission. */

@@ -76,6 +76,11 @@ public record DlqSources(BrokerConfig startup) {
                         .toList());
     }
 
+    /** Returns the name of a group's DLQ, or an empty string if it has none. */
+    public static String dlqOf(ClusterImage image, String group) {
+        return image.dynamicConfigs().groups().getOrDefault(group, Map.of()).getOrDefault(TOPIC_KEY, "");
+    }
+
     /** Returns the group ID that the name of an automatic DLQ ends with; empty if it has a hash, or may be that of a schedule. */
     public static Optional<String> groupIn(String name) {
         int infix = name.indexOf(DeadLetterConfig.AUTOMATIC_INFIX);

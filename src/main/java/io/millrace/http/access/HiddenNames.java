@@ -2,9 +2,11 @@ package io.millrace.http.access;
 
 import io.millrace.common.config.topic.HoldSettings;
 import io.millrace.coordinator.group.command.ShareGroupHeartbeat;
+import io.millrace.coordinator.group.monitor.GroupAlert.Kind;
 import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.DlqSources;
 import io.millrace.metadata.SoftDeletedTopic;
-import io.millrace.security.access.Access;
+import io.millrace.security.access.AclAccess;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
 import io.vertx.core.json.JsonArray;
@@ -20,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Removes from a report what concerns the topics and groups that its reader may not describe. An entry of a list, or a metric
  * series, is left out if it is about one. A message that names one is withheld as a whole, because it also has offsets and clients.
- * Confined to one request.
+ * The alerts and counters of a group's failed jobs are also about the topics of those jobs. Confined to one request.
  */
 final class HiddenNames {
     static final String WITHHELD = "The details name a topic or group that you may not describe.";
@@ -41,6 +43,12 @@ final class HiddenNames {
             "group_includes", ResourceKind.GROUP,
             "group_excludes", ResourceKind.GROUP);
 
+    private static final Set<String> FAILED_JOB_ALERTS =
+            Set.of(Kind.DELIVERY_LIMIT.label(), Kind.DEAD_LETTERS.label(), Kind.DEAD_LETTER_FLOOD.label());
+
+    private static final Pattern FAILED_JOB_SERIES =
+            Pattern.compile("kafka_server_sharegroupmetrics_deadletterqueue|millrace_share_delivery_limit_");
+
     private static final String MASK = "***";
 
     /** The HTTP workers of a topic are one member of their group, whose ID ends with the topic's name. */
@@ -52,11 +60,11 @@ final class HiddenNames {
     private static final Pattern ESCAPE = Pattern.compile("\\\\(.)");
 
     private final ClusterImage image;
-    private final Access access;
+    private final AclAccess access;
     private final Set<String> deletedTopics;
     private final Set<String> hiddenHolders;
 
-    HiddenNames(ClusterImage image, Access access) {
+    HiddenNames(ClusterImage image, AclAccess access) {
         this.image = image;
         this.access = access;
         this.deletedTopics = image.deletions().restorable().values().stream()
@@ -109,19 +117,38 @@ final class HiddenNames {
 
     private boolean isAboutHidden(@Nullable Object entry) {
         return entry instanceof JsonObject object
-                && SUBJECTS.keySet().stream()
-                        .anyMatch(
-                                field -> object.getValue(field) instanceof String name && isHiddenSubject(field, name));
+                && (isAlertOfHiddenJobs(object)
+                        || SUBJECTS.keySet().stream()
+                                .anyMatch(field ->
+                                        object.getValue(field) instanceof String name && isHiddenSubject(field, name)));
+    }
+
+    private boolean isAlertOfHiddenJobs(JsonObject entry) {
+        return entry.getValue("name") instanceof String name
+                && FAILED_JOB_ALERTS.contains(name)
+                && ((entry.getValue("group") instanceof String group && hasHiddenJobs(group))
+                        || (entry.getValue("message") instanceof String message && namesHidden(message)));
+    }
+
+    /** A queue has its topic's name. The other topics of a group are known as the sources of its DLQ. */
+    private boolean hasHiddenJobs(String group) {
+        return isHiddenTopic(group) || !access.describesSourcesOf(DlqSources.dlqOf(image, group));
     }
 
     /** Returns metrics in Prometheus's text format without the hidden series. */
     String fromMetrics(String metrics) {
         return metrics.lines()
-                .filter(line -> line.startsWith("#")
-                        || LABEL.matcher(line)
-                                .results()
-                                .noneMatch(label -> isHiddenSubject(label.group(1), unescape(label.group(2)))))
+                .filter(line -> line.startsWith("#") || !isHiddenSeries(line))
                 .collect(Collectors.joining("\n", "", "\n"));
+    }
+
+    private boolean isHiddenSeries(String line) {
+        boolean countsFailedJobs = FAILED_JOB_SERIES.matcher(line).lookingAt();
+        return LABEL.matcher(line).results().anyMatch(label -> {
+            String name = unescape(label.group(2));
+            return isHiddenSubject(label.group(1), name)
+                    || (countsFailedJobs && label.group(1).equals("group") && hasHiddenJobs(name));
+        });
     }
 
     private static String unescape(String label) {

@@ -67,6 +67,11 @@ public final class AclAccess implements Access {
         return isTargetDenied(kind, name, granted) ? granted & ~Operation.WRITE.bit() : granted;
     }
 
+    /** Returns whether the caller may describe all sources of an automatic DLQ. True for any other topic. */
+    public boolean describesSourcesOf(String topic) {
+        return isSuperUser || SourceLimit.of(links, ResourceKind.TOPIC, topic, grantedOnTopic) != 0;
+    }
+
     /** The name of an automatic DLQ would reveal its group, so it is hidden with that group, as it is with its sources. */
     private int dlqLimit(ResourceKind kind, String name) {
         if (kind == ResourceKind.TOPIC) {

@@ -190,6 +190,40 @@ class DlqPrivacyTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"audits", "auditors"})
+    void hidesTheCountersAndAlertsOfTheFailedJobsOfADeniedTopic(String group) throws Exception {
+        String topic = group.equals("audits") ? group : "findings";
+        String queue = "/api/v1/topics/" + topic + "/queues/" + group;
+        create(topic, Map.of());
+        operator("POST", "/api/v1/topics/" + topic + "/records", "{}");
+        Await.until("the job has used up its attempts", () -> {
+            for (Object job : operator("POST", queue + "/receive?wait_ms=200", "{}")
+                    .json()
+                    .getJsonArray("records")) {
+                List<String> receipts = List.of(((JsonObject) job).getString("receipt"));
+                operator(
+                        "POST",
+                        queue + "/release",
+                        JsonObject.of("receipts", receipts, "delay_ms", 0).encode());
+            }
+            return !operator("GET", queue + "/failed", "")
+                    .json()
+                    .getJsonArray("records")
+                    .isEmpty();
+        });
+        String label = "{group=\"" + group + "\"}";
+        Await.until("the alert is raised", () -> get("/admin/alerts").body().contains("of group " + group));
+        assertThat(get("/metrics").body()).contains("recordcount_total" + label, "limit_records_total" + label);
+
+        deny(topic, AclOperation.ALL);
+
+        assertThat(get("/metrics").body()).doesNotContain(label);
+        assertThat(get("/admin/alerts").body()).doesNotContain(group);
+        assertThat(records("dlq.queue." + group).body())
+                .contains("also requires permission on its group and its source topics");
+    }
+
     @Test
     void hidesTheHttpWorkersOfADeniedTopicThatWasDeleted() throws Exception {
         fail("bonuses", "clerks");
