@@ -13,7 +13,6 @@ import io.millrace.security.keys.KeyStores;
 import io.millrace.security.keys.UnusableKeysException;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
-import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import java.io.EOFException;
 import java.io.IOException;
@@ -362,7 +361,7 @@ public final class BrokerHttpClient {
 
     private Response decode(int status, Buffer body) {
         try {
-            return new Response(status, Json.decodeValue(body));
+            return new Response(status, ExactJson.decode(body));
         } catch (DecodeException notJson) {
             throw CommandFailure.failed("The server at " + displayAddress + " responded with status " + status
                     + " and without JSON, so it is not a Millrace broker. Check the address. If it is a proxy, check that it"

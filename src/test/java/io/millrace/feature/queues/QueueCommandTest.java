@@ -106,7 +106,11 @@ class QueueCommandTest {
     }
 
     private void failOneJob(String topic, String queue) {
-        call("POST", "/api/v1/topics/" + topic + "/records", "{\"to\":\"nobody\"}");
+        failOneJob(topic, queue, "{\"to\":\"nobody\"}");
+    }
+
+    private void failOneJob(String topic, String queue, String value) {
+        call("POST", "/api/v1/topics/" + topic + "/records", value);
         String path = "/api/v1/topics/" + topic + "/queues/" + queue;
         String receipt = call("POST", path + "/receive", "")
                 .getJsonArray("records")
@@ -118,6 +122,17 @@ class QueueCommandTest {
 
     private String apply(String content, String options) throws IOException {
         return succeed("apply -f " + Files.writeString(dir.resolve("r.yaml"), content) + " " + options);
+    }
+
+    @Test
+    void printsTheNumbersOfAFailedJobWithoutRounding() {
+        String numbers = "[19.90,1234567890123456.789,12345678901234567890123,1E+400,";
+        succeed("queue create amounts");
+
+        failOneJob("amounts", "amounts", numbers + "1e99999999999]");
+
+        assertThat(succeed("queue failed amounts")).contains(numbers);
+        assertThat(succeed("queue failed amounts --json")).contains(numbers);
     }
 
     @Test
