@@ -46,8 +46,9 @@ final class HiddenNames {
     private static final Set<String> FAILED_JOB_ALERTS =
             Set.of(Kind.DELIVERY_LIMIT.label(), Kind.DEAD_LETTERS.label(), Kind.DEAD_LETTER_FLOOD.label());
 
-    private static final Pattern FAILED_JOB_SERIES =
-            Pattern.compile("kafka_server_sharegroupmetrics_deadletterqueue|millrace_share_delivery_limit_");
+    /** The health of a group tells whether its jobs are failing, and its lag counts them. */
+    private static final Pattern JOB_SERIES = Pattern.compile(
+            "kafka_server_sharegroupmetrics_deadletterqueue|millrace_share_delivery_limit_|millrace_group_(health|lag)");
 
     private static final String MASK = "***";
 
@@ -143,11 +144,11 @@ final class HiddenNames {
     }
 
     private boolean isHiddenSeries(String line) {
-        boolean countsFailedJobs = FAILED_JOB_SERIES.matcher(line).lookingAt();
+        boolean isAboutJobs = JOB_SERIES.matcher(line).lookingAt();
         return LABEL.matcher(line).results().anyMatch(label -> {
             String name = unescape(label.group(2));
             return isHiddenSubject(label.group(1), name)
-                    || (countsFailedJobs && label.group(1).equals("group") && hasHiddenJobs(name));
+                    || (isAboutJobs && SUBJECTS.get(label.group(1)) == ResourceKind.GROUP && hasHiddenJobs(name));
         });
     }
 

@@ -215,10 +215,12 @@ class DlqPrivacyTest {
         String label = "{group=\"" + group + "\"}";
         Await.until("the alert is raised", () -> get("/admin/alerts").body().contains("of group " + group));
         assertThat(get("/metrics").body()).contains("recordcount_total" + label, "limit_records_total" + label);
+        String watched = "{consumergroup=\"" + group + "\",";
+        Await.until("the group has a health", () -> get("/metrics").body().contains("group_health" + watched));
 
         deny(topic, AclOperation.ALL);
 
-        assertThat(get("/metrics").body()).doesNotContain(label);
+        assertThat(get("/metrics").body()).doesNotContain(label, "group_health" + watched, "group_lag" + watched);
         assertThat(get("/admin/alerts").body()).doesNotContain(group);
         assertThat(records("dlq.queue." + group).body())
                 .contains("also requires permission on its group and its source topics");
