@@ -20,8 +20,6 @@ import io.millrace.metadata.ViewRegistration;
 import io.millrace.metadata.controller.placement.PlacementPlanner;
 import io.millrace.metadata.controller.placement.ReplicaPlacement;
 import io.millrace.metadata.controller.placement.TopicRestorePlan;
-import io.millrace.metadata.controller.security.AclDecisions;
-import io.millrace.security.access.AclEntry;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -80,10 +78,7 @@ record RestoreDecisions(TopicNameIndex names) {
         TopicRegistration topic = plan.topic();
         TopicId id = topic.id();
         boolean renamed = !topic.name().equals(oldName);
-        // ACLs are bound to names, so a user who is denied the records could otherwise read them under the new one.
-        List<AclEntry> denials = state.image().security().acls().denialsToCopy(oldName, topic.name());
-        List<MetadataChange> changes =
-                new ArrayList<>(AclDecisions.add(state, denials).changes());
+        List<MetadataChange> changes = new ArrayList<>(plan.copyDenials(state.image(), oldName));
         changes.addAll(List.of(
                 new DeletedTopicForgotten(id), new TopicCreated(topic), new TopicSoftDeleted(id, Optional.empty())));
         if (!state.isSupported(ChangeKind.RESTORE_STATE)) {

@@ -5,16 +5,20 @@ import io.millrace.common.TopicId;
 import io.millrace.common.text.Amounts;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ElectionState;
+import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.RemoteLogRange;
 import io.millrace.metadata.SoftDeletedTopic;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.security.access.AclEntry;
+import io.millrace.security.access.AclSet;
+import io.millrace.security.access.ResourcePattern;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -119,6 +123,19 @@ public record TopicRestorePlan(
         UUID hash = UUID.nameUUIDFromBytes(
                 (before + " " + deleted.deletedVersion() + " " + name).getBytes(StandardCharsets.UTF_8));
         return TopicId.random(new SplittableRandom(hash.getMostSignificantBits() ^ hash.getLeastSignificantBits()));
+    }
+
+    /** ACLs are bound to names, so without these changes a user who is denied the records could read them under a new name. */
+    public List<MetadataChange> copyDenials(ClusterImage image, String oldName) {
+        AclSet acls = image.security().acls();
+        Map<ResourcePattern, List<AclEntry>> after = new LinkedHashMap<>();
+        for (AclEntry copy : acls.denialsToCopy(oldName, topic.name())) {
+            after.computeIfAbsent(copy.pattern(), pattern -> new ArrayList<>(acls.of(pattern)))
+                    .add(copy);
+        }
+        List<MetadataChange> changes = new ArrayList<>();
+        after.forEach((pattern, rules) -> changes.add(new MetadataChange.AclsChanged(pattern, List.copyOf(rules))));
+        return changes;
     }
 
     private static Optional<String> describeCopiedDenials(ClusterImage image, String name, String newName) {
