@@ -9,8 +9,10 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.zip.CRC32C;
@@ -19,8 +21,9 @@ import java.util.zip.CRC32C;
  * The result of comparing the files of a backup with its manifest. Immutable.
  *
  * @param defects a clause for each file that differs
+ * @param corruptFiles the files of the manifest that have a defect
  */
-public record Verification(Manifest manifest, List<String> defects) {
+public record Verification(Manifest manifest, List<String> defects, Set<String> corruptFiles) {
     private static final int BUFFER_BYTES = 256 << 10;
 
     /** Reads the files whose names match. */
@@ -29,15 +32,19 @@ public record Verification(Manifest manifest, List<String> defects) {
         Manifest manifest = backup.requireManifest();
         Progress progress = new Progress("Verified", manifest.sizeBytes(), clock, report);
         List<String> defects = new ArrayList<>();
+        Set<String> corruptFiles = new HashSet<>();
         for (Manifest.Entry entry : manifest.files()) {
             if (names.test(entry.name())) {
                 defect(backup.locate(entry.name()), entry, backup.mayHaveAppends())
-                        .ifPresent(defect -> defects.add(entry.name() + " " + defect));
+                        .ifPresent(defect -> {
+                            defects.add(entry.name() + " " + defect);
+                            corruptFiles.add(entry.name());
+                        });
             }
             progress.add(entry.sizeBytes());
         }
         backup.unlistedFiles(manifest).forEach(name -> defects.add(name + " is not part of the backup"));
-        return new Verification(manifest, defects);
+        return new Verification(manifest, defects, corruptFiles);
     }
 
     /** Describes how a file differs from its entry. */

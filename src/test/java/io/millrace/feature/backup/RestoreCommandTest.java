@@ -211,6 +211,28 @@ class RestoreCommandTest {
     }
 
     @Test
+    void advisesAnOlderStateOnlyIfItDoesNotShareTheCorruptFile() throws Exception {
+        String intact;
+        try (HttpNode node = HttpNode.start(data)) {
+            createTopic(node.bootstrap(), "orders", 1, Map.of());
+            produce(node.bootstrap(), "orders", values(0, 10, 10));
+            intact = Instant.ofEpochMilli(keep(node, 3).getLong("time_ms")).toString();
+            produce(node.bootstrap(), "orders", values(10, 20, 10));
+            keep(node, 3);
+            keep(node, 3);
+        }
+        String segment = "orders-0/00000000000000000000.log";
+        Files.writeString(target.resolve(segment), "corrupt");
+
+        assertThat(restore(1, restored)).contains("is corrupt", "--as-of " + intact);
+        restore(0, restored, "--as-of", intact);
+        assertOrders(restored, 10);
+
+        Files.writeString(OlderStates.in(target).get(1).root().resolve(segment), "corrupt");
+        assertThat(restore(1, home.resolve("second"))).contains("is corrupt").doesNotContain("--as-of");
+    }
+
+    @Test
     void aStartOnTheBackupItselfKeepsItsStateButOneOnACopyDoesNot() throws Exception {
         backUpOrders();
         Path copy = home.resolve("copy");

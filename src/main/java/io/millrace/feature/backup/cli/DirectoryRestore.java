@@ -47,7 +47,8 @@ public final class DirectoryRestore implements Restoration {
     private final List<Integer> brokers;
     private final List<String> plan = new ArrayList<>();
 
-    private DirectoryRestore(CommandContext context, BrokerConfig config, BackupDirectory backup, List<Integer> listed)
+    private DirectoryRestore(
+            CommandContext context, BrokerConfig config, BackupDirectory backup, Restoration.Directory source)
             throws IOException {
         this.context = context;
         this.config = config;
@@ -55,18 +56,18 @@ public final class DirectoryRestore implements Restoration {
         this.manifest = backup.requireManifest();
         this.copy = new BackupCopy(backup, manifest, config.logDirs());
         OriginalBucket.requireConfigured(backup, config);
-        List<String> defects = Verification.of(backup, name -> true, context.clock(), context.console()::printErr)
-                .defects();
-        if (!defects.isEmpty()) {
-            throw new BackupException("The backup in " + backup.root() + " is corrupt: " + Amounts.names(defects)
-                    + ". Use another backup, or an older state with --as-of.");
+        Verification verified = Verification.of(backup, name -> true, context.clock(), context.console()::printErr);
+        if (!verified.defects().isEmpty()) {
+            throw new BackupException(
+                    "The backup in " + backup.root() + " is corrupt: " + Amounts.names(verified.defects()) + ". "
+                            + alternative(source.path().toAbsolutePath().normalize(), verified.corruptFiles()));
         }
         this.original = manifest.has(Placement.CLUSTER_METADATA_FILE)
                 ? MetadataBackupCodec.of(Files.readAllBytes(backup.locate(Placement.CLUSTER_METADATA_FILE)))
                 : FileMetadataLog.read(
                                 FileReplacement.directoryOf(backup.locate(PrimaryLogDirectory.METADATA_LOG)), true)
                         .state();
-        this.brokers = brokers(config, original.image(), listed);
+        this.brokers = brokers(config, original.image(), source.brokers());
         describeBackup();
         describeTarget();
     }
@@ -76,7 +77,7 @@ public final class DirectoryRestore implements Restoration {
         try {
             BackupDirectory backup = open(source.path().toAbsolutePath().normalize(), source.asOf(), context);
             try {
-                return new DirectoryRestore(context, config, backup, source.brokers());
+                return new DirectoryRestore(context, config, backup, source);
             } catch (IOException | RuntimeException failed) {
                 backup.close();
                 throw failed;
@@ -110,6 +111,26 @@ public final class DirectoryRestore implements Restoration {
                 .orElseThrow(() -> new BackupException("The backup in " + root + " has no state as of " + asOf.get()
                         + " or earlier. Its states are as of " + timesOf(states) + "."))
                 .root());
+    }
+
+    /** States share unchanged files, so an older one helps only if it has its own copy of the corrupt files, or none. */
+    private String alternative(Path root, Set<String> corruptFiles) throws IOException {
+        for (OlderStates.State state : OlderStates.in(root)) {
+            if (state.timeMs() >= manifest.timeMs()) {
+                continue;
+            }
+            try (BackupDirectory older = BackupDirectory.openToRead(state.root())) {
+                if (Verification.of(older, corruptFiles::contains, context.clock(), progress -> {})
+                        .defects()
+                        .isEmpty()) {
+                    return "Use another backup, or the latest state that this does not affect: --as-of "
+                            + Instant.ofEpochMilli(state.timeMs()) + ".";
+                }
+            } catch (BackupException unusable) {
+                context.console().printErr("Warning: " + unusable.getMessage());
+            }
+        }
+        return "No older state avoids this, so use another backup.";
     }
 
     private static String timesOf(List<OlderStates.State> states) {
