@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -330,6 +331,26 @@ class QueueCommandTest {
                     .containsEntry("waiting", 1)
                     .containsEntry("failed", 1);
         }
+    }
+
+    @Test
+    void countsALargeBacklogOfDelayedJobsWithoutAWorker() {
+        succeed("queue create renewals");
+        String batch = IntStream.range(0, 10_000)
+                .mapToObj(job -> "{\"value\":\"a\",\"headers\":{\"deliver-after\":\"" + (7_200 + job) + "s\"}}")
+                .collect(Collectors.joining(",", "{\"records\":[", "]}"));
+        for (int sent = 0; sent < 5; sent++) {
+            call("POST", "/api/v1/topics/renewals/batch", batch);
+        }
+
+        call("GET", "/api/v1/topics/renewals/queues/renewals", "");
+
+        Await.until(
+                "all delays are known",
+                () -> call("GET", "/admin/groups/renewals/shares", "").encode().contains("\"in_backoff\":50000"));
+        assertThat(call("GET", "/api/v1/topics/renewals/queues/renewals", "").getMap())
+                .containsEntry("waiting", 0)
+                .containsEntry("delayed", 50_000);
     }
 
     @Test

@@ -8,6 +8,8 @@ import io.millrace.log.record.LogCursor;
 import io.millrace.partition.service.FetchIsolation;
 import io.millrace.partition.service.FetchedPartition;
 import io.vertx.core.Future;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Applies the headers {@code deliver-after} and {@code deliver-at}: a job that is not due gets the same state as one that was
@@ -17,6 +19,8 @@ import io.vertx.core.Future;
  * because changes are written in order.
  */
 final class JobDelays {
+    private static final Logger log = LoggerFactory.getLogger(JobDelays.class);
+
     private static final int AHEAD_READ_BYTES = 1 << 20;
     private static final int MAX_READS_AHEAD = 8;
 
@@ -24,6 +28,8 @@ final class JobDelays {
     private final HostedSharePartition share;
     private final SharePartition partition;
     private long scannedOffset;
+    private long readsWithDelays;
+    private boolean continuing;
 
     JobDelays(HostedShareGroup host, HostedSharePartition share, SharePartition partition) {
         this.host = host;
@@ -49,8 +55,27 @@ final class JobDelays {
                         : Future.succeededFuture(outcome));
     }
 
-    /** Examines some records that no worker has reached, so that the counts show their delays. A failed read ends that. */
+    /**
+     * Examines some records that no worker has reached, so that the counts show their delays. A failed read ends that. It
+     * continues in the background for as long as it finds delays.
+     */
     Future<Void> examineAhead() {
+        long found = readsWithDelays;
+        return examineSome().onSuccess(done -> continueIfFoundSince(found));
+    }
+
+    private void continueIfFoundSince(long foundBefore) {
+        long found = readsWithDelays;
+        if (found > foundBefore && !continuing) {
+            continuing = true;
+            examineSome()
+                    .onComplete(ended -> continuing = false)
+                    .onSuccess(done -> continueIfFoundSince(found))
+                    .onFailure(failure -> log.warn("Failed to count the delayed jobs of {}", share.source(), failure));
+        }
+    }
+
+    private Future<Void> examineSome() {
         long endOffset = partition.endOffset();
         return examineAhead(MAX_READS_AHEAD).onSuccess(done -> {
             if (partition.endOffset() != endOffset) {
@@ -117,6 +142,7 @@ final class JobDelays {
         }
         scannedOffset = Math.max(scannedOffset, scan.endOffset());
         if (!scan.held().isEmpty()) {
+            readsWithDelays++;
             host.recheck(share);
         }
     }
