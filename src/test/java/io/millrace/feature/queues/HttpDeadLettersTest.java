@@ -37,6 +37,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Dead letters of a share group are seen, taken back and discarded over HTTP. */
 @Tag("slow")
@@ -530,28 +532,32 @@ class HttpDeadLettersTest {
                 .satisfies(each -> assertThat(each.getLong("open")).isEqualTo(1));
     }
 
-    @Test
-    void leavesARecordUnresolvedIfCompactionRemovedItsOriginal() throws Exception {
-        reject("compacted", 2);
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void leavesARecordUnresolvedIfCompactionRemovedItsOriginal(boolean copied) throws Exception {
+        String name = "compacted-" + copied;
+        set(name, "errors.deadletterqueue.copy.record.enable", String.valueOf(copied));
+        reject(name, 2);
         http.send(
                 "PATCH",
-                "/admin/topics/compacted/configs",
+                "/admin/topics/" + name + "/configs",
                 "application/json",
                 "{\"configs\":{\"cleanup.policy\":\"compact\",\"segment.ms\":\"100\",\"min.cleanable.dirty.ratio\":\"0\"}}");
         try (KafkaProducer<String, String> producer = Clients.producer(node.bootstrap(), Map.of())) {
             Await.until("the first record is removed", () -> {
-                producer.send(new ProducerRecord<>("compacted", "k0", "newer")).get();
-                return read("compacted", 0, 1).get(0).offset() == 1;
+                producer.send(new ProducerRecord<>(name, "k0", "newer")).get();
+                return read(name, 0, 1).get(0).offset() == 1;
             });
         }
 
         Answer result = post(
-                "/admin/dead-letters/dlq.compacted/redrive",
+                "/admin/dead-letters/dlq." + name + "/redrive",
                 "{\"records\":[{\"partition\":0,\"offset\":0},{\"partition\":0,\"offset\":1}]}");
 
         assertThat(result.json().getLong("redriven")).isOne();
-        assertThat(result.body()).contains("offset 0 of compacted-0", "compaction");
-        assertThat(letters("compacted", ""))
+        assertThat(result.body()).contains("offset 0 of " + name + "-0", "compaction");
+        assertThat(result.body().contains("redrive a copy")).isEqualTo(copied);
+        assertThat(letters(name, ""))
                 .extracting(letter -> letter.getLong("offset"))
                 .containsExactly(0L);
     }

@@ -156,7 +156,7 @@ final class Redrive {
                         if (offset < span.first()) {
                             routeCopy(record, to, routes);
                         } else if (missing.contains(offset)) {
-                            routes.failures().add(missingMessage(topic.get(), source, offset));
+                            routes.failures().add(missingMessage(topic.get(), record));
                         } else {
                             routes.inPlace().add(record);
                         }
@@ -169,14 +169,18 @@ final class Redrive {
                 });
     }
 
-    private static String missingMessage(TopicRegistration topic, TopicPartition source, long offset) {
+    private static String missingMessage(TopicRegistration topic, DeadLetterRecord record) {
+        TopicPartition source = record.parsedHeaders().source();
+        long offset = record.parsedHeaders().offset();
         return topic.isView()
                 ? "View " + topic.name() + " no longer returns offset " + offset + " of partition " + source.partition()
                         + ". Change its filter, or discard the DLQ record."
                 : "The original record at offset " + offset + " of " + source
                         + " was removed by compaction or truncation."
-                        + " Discard the DLQ record, or redrive a copy by choosing the source topic or another topic as the destination."
-                        + " A copy in a compacted topic replaces the newer value of its key.";
+                        + (record.isPointer()
+                                ? " The DLQ record does not contain it, so discard that record."
+                                : " Discard the DLQ record, or redrive a copy by choosing the source topic or another topic as the destination."
+                                        + " A copy in a compacted topic replaces the newer value of its key.");
     }
 
     private static List<Long> offsetsOf(List<DeadLetterRecord> letters) {
