@@ -61,7 +61,10 @@ public final class PartitionRates {
         this.listener = listener;
     }
 
-    /** Takes a sample and returns the totals of all partitions. Reads only the partitions that have changed. */
+    /**
+     * Takes a sample and returns the totals of all partitions. Reads only the partitions that have changed. The traffic includes
+     * that of removed partitions, so that a rate is never negative.
+     */
     Totals sample(HostedPartitions partitions, long nowNanos) {
         double seconds = Math.max(1, nowNanos - lastSampleNanos) / 1e9;
         List<Rate> rates = new ArrayList<>();
@@ -70,7 +73,7 @@ public final class PartitionRates {
             Totals old = byPartition.getOrDefault(partition, Totals.NONE); // A new partition counts from zero.
             if (!partitions.contains(partition)) {
                 byPartition.remove(partition);
-                all = all.replace(old, Totals.NONE);
+                all = all.replace(old, new Totals(partition.traffic().counts(), 0));
                 return;
             }
             Totals now =

@@ -62,8 +62,10 @@ class IdleSamplingTest {
         assertThat(sample()).isEqualTo(scanned());
         assertThat(rates.hottest()).singleElement().matches(rate -> rate.bytesOut() > 0);
 
+        Counts traffic = scanned().traffic();
         node.deleteTopic("deleted");
-        assertThat(sample()).isEqualTo(scanned());
+        assertThat(sample())
+                .isEqualTo(new PartitionRates.Totals(traffic, scanned().logBytes()));
         assertThat(rates.hottest()).isEmpty();
     }
 
