@@ -201,6 +201,7 @@ final class QueuesWiring implements BrokerFeature {
                                 leaders,
                                 codec,
                                 http.producer(),
+                                http.validation(),
                                 http.forwarded(),
                                 http.brokers()),
                         unresolved)

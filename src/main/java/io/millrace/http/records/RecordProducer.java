@@ -6,6 +6,8 @@ import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.http.AsyncLoop;
 import io.millrace.http.cluster.LeaderFollowingAppends;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.service.ConfigService;
 import io.millrace.partition.service.AppendReply;
@@ -76,6 +78,12 @@ public final class RecordProducer {
         return batches;
     }
 
+    /** Builds a batch of one record for validation, without taking a turn in the rotation of partitions. */
+    public ProduceBatch batchOf(TopicRegistration topic, IncomingRecord record) {
+        var target = new ProduceBatch.Target(topic, Integer.MAX_VALUE, clock.nowMs(), Optional.empty());
+        return ProduceBatch.first(target, 0, List.of(record), List.of(0), 0, last -> Optional.empty());
+    }
+
     /** Appends all batches of a request at once, and returns one outcome per record. */
     public Future<List<Outcome<RecordLocation>>> append(TopicRegistration topic, List<ProduceBatch> batches) {
         Call call = new Call(topic, batches);
@@ -96,6 +104,19 @@ public final class RecordProducer {
         return AsyncLoop.whileTrue(
                         () -> rounds.hasNext() ? call.send(rounds.next()).map(true) : Future.succeededFuture(false))
                 .map(sent -> call.outcomes);
+    }
+
+    /** Returns the error for the target of a copy that accepts no records at all. */
+    public static Optional<String> readOnlyError(ClusterImage image, TopicRegistration target) {
+        String kind = target.isView()
+                ? "a view"
+                : InternalTopics.contains(target.name())
+                        ? "an internal topic"
+                        : image.mirrors().sourceOf(target.id()).isPresent() ? "a mirror topic" : "";
+        return kind.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "Topic '" + target.name() + "' is " + kind + ", which is read-only. Choose another target.");
     }
 
     /** Returns the error for a partition that the topic does not have. */

@@ -4,9 +4,9 @@ import com.google.common.hash.Hashing;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.QueryParameters;
 import io.millrace.http.RequestRejectedException;
+import io.millrace.http.records.RecordProducer;
 import io.millrace.http.spec.Param;
 import io.millrace.metadata.ClusterImage;
-import io.millrace.metadata.InternalTopics;
 import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.MultiMap;
 import java.nio.charset.StandardCharsets;
@@ -84,15 +84,8 @@ record SendRequest(
 
     /** Rejects a target that accepts no records at all. */
     void checkTarget(ClusterImage image) {
-        String kind = target.isView()
-                ? "a view"
-                : InternalTopics.contains(target.name())
-                        ? "an internal topic"
-                        : image.mirrors().sourceOf(target.id()).isPresent() ? "a mirror topic" : "";
-        if (!kind.isEmpty()) {
-            throw new RequestRejectedException(
-                    ProblemCode.BAD_PARAMETER,
-                    "Topic '" + target.name() + "' is " + kind + ", which is read-only. Choose another target.");
-        }
+        RecordProducer.readOnlyError(image, target).ifPresent(error -> {
+            throw new RequestRejectedException(ProblemCode.BAD_PARAMETER, error);
+        });
     }
 }

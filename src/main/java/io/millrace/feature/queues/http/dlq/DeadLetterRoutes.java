@@ -10,6 +10,7 @@ import io.millrace.feature.queues.routing.RoutedShares;
 import io.millrace.feature.queues.state.ShareStateStore;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.RouteTable;
+import io.millrace.http.app.BatchValidation;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
@@ -51,6 +52,7 @@ public final class DeadLetterRoutes {
             LeaderCounts leaders,
             PayloadCodec codec,
             RecordProducer producer,
+            BatchValidation validation,
             ForwardedRequests forwarded,
             ScatterGather nodes) {}
 
@@ -82,7 +84,7 @@ public final class DeadLetterRoutes {
                 new RedriveTaskStore(ports.groups(), ports.cluster()),
                 reads,
                 ledger,
-                new Redrive(ports.cluster(), ports.shares(), ports.producer(), reads),
+                new Redrive(ports, reads),
                 pending);
         tasks.start();
         new SourceDiscovery(

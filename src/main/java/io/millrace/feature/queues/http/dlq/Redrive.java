@@ -1,12 +1,19 @@
 package io.millrace.feature.queues.http.dlq;
 
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.PartitionId;
 import io.millrace.common.TopicPartition;
+import io.millrace.feature.queues.coordinator.ShareCommand;
+import io.millrace.feature.queues.coordinator.ShareKey;
 import io.millrace.feature.queues.dlq.DeadLetterReason;
 import io.millrace.feature.queues.routing.RoutedShares;
+import io.millrace.feature.queues.state.ShareStateStore;
 import io.millrace.http.AsyncLoop;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.app.BatchValidation;
 import io.millrace.http.records.IncomingRecord;
+import io.millrace.http.records.ProduceBatch;
 import io.millrace.http.records.RecordProducer;
 import io.millrace.http.records.RecordProducer.RecordLocation;
 import io.millrace.log.record.RecordHeader;
@@ -16,6 +23,7 @@ import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,14 +37,18 @@ import java.util.stream.Stream;
 final class Redrive {
     private final ClusterView cluster;
     private final RoutedShares shares;
+    private final ShareStateStore states;
     private final RecordProducer producer;
+    private final BatchValidation validation;
     private final DeadLetterReader reads;
 
-    Redrive(ClusterView cluster, RoutedShares shares, RecordProducer producer, DeadLetterReader reads) {
+    Redrive(DeadLetterRoutes.Dependencies ports, DeadLetterReader reads) {
         this.reads = reads;
-        this.cluster = cluster;
-        this.shares = shares;
-        this.producer = producer;
+        this.cluster = ports.cluster();
+        this.shares = ports.shares();
+        this.states = ports.states();
+        this.producer = ports.producer();
+        this.validation = ports.validation();
     }
 
     /** Where some records go, and why the others cannot be redriven. */
@@ -82,7 +94,73 @@ final class Redrive {
             }
         }
         return AsyncLoop.forEach(bySource.entrySet(), each -> routeInPlace(each.getKey(), each.getValue(), to, routes))
+                .compose(routed -> failDeletedGroups(routes))
+                .compose(checked -> failInvalidCopies(routes, to))
                 .map(routes);
+    }
+
+    /** A group that has been deleted has no state in which a record could become available again. */
+    private Future<?> failDeletedGroups(Routes routes) {
+        Map<ShareKey, List<DeadLetterRecord>> byState = new LinkedHashMap<>();
+        for (DeadLetterRecord record : routes.inPlace()) {
+            var headers = record.parsedHeaders();
+            cluster.image()
+                    .topic(headers.source().topic())
+                    .ifPresent(topic -> byState.computeIfAbsent(
+                                    new ShareKey(
+                                            headers.groupId(),
+                                            topic.id(),
+                                            headers.source().partition()),
+                                    absent -> new ArrayList<>())
+                            .add(record));
+        }
+        return AsyncLoop.forEach(
+                byState.entrySet(),
+                each -> states.send(new ShareCommand.Read(each.getKey(), ShareCommand.ANY_EPOCH))
+                        .map(outcome -> {
+                            if (outcome instanceof Outcome.Refused<?> refused
+                                    && refused.error().reason() == Reason.INVALID_REQUEST) {
+                                routes.inPlace().removeAll(new HashSet<>(each.getValue()));
+                                each.getValue()
+                                        .forEach(
+                                                record -> routes.failures()
+                                                        .add(
+                                                                nameOf(record) + " is for share group "
+                                                                        + record.parsedHeaders()
+                                                                                .groupId() + ", which does not consume "
+                                                                        + record.parsedHeaders()
+                                                                                .source()
+                                                                        + " or has been deleted. Discard it, or choose a topic as the destination."));
+                            }
+                            return outcome;
+                        }));
+    }
+
+    /** Validates each copy by itself, so that one which its topic rejects does not fail the others in its batch. */
+    private Future<?> failInvalidCopies(Routes routes, RedriveDestination to) {
+        List<DeadLetterRecord> copies = List.copyOf(routes.copies());
+        routes.copies().clear();
+        return AsyncLoop.forEach(
+                copies,
+                record -> validate(record, to)
+                        .map(valid -> routes.copies().add(record))
+                        .otherwise(invalid -> routes.failures()
+                                .add(nameOf(record) + " cannot be copied to " + targetOf(record, to) + ". "
+                                        + invalid.getMessage())));
+    }
+
+    private Future<Void> validate(DeadLetterRecord record, RedriveDestination to) {
+        Optional<TopicRegistration> topic = cluster.image().topic(targetOf(record, to));
+        if (topic.isEmpty()) {
+            return Future.failedFuture("The topic has been deleted.");
+        }
+        Optional<String> readOnly = RecordProducer.readOnlyError(cluster.image(), topic.get());
+        if (readOnly.isPresent()) {
+            return Future.failedFuture(readOnly.get());
+        }
+        ProduceBatch batch = producer.batchOf(topic.get(), copyOf(record, Optional.empty()));
+        return validation.validate(
+                topic.get(), List.of(batch), (index, problem) -> new RequestRejectedException(problem));
     }
 
     private static String nameOf(DeadLetterRecord record) {
@@ -237,19 +315,11 @@ final class Redrive {
             List<String> failures) {
         boolean home = to.kind() != RedriveDestination.Kind.TOPIC;
         List<IncomingRecord> records = letters.stream()
-                .map(deadLetterRecord -> new IncomingRecord(
-                        home
-                                ? Optional.of(deadLetterRecord
-                                                .parsedHeaders()
-                                                .source()
-                                                .partition())
-                                        .filter(number ->
-                                                topic.partition(number).isPresent())
-                                : Optional.empty(),
-                        IncomingRecord.NOW, // With its original timestamp, retention might delete it immediately.
-                        deadLetterRecord.key(),
-                        deadLetterRecord.value(),
-                        headersOfCopy(deadLetterRecord)))
+                .map(record -> copyOf(
+                        record,
+                        Optional.of(record.parsedHeaders().source().partition())
+                                .filter(number ->
+                                        home && topic.partition(number).isPresent())))
                 .toList();
         return producer.produce(topic, records).map(outcomes -> {
             for (int index = 0; index < letters.size(); index++) {
@@ -261,6 +331,15 @@ final class Redrive {
             }
             return null;
         });
+    }
+
+    private static IncomingRecord copyOf(DeadLetterRecord record, Optional<Integer> partition) {
+        return new IncomingRecord(
+                partition,
+                IncomingRecord.NOW, // With its original timestamp, retention might delete it immediately.
+                record.key(),
+                record.value(),
+                headersOfCopy(record));
     }
 
     /** The job has had its delay. The copy has a new timestamp, from which that would count again. */
