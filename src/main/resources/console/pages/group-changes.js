@@ -91,10 +91,11 @@ function change({ before, offset, skipped_records: skipped, repeated_records: re
   return before === offset ? 'unchanged' : 'no records';
 }
 
-export function DeleteGroupDialog({ name, partitions, onDone, onClose }) {
+export function DeleteGroupDialog({ name, shares, partitions, onDone, onClose }) {
   const topics = [...new Set(partitions.map(({ topic }) => topic))];
   return html`<${PlanDialog} title="Delete group ${name}" action="Delete group" confirm=${name}
       run=${(dryRun) => remove(path`/admin/groups/${name}`, { dry_run: dryRun })}
       done="Group ${name} deleted." onDone=${onDone} onClose=${onClose}
-      plan=${() => html`<p>The group and ${partitions.length ? html`its <strong>${plural(partitions.length, 'committed offset')}</strong> in ${topics.join(', ')}` : 'all of its metadata'} will be permanently deleted. Consumers that later join with this group ID start according to their auto.offset.reset.</p>`} />`;
+      plan=${() => shares ? html`<p>The record of which jobs are done or failed will be permanently deleted with the group. Its configs and topics remain.
+        With share.auto.offset.reset=earliest, as in a queue, <strong>the next worker gets all jobs in the topic again</strong>. To delete a queue with its jobs, use the Queues page.</p>` : html`<p>The group and ${partitions.length ? html`its <strong>${plural(partitions.length, 'committed offset')}</strong> in ${topics.join(', ')}` : 'all of its metadata'} will be permanently deleted. Consumers that later join with this group ID start according to their auto.offset.reset.</p>`} />`;
 }

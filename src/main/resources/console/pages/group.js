@@ -85,7 +85,7 @@ export default function GroupPage({ params: { group: name } }) {
     ${tab === 'history' && html`<${GroupHistory} name=${name} />`}
     ${tab === 'settings' && html`<${GroupConfigs} name=${name} type=${group.type} />`}
     ${dialog === 'reset' && html`<${ResetGroupDialog} name=${name} partitions=${group.partitions} onClose=${close} onDone=${watch.reload} />`}
-    ${dialog === 'delete' && html`<${DeleteGroupDialog} name=${name} partitions=${group.partitions.filter(({ committed }) => committed !== null)} onClose=${close} onDone=${() => navigate('/console/groups')} />`}
+    ${dialog === 'delete' && html`<${DeleteGroupDialog} name=${name} shares=${shares} partitions=${group.partitions.filter(({ committed }) => committed !== null)} onClose=${close} onDone=${() => navigate('/console/groups')} />`}
   <//>`;
 }
 

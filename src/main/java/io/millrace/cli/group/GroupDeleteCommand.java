@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
+import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.errors.GroupNotEmptyException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -52,6 +53,11 @@ final class GroupDeleteCommand implements Callable<Integer> {
                 }
                 int offsets = groups.committedOffsets(group.groupId()).size();
                 plan.add("  " + group.groupId() + ": " + DisplayFormat.count(offsets, "committed offset"));
+                if (group.type() == GroupType.SHARE) {
+                    plan.add(
+                            "    Its configs and topics remain. With share.auto.offset.reset=earliest, as in a queue, the next worker"
+                                    + " gets all jobs in the topic again. To delete a queue with its jobs, use 'millrace queue delete'.");
+                }
                 StreamsState kept = StreamsState.of(group.groupId(), List.of(), groups.admin());
                 if (!kept.isEmpty()) {
                     plan.add("    The application's state remains in " + DisplayFormat.names(kept.topics())

@@ -584,4 +584,41 @@ class HttpDeadLettersTest {
 
         assertThat(letters("grown", "")).isEmpty();
     }
+
+    @Test
+    void aPlanCountsOnlyTheCopiesThatTheirTopicAccepts() throws Exception {
+        reject("picky", 2);
+        post("/admin/topics", "{\"topic_name\":\"picky-view\",\"configs\":{\"view.of\":\"picky\"}}");
+        post("/admin/topics", "{\"topic_name\":\"tiny\",\"configs\":{\"max.message.bytes\":\"62\"}}");
+
+        assertThatNothingIsRedriven("picky", ",\"to\":\"topic\",\"topic\":\"picky-view\"", "is a view");
+        assertThatNothingIsRedriven("picky", ",\"to\":\"topic\",\"topic\":\"tiny\"", "cannot be copied to tiny");
+    }
+
+    @Test
+    void aPlanCountsNoRecordForADeletedGroup() throws Exception {
+        reject("dissolved", 1);
+        http.delete("/consumers/dissolved/instances/c");
+        CapturedConsole console = new CapturedConsole("");
+        Await.until(
+                "the plan is shown",
+                () -> console.runner().run("group", "delete", "dissolved", "--dry-run", "-b", node.bootstrap()) == 0);
+        assertThat(console.out() + console.err()).contains("gets all jobs in the topic again");
+        Await.until(
+                "the group is deleted",
+                () -> http.delete("/admin/groups/dissolved").status() == 200);
+
+        assertThatNothingIsRedriven("dissolved", "", "has been deleted");
+    }
+
+    private static void assertThatNothingIsRedriven(String group, String destination, String reason) {
+        String redrive = "/admin/dead-letters/dlq." + group + "/redrive";
+        String body = "{\"records\":[{\"partition\":0,\"offset\":0}]" + destination + "}";
+        JsonObject plan = post(redrive + "?dry_run=true", body).json();
+
+        assertThat(plan.getLong("records")).isZero();
+        assertThat(plan.getJsonArray("failures").getString(0))
+                .contains(reason)
+                .isEqualTo(http.post(redrive, body).json().getString("detail"));
+    }
 }

@@ -76,6 +76,10 @@ class QueuePagesIT {
         assertThat(browser.obstacles()).isEmpty();
         browser.screenshot("queues");
 
+        browser.open("/console/groups/invoices");
+        browser.press("Delete");
+        browser.await(".plan", "the next worker gets all jobs in the topic again");
+
         browser.open("/console/queues?search=invoices");
         browser.press("Delete");
         browser.await(".plan", "Delete topic invoices");
