@@ -1,7 +1,7 @@
 // Dialogs that change schema registry subjects.
 import { useState } from '../vendor/preact-hooks.js';
 import { html } from '../lib/html.js';
-import { get, path, post, put, remove } from '../lib/api.js';
+import { path, post, put, remove } from '../lib/api.js';
 import { plural } from '../lib/format.js';
 import { Field } from '../components/Field.js';
 import { PlanDialog } from '../components/PlanDialog.js';
@@ -40,7 +40,7 @@ export function RegisterDialog({ subject: given = '', type: was = 'AVRO', text =
 
 function Verdict({ checked: { is_compatible: fits, messages = [] } }) {
   return fits
-    ? html`<p>The schema is compatible with the existing versions.</p>`
+    ? html`<p>The subject's compatibility level allows this schema.</p>`
     : html`<p>The schema is not compatible with the existing versions:</p><ul>${messages.map((message) => html`<li key=${message}>${message}</li>`)}</ul>`;
 }
 
@@ -56,11 +56,10 @@ export function CompatibilityDialog({ subject, level: was, onDone, onClose }) {
 
 /** Soft-deletes a subject, or permanently deletes one that is already soft-deleted. */
 export function DeleteSubjectDialog({ subject, hidden, onDone, onClose }) {
-  const run = (dryRun) =>
-    dryRun ? get(path`/subjects/${subject}/versions`, { deleted: hidden }) : remove(path`/subjects/${subject}`, { permanent: hidden });
+  const run = (dryRun) => remove(path`/subjects/${subject}`, { permanent: hidden, dry_run: dryRun });
   return html`<${PlanDialog} title="Delete ${subject}" action=${hidden ? 'Delete permanently' : 'Delete'} confirm=${hidden ? subject : ''} danger run=${run}
       plan=${(versions) => html`<p>${plural(versions.length, 'version')} will ${hidden
         ? 'be permanently deleted. Records that use a deleted version can no longer be deserialized.'
-        : 'be soft-deleted. Records that use a soft-deleted version can still be deserialized.'}</p>`}
+        : 'be soft-deleted, and the compatibility level and mode of the subject will be removed. Records with a schema ID can still be deserialized. A topic that names the subject in key.schema.subject or value.schema.subject loses its schema.'}</p>`}
       done="Deleted subject ${subject}." onDone=${onDone} onClose=${onClose} />`;
 }

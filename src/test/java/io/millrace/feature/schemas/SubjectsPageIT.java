@@ -6,6 +6,7 @@ import io.millrace.testkit.BrowserSession;
 import io.millrace.testkit.ConsoleExtension;
 import io.millrace.testkit.HttpProbe;
 import io.vertx.core.json.JsonObject;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -63,10 +64,30 @@ class SubjectsPageIT {
         browser.screenshot("subject-register");
 
         browser.type("dialog [name=schema]", SECOND);
-        browser.await("dialog .plan", "schema is compatible with");
+        browser.await("dialog .plan", "compatibility level allows this schema");
         browser.press("Register");
 
         browser.await(".toast", "Version 2 of strict-value");
         assertThat(http.get("/subjects/strict-value/versions").body()).isEqualTo("[1,2]");
+    }
+
+    @Test
+    void plansNoDeletionThatTheRegistryRejects() {
+        register("referenced-value", FIRST);
+        JsonObject reference = JsonObject.of("name", "Order", "subject", "referenced-value", "version", 1);
+        JsonObject referrer = JsonObject.of("schema", "[\"null\",\"Order\"]", "references", List.of(reference));
+        assertThat(http.post("/subjects/referrer-value/versions", referrer.encode())
+                        .status())
+                .isEqualTo(200);
+
+        browser.open("/console/subjects/referenced-value");
+        browser.press("Delete");
+        browser.await("dialog .problem", "is referenced by version 1 of subject referrer-value");
+        assertThat(browser.await("dialog button.primary").isEnabled()).isFalse();
+
+        browser.open("/console/subjects/referrer-value");
+        browser.press("Delete");
+        browser.await("dialog .plan", "1 version will be soft-deleted");
+        assertThat(http.get("/subjects/referrer-value/versions").body()).isEqualTo("[1]");
     }
 }
