@@ -64,7 +64,7 @@ export function DeleteUserDialog({ user, onDone, onClose }) {
   return html`<${PlanDialog} title="Delete user ${user}" action="Delete user" danger inputs=${[rules]}
       run=${(dryRun) => remove(path`/admin/users/${user}`, { dry_run: dryRun, acls: rules })}
       confirm=${(plan) => (plan.is_caller || plan.no_admin_remains ? user : '')} done="User ${user} deleted." onDone=${onDone} onClose=${onClose}
-      plan=${(plan) => html`<p>Clients authenticated as <strong>${user}</strong> will be disconnected immediately.</p>
+      plan=${(plan) => html`<p>Clients authenticated as <strong>${user}</strong> will be disconnected immediately. The user's API tokens and delegation tokens will be revoked.</p>
         ${plan.is_caller && html`<p class="loss"><${Icon} name="warning" /><span>This is your own user. You will be signed out.</span></p>`}
         ${plan.no_admin_remains && html`<p class="loss"><${Icon} name="warning" /><span>No other user can manage users or ACLs. To recover, you would have to set <code>super.users</code> and restart the brokers.</span></p>`}
         ${plan.roles?.length > 0 && html`<p>${rules ? 'The user will lose' : 'A new user with the same name would inherit'} the ${plan.roles.length === 1 ? 'role' : 'roles'} ${listed(plan.roles)}.</p>`}

@@ -162,6 +162,7 @@ class AccessPageIT {
         browser.press("Actions for ann");
         browser.press("Delete");
         browser.await("dialog .plan", "2 ACLs will be deleted");
+        browser.await("dialog .plan", "API tokens and delegation tokens will be revoked");
         browser.press("Delete user");
         browser.await(".toast", "ann deleted");
         assertThatThrownBy(() -> read(password)).isInstanceOf(SaslAuthenticationException.class);
@@ -253,5 +254,14 @@ class AccessPageIT {
                     .isEqualTo(390L);
             browser.widen(1280);
         }
+    }
+
+    @Test
+    void saysThatANewUserWouldBeASuperUser() {
+        browser.open("/console/access");
+        browser.press("Create user");
+        browser.type("dialog [name=user]", "ANONYMOUS");
+
+        browser.await("dialog .plan", "every permission, because super.users lists this name");
     }
 }

@@ -53,7 +53,7 @@ final class UserDeleteCommand implements Callable<Integer> {
                         "You are connected as " + name + ", and would be disconnected before its ACLs are"
                                 + " deleted. Nothing was changed. Run the command as another user, or use the console.");
             }
-            change.addToPlan(List.of("Delete user " + name + ", and close its connections."));
+            change.addToPlan(List.of("Delete user " + name + ", revoke its tokens, and close its connections."));
             change.stopIfDryRun(acls.stream().map(acl -> "Remove: " + acl + ".").toList());
             users.delete(user);
             console.printErr("Deleted user " + name + ".");

@@ -69,7 +69,9 @@ final class UserResource {
             String name,
             @JsonInclude(NON_NULL) @Nullable String password,
 
-            @Doc("Present if the user has every permission because ACLs are disabled") @JsonInclude(NON_NULL) @Nullable
+            @Doc("Present if the user has every permission because ACLs are disabled or it is a super user")
+            @JsonInclude(NON_NULL)
+            @Nullable
             String warning) {
         @Override
         public String toString() {
@@ -204,7 +206,12 @@ final class UserResource {
                             + "' already exists. You can change the password without affecting the user's ACLs.");
         }
         return setPassword(name, given, request.dryRun())
-                .map(user -> new CreatedUser(name, user.password(), aclWarning()));
+                .map(user -> new CreatedUser(
+                        name,
+                        user.password(),
+                        authorizer.isSuperUser(KnownPrincipals.principal(name))
+                                ? "The user has every permission, because super.users lists this name."
+                                : aclWarning()));
     }
 
     static Optional<Secret> givenPassword(@Nullable String text) {

@@ -50,6 +50,11 @@ public final class AclAuthorizer {
         return policy.isPresent();
     }
 
+    /** Returns whether {@code super.users} names this principal. */
+    public boolean isSuperUser(String principal) {
+        return policy.filter(on -> on.superUsers().contains(principal)).isPresent();
+    }
+
     /** Returns the permissions of a caller. */
     public Access of(Caller caller) {
         return withinScope(caller, ofPrincipal(caller));
