@@ -3,7 +3,7 @@ import { html } from '../lib/html.js';
 import { prefixed } from '../lib/prefix.js';
 import { get, path, post, remove } from '../lib/api.js';
 import { useLoad } from '../lib/load.js';
-import { Link } from '../lib/router.js';
+import { Link, navigate } from '../lib/router.js';
 import { SESSION } from '../lib/session.js';
 import { ago, bytes, count, exactTime, plural, time } from '../lib/format.js';
 import { Icon } from '../components/Icon.js';
@@ -61,7 +61,7 @@ export default function TablePage({ params: { table: name } }) {
       ? remark('The columns are hidden because you do not have DESCRIBE permission on the subject of their schema.')
       : html`${table.note && remark(table.note)}<${Table} bare label="Columns" columns=${COLUMNS} rows=${table.columns} rowKey=${({ id }) => id} />`}<//>
     ${table.snapshots.length > 0 && html`<${Panel} title="Snapshots"><${Table} bare label="Snapshots" columns=${SNAPSHOTS} rows=${table.snapshots} rowKey=${({ id }) => id} /><//>`}
-    ${drops && html`<${PlanDialog} title="Drop table ${name}" action="Drop" confirm=${name} onClose=${() => setDrops(false)} onDone=${load.reload} done="Dropped the table."
+    ${drops && html`<${PlanDialog} title="Drop table ${name}" action="Drop" confirm=${name} onClose=${() => setDrops(false)} onDone=${() => navigate('/console/tables')} done="Dropped the table."
       run=${(dryRun) => remove(path`/admin/tables/${name}`, { dry_run: dryRun })}
       plan=${({ rows, recreated: again }) => html`<p><strong>${plural(rows, 'row')}</strong> will be deleted. The topic is not modified${again ? ', and a new table is built from its current records' : ''}.</p>`} />`}
   <//>`;

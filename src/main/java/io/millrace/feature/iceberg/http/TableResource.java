@@ -167,10 +167,13 @@ public final class TableResource {
         String name = request.pathParameter("topic");
         return new RequestRejectedException(
                 ProblemCode.TABLE_NOT_FOUND,
-                cluster.image().topicsByName().containsKey(name)
-                        ? "Topic " + name + " has no table. To enable it, run: millrace topic alter " + name
-                                + " -c table.enable=true"
-                        : "Table '" + name + "' does not exist.");
+                cluster.image()
+                        .topic(name)
+                        .map(topic -> TableSettings.isEnabled(topic.overrides())
+                                ? "The table of topic " + name + " is being created. Try again shortly."
+                                : "Topic " + name + " has no table. To enable it, run: millrace topic alter " + name
+                                        + " -c table.enable=true")
+                        .orElse("Table '" + name + "' does not exist."));
     }
 
     private Future<TableDetails> view(TopicTable table, ApiRequest request) {
