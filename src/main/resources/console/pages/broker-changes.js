@@ -36,7 +36,7 @@ export function DrainDialog({ id, away, onDone, onClose }) {
       run=${(dryRun) => post(path`/admin/brokers/${id}/drain`, undefined, { dry_run: dryRun })}
       done="Broker ${id} is draining." onDone=${onDone} onClose=${onClose}
       plan=${(plan) => html`<${DrainPlan} id=${id} away=${away} plan=${plan} />`}>
-    <p class="note">All replicas on this broker are reassigned to other brokers in batches, and it receives no new replicas. You can then decommission it.</p>
+    <p class="note">Other brokers take over as leaders, and the replicas on this broker are reassigned to them in batches. It receives no new replicas. You can decommission it when it has none left.</p>
   <//>`;
 }
 
@@ -46,7 +46,7 @@ function DrainPlan({ id, away, plan }) {
     <h3>${moving || stuck || !away ? `${plural(moving, 'partition')} will move` : 'The broker has no replicas to move'}</h3>
     ${!moving && !stuck && away && html`<p>To remove it from the cluster permanently, run <code>millrace broker remove ${id}</code></p>`}
     ${!moving && stuck > 0 && html`<p>No replicas can be moved at the moment. Add a broker, or start one that is down, to receive them.</p>`}
-    ${stuck > 0 && html`<p><${Badge} tone="warn">${plural(stuck, 'partition')} cannot move<//> These partitions already have a replica on every other broker, are being reassigned, or have no leader.</p>`}
+    ${stuck > 0 && html`<p><${Badge} tone="warn">${plural(stuck, 'partition')} cannot move<//> These partitions already have a replica on every other broker, are being reassigned, or have no leader. The drain does not finish until they can move.</p>`}
     ${moves.length > 0 && html`<${Table} label="Reassignments from broker ${id}" columns=${MOVE_COLUMNS} rows=${moves} rowKey=${({ topic, partition }) => `${topic}-${partition}`} />`}
     ${moving > moves.length && html`<small>and ${plural(moving - moves.length, 'more partition')}</small>`}`;
 }

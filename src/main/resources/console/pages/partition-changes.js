@@ -74,7 +74,8 @@ export function RecreateDialog({ partition, onDone, onClose }) {
     done="${id(partition)} was recreated and is online again."
     plan=${(plan) => html`<p><strong>${partition.remote?.segments
       ? `The records of ${id(partition)} from offset ${partition.remote.end_offset} onward will be permanently lost. Older records remain in remote storage.`
-      : `All records of ${id(partition)} will be permanently lost.`}</strong> The only replicas are on ${brokersOf(partition.replicas)}. If you can restart a broker that has the records, do that instead to avoid data loss.</p>
+      : `All records of ${id(partition)} will be permanently lost.`}</strong> The only replicas are on ${brokersOf(partition.replicas)}. If you can restart a broker that has the records, do that instead to avoid data loss.
+      The recreated partition has one replica. To add more, reassign it.</p>
       ${plan.partitions.filter(({ message }) => message).map(({ message }) => html`<p key=${message}>${message}</p>`)}`}>
     <${Field} label="Target broker" kind="select" name="broker" options=${ready.map((each) => [String(each), `Broker ${each}`])} value=${broker} onInput=${setBroker} />
   <//>`;

@@ -79,6 +79,7 @@ class WorstDayIT {
             browser.screenshot("broker-disk-lost");
             browser.press("Drain");
             browser.await("dialog .plan", "0 partitions will move");
+            browser.await("dialog .plan", "The drain does not finish");
             assertThat(browser.await("dialog button.primary").isEnabled()).isFalse();
             browser.press("Cancel");
 
@@ -110,6 +111,13 @@ class WorstDayIT {
             browser.press("Cancel");
             browser.press("Recreate without its records");
             browser.await("dialog .plan", "will be permanently lost");
+            browser.await("dialog .plan", "has one replica");
+            if (InstalledFeatures.contains("search")) {
+                assertThat(new HttpProbe(cluster.node(1).http())
+                                .post("/topics/copied/send?target=only-there&dry_run=true", "")
+                                .body())
+                        .contains("has 1 offline partition");
+            }
             browser.type("dialog [name=confirm]", "only-there-0");
             browser.press("Recreate and accept data loss");
             browser.await(".toast", "is online again");

@@ -51,6 +51,14 @@ final class CopyWarnings {
                     + Amounts.bytes(target.retentionBytes()) + " in each of " + Amounts.count(partitions, "partition")
                     + ". Older records are deleted where they do not fit.");
         }
+        long offline = request.target().partitions().stream()
+                .filter(partition -> !partition.hasLeader())
+                .count();
+        if (offline > 0) {
+            warnings.add(
+                    "Topic " + name + " has " + Amounts.count(offline, "offline partition")
+                            + ". The copy stops at the first record for such a partition, and can be resumed when it has a leader.");
+        }
         if (target.cleanupCompact() && !source.cleanupCompact()) {
             warnings.add("Topic " + name + " is compacted, so it keeps only the last record of each key.");
         }
