@@ -60,7 +60,9 @@ final class TopicDecisions {
         }
         Map<String, String> overrides = configs.orElseThrow();
         if (command.isView()) {
-            return ViewDecisions.create(image, command, overrides, TopicId.random(random));
+            return ViewDecisions.create(image, command, overrides, TopicId.random(random))
+                    .flatMap(change -> ViewDecisions.requireTombstoneChoice(
+                            EffectiveConfigs.ofBroker(startup, image), image, change));
         }
         String target = ScheduleSettings.targetOf(overrides);
         // HTTP routes other clients' records for the target to its schedule topic, where the creator could read them.

@@ -128,6 +128,34 @@ final class ViewDecisions {
                 .orElseGet(() -> Outcome.done(change));
     }
 
+    /**
+     * Rejects a new filter on a compacted topic unless the view says what to do with tombstones. Neither value is safe for everyone,
+     * and only an existing filter keeps the default.
+     */
+    static Outcome<MetadataChange> requireTombstoneChoice(
+            BrokerConfig broker, ClusterImage image, MetadataChange change) {
+        if (!(change instanceof ViewChanged changed)) {
+            return Outcome.done(change);
+        }
+        ViewRegistration view = changed.view().orElseThrow();
+        ViewRegistration before = image.views().byName().get(view.name());
+        if (!isUndecided(view)
+                || (before != null && isUndecided(before))
+                || !EffectiveConfigs.ofTopic(broker, image.topic(view.topicId()).orElseThrow())
+                        .policyIncludesCompact()) {
+            return Outcome.done(change);
+        }
+        return Outcome.refused(
+                Reason.INVALID_CONFIG,
+                "View " + view.name() + " filters a compacted topic, so it needs " + ViewRegistration.TOMBSTONES
+                        + ". With true, it reveals the keys of all records. With false, a table built from it can keep keys"
+                        + " that were deleted or no longer match.");
+    }
+
+    private static boolean isUndecided(ViewRegistration view) {
+        return !view.filter().isEmpty() && !view.overrides().containsKey(ViewRegistration.TOMBSTONES);
+    }
+
     /** Validates each config on its own. The rules that relate storage configs to each other do not apply to a view. */
     static Optional<String> valueError(Map<String, String> configs) {
         return configs.entrySet().stream()

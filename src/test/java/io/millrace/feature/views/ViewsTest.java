@@ -514,14 +514,27 @@ class ViewsTest {
     }
 
     @Test
-    void warnsAboutTheTombstonesOfCompactedTopic() throws Exception {
-        client.create(new NewTopic("table", 1, (short) 1).configs(Map.of("cleanup.policy", "compact")));
+    void aFilterOnACompactedTopicNeedsAChoiceAboutTombstones() throws Exception {
+        client.create(new NewTopic("keyed", 1, (short) 1).configs(Map.of("cleanup.policy", "compact")));
+        client.create(ViewClient.view("keyed-view", "keyed"));
+
+        assertThatThrownBy(() -> client.create(ViewClient.view("keyed-eu", "keyed", "view.filter", ViewClient.EU)))
+                .hasMessageContaining("needs view.tombstones.enable");
+        assertThatThrownBy(() -> client.alter("keyed-view", "view.filter", ViewClient.EU))
+                .hasMessageContaining("needs view.tombstones.enable");
+
+        client.alter("keyed-view", "view.tombstones.enable", "false");
+        client.alter("keyed-view", "view.filter", ViewClient.EU);
+    }
+
+    @Test
+    void warnsAboutTheTombstonesOfATopicThatIsCompactedLater() throws Exception {
+        client.createWithView("table", "view.filter", "value.n > 0");
+        client.alter("table", "cleanup.policy", "compact");
+        client.alter("table-view", "view.filter", "value.n > 1");
+
         client.produce(List.of(record("table", 0, "eu", null)), Map.of());
 
-        JsonObject created = http.post("/admin/topics", """
-        {"topic_name":"table-view","configs":{"view.of":"table","view.filter":"value.n > 1"}}""").json();
-
-        assertThat(created.getJsonArray("warnings").encode()).contains("view.tombstones.enable");
         assertThat(client.values("table-view")).isEmpty();
         awaitAlert("view_drops_tombstones", "table-view");
     }
