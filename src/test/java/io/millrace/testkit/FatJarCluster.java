@@ -36,12 +36,16 @@ public final class FatJarCluster implements AutoCloseable {
     /** Nodes numbered from 1, each in a place of its own. One alone is no cluster. */
     public FatJarCluster(Path home, List<NodePlace> places, Map<String, String> settings) {
         this.home = home;
-        this.settings = Map.copyOf(settings);
+        this.settings = new TreeMap<>(settings);
+        if (places.size() > 1) {
+            // Many scenarios shrink an ISR to its leader. Those that need two replicas say so.
+            this.settings.putIfAbsent("min.insync.replicas", "1");
+        }
         List<String> addresses = places.stream()
                 .map(place -> place.host() + ":" + FreePorts.next())
                 .toList();
         for (int index = 0; index < places.size(); index++) {
-            Map<String, String> own = new TreeMap<>(settings);
+            Map<String, String> own = new TreeMap<>(this.settings);
             if (places.size() > 1) {
                 own.put("node.id", Integer.toString(index + 1));
                 own.put("broker.rack", "rack-" + (index + 1));

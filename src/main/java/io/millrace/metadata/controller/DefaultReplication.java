@@ -1,32 +1,48 @@
 package io.millrace.metadata.controller;
 
 import io.millrace.common.config.BrokerConfig;
-import io.millrace.common.config.ClusterConfig;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.EffectiveConfigs;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.BrokerConfigChanged;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
- * The cluster's own default for {@code default.replication.factor}, which applies unless that key is configured. It is
- * recorded when a cluster bootstraps or is resized, so neither an upgrade nor an outage changes it. Stateless.
+ * The cluster's own defaults for {@code default.replication.factor} and {@code min.insync.replicas}, each of which applies unless
+ * its key is configured. They are recorded when a cluster bootstraps or is resized, so neither an upgrade nor an outage changes
+ * them. Stateless.
  */
 public final class DefaultReplication {
     public static final String KEY = "default.replication.factor";
     public static final int REPLICATED = 3;
 
+    static final String MIN_ISR_KEY = "min.insync.replicas";
+
+    /** With less, the leader alone could acknowledge a record, which the loss of its disk would take. */
+    static final int MIN_ISR = 2;
+
     private DefaultReplication() {}
 
-    /** Returns the default of a new cluster, if it has at least three brokers. */
-    public static List<MetadataChange> atBootstrap(ClusterConfig cluster) {
-        return cluster.bootstrapSize() < REPLICATED ? List.of() : List.of(set(REPLICATED));
+    /** Returns the defaults of a new cluster, if it has at least three brokers. */
+    public static List<MetadataChange> atBootstrap(BrokerConfig config) {
+        if (config.cluster().bootstrapSize() < REPLICATED) {
+            return List.of();
+        }
+        // Topics with two replicas would reject writes whenever a broker restarts.
+        boolean pairs = config.defaultReplicationFactor() == MIN_ISR;
+        return List.of(set(Map.of(), REPLICATED, !pairs));
     }
 
-    public static MetadataChange set(int replicationFactor) {
-        return new BrokerConfigChanged(
-                ClusterImage.RECORDED_DEFAULTS, Map.of(KEY, Integer.toString(replicationFactor)));
+    /** Returns the change to the recorded defaults. It never lowers the minimum ISR. */
+    public static MetadataChange set(Map<String, String> before, int replicationFactor, boolean raisesMinIsr) {
+        Map<String, String> defaults = new HashMap<>(before);
+        defaults.put(KEY, Integer.toString(replicationFactor));
+        if (raisesMinIsr) {
+            defaults.put(MIN_ISR_KEY, Integer.toString(MIN_ISR));
+        }
+        return new BrokerConfigChanged(ClusterImage.RECORDED_DEFAULTS, defaults);
     }
 
     /** Returns the replication factor of a topic that is created without one. */

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  */
 public final class ResizeDecisions {
     private static final int MAX_NAMED_TOPICS = 20;
-    private static final String MIN_ISR = "min.insync.replicas";
+    private static final String MIN_ISR = DefaultReplication.MIN_ISR_KEY;
 
     private final Controller controller;
     private final ClusterState state;
@@ -168,8 +168,15 @@ public final class ResizeDecisions {
             notes.add("%s is configured as %s. Change it to %s for new topics."
                     .formatted(DefaultReplication.KEY, current, wanted));
         } else if (wanted != current) {
-            changes.add(DefaultReplication.set(wanted));
+            boolean raisesMinIsr = current < DefaultReplication.REPLICATED && wanted >= DefaultReplication.REPLICATED;
+            changes.add(DefaultReplication.set(
+                    image.dynamicConfigs().brokers().getOrDefault(ClusterImage.RECORDED_DEFAULTS, Map.of()),
+                    wanted,
+                    raisesMinIsr));
             notes.add("The default replication factor of new topics changes from %s to %s.".formatted(current, wanted));
+            if (raisesMinIsr && config.explicit(MIN_ISR).isEmpty()) {
+                notes.add("The default %s of all topics will be %s.".formatted(MIN_ISR, DefaultReplication.MIN_ISR));
+            }
         }
     }
 

@@ -151,7 +151,7 @@ final class ClusterRegistration implements Registration {
             ClusterState state, DirectoryContents contents, ReplicaLoss.Lookup losses) {
         RegisterBroker start = registerCommand(state, contents);
         return ClusterBootstrap.withSettings(
-                config.cluster(),
+                config,
                 supportedLevels.get(),
                 contents.areNew() || contents.metadataLossAccepted(),
                 new BrokerDecisions(config).register(state, start, losses));

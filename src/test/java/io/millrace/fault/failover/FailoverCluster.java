@@ -23,7 +23,7 @@ final class FailoverCluster implements AutoCloseable {
     static final String TOPIC = "failover";
     static final int PARTITIONS = 12;
 
-    /** Has two replicas and the default {@code min.insync.replicas}, with one partition for each leader and follower. */
+    /** Has two replicas and {@code min.insync.replicas=1}, with one partition for each leader and follower. */
     static final String PAIRS_TOPIC = "pairs";
 
     private static final int PAIRS = 6;

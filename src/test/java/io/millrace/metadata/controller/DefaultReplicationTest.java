@@ -3,11 +3,14 @@ package io.millrace.metadata.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.config.TopicConfig;
 import io.millrace.metadata.BrokerRegistration.State;
 import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.EffectiveConfigs;
 import io.millrace.metadata.MetadataChange.BrokerConfigChanged;
 import io.millrace.metadata.MetadataChange.ClusterIdSet;
 import io.millrace.metadata.controller.RegisterBroker.PreviousShutdown;
+import io.millrace.metadata.controller.placement.Resize;
 import io.millrace.metadata.controller.startup.ClusterBootstrap;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +39,7 @@ class DefaultReplicationTest {
         }
 
         ClusterBootstrap.withSettings(
-                        config.cluster(),
+                        config,
                         Map.of(),
                         start.previousShutdown() == RegisterBroker.PreviousShutdown.NONE,
                         new BrokerDecisions(config).register(cluster.state, start))
@@ -44,11 +47,38 @@ class DefaultReplicationTest {
                 .forEach(cluster::apply);
 
         assertThat(DefaultReplication.of(config, cluster.state.image())).isEqualTo(expected);
+        assertThat(minIsr(config)).isEqualTo(Math.min(2, expected));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"default.replication.factor, 3, 2", "default.replication.factor, 2, 1", "min.insync.replicas, 1, 1"})
+    void theMinimumIsrOfANewClusterRespectsItsConfig(String key, String value, int expected) {
+        BrokerConfig config =
+                BrokerConfig.defaults().with("cluster", "a:1,b:1,c:1").with(key, value);
+
+        DefaultReplication.atBootstrap(config).forEach(cluster::apply);
+
+        assertThat(minIsr(config)).isEqualTo(expected);
+    }
+
+    @Test
+    void growingToThreeReplicasRaisesTheMinimumIsr() {
+        cluster.add("---").run(new Resize.Grow(2), 100);
+        assertThat(minIsr(BrokerConfig.defaults())).isOne();
+
+        cluster.run(new Resize.Grow(3), 100);
+
+        assertThat(minIsr(BrokerConfig.defaults())).isEqualTo(2);
+    }
+
+    private int minIsr(BrokerConfig startup) {
+        return TopicConfig.of(EffectiveConfigs.ofBroker(startup, cluster.state.image()), Map.of())
+                .minInsyncReplicas();
     }
 
     @Test
     void appliesWhileABrokerIsDown() {
-        cluster.add("---").apply(DefaultReplication.set(3));
+        cluster.add("---").apply(DefaultReplication.set(Map.of(), 3, true));
         cluster.setState(3, State.FENCED);
 
         cluster.create("orders", 1, CreateTopic.DEFAULT);
@@ -59,7 +89,7 @@ class DefaultReplicationTest {
 
     @Test
     void staticAndDynamicConfigsTakePrecedence() {
-        cluster.add("---").apply(DefaultReplication.set(3));
+        cluster.add("---").apply(DefaultReplication.set(Map.of(), 3, true));
         BrokerConfig configured = BrokerConfig.defaults().with(DefaultReplication.KEY, "1");
         assertThat(DefaultReplication.of(configured, cluster.state.image())).isEqualTo(1);
 

@@ -85,7 +85,7 @@ class UsersJournalTest {
         ClusterState revoked = empty.apply(
                 UserDecisions.revokeSessions(empty, "user ann", 100, 0).changes());
 
-        ClusterState replayed = revoked.apply(copy(List.of(DefaultReplication.set(3))));
+        ClusterState replayed = revoked.apply(copy(List.of(DefaultReplication.set(Map.of(), 3, true))));
 
         for (ClusterState state : List.of(replayed, empty.apply(copy(replayed.toChanges())))) {
             assertThat(DefaultReplication.of(BrokerConfig.defaults(), state.image()))

@@ -272,7 +272,8 @@ final class TopicKeys {
                                 INT,
                                 "1",
                                 atLeast(1),
-                                "The minimum number of in-sync replicas required to accept a write with acks=all.")
+                                "The minimum number of in-sync replicas required to accept a write with acks=all."
+                                        + " A cluster that bootstraps with three brokers, or grows to three, defaults to 2.")
                         .fallsBackTo("min.insync.replicas"),
                 topic(
                                 "unclean.leader.election.enable",

@@ -1,6 +1,6 @@
 package io.millrace.metadata.controller.startup;
 
-import io.millrace.common.config.ClusterConfig;
+import io.millrace.common.config.BrokerConfig;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.ClusterIdSet;
 import io.millrace.metadata.controller.Decision;
@@ -15,13 +15,13 @@ public final class ClusterBootstrap {
     private ClusterBootstrap() {}
 
     /**
-     * Adds the default replication factor and the feature level to the registration that creates a new cluster.
+     * Adds the defaults for replication and the feature level to the registration that creates a new cluster.
      *
      * @param supportedLevels the highest feature level of each member, by node ID
      * @param newInstallation false if the broker has data that an earlier version may open again
      */
     public static <R> Decision<R> withSettings(
-            ClusterConfig cluster,
+            BrokerConfig config,
             Map<Integer, Integer> supportedLevels,
             boolean newInstallation,
             Decision<R> registration) {
@@ -29,7 +29,7 @@ public final class ClusterBootstrap {
             return registration;
         }
         List<MetadataChange> changes = new ArrayList<>(registration.changes());
-        changes.addAll(DefaultReplication.atBootstrap(cluster));
+        changes.addAll(DefaultReplication.atBootstrap(config));
         changes.addAll(FeatureLevelDecisions.atBootstrap(supportedLevels));
         return new Decision<>(changes, registration.reply());
     }

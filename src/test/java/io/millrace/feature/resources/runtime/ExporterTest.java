@@ -33,7 +33,7 @@ class ExporterTest {
 
     @Test
     void doesNotTakeTheRecordedReplicationFactorForABrokersConfig() {
-        assertThat(omissionsAfter(DefaultReplication.set(3))).isEmpty();
+        assertThat(omissionsAfter(DefaultReplication.set(Map.of(), 3, true))).isEmpty();
     }
 
     private List<String> omissionsAfter(MetadataChange change) {
