@@ -97,6 +97,31 @@ class HttpOversizeIT {
     }
 
     @Test
+    @RequiresFeature("search")
+    void searchDoesNotKeepALargeRecordOfEachPartition() throws Exception {
+        int partitions = 32;
+        http.createTopic("wide", partitions);
+        String value = "a".repeat(10 << 20);
+        try (KafkaProducer<String, String> producer = Clients.producer(
+                node.bootstrap(), Map.of("compression.type", "zstd", "max.request.size", "30000000"))) {
+            for (int partition = 0; partition < partitions; partition++) {
+                producer.send(new ProducerRecord<>("wide", partition, null, value))
+                        .get();
+            }
+        }
+
+        for (String order : List.of("oldest", "newest")) {
+            assertThat(http.get("/topics/wide/search?max_bytes=100&order=" + order)
+                            .body()
+                            .lines())
+                    .filteredOn("event: match"::equals)
+                    .hasSize(partitions);
+            assertThat(http.get("/topics/wide/search?text=b&order=" + order).body())
+                    .contains("\"records\":" + partitions, "\"reason\":\"end\"");
+        }
+    }
+
+    @Test
     @RequiresFeature("queues")
     void dlqListsARecordWithTooManyHeadersAndThoseAfterIt() {
         String origin =

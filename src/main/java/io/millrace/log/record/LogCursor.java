@@ -200,6 +200,11 @@ public final class LogCursor implements AutoCloseable {
         return position;
     }
 
+    /** Returns the heap that holds decompressed records until the cursor leaves the current batch. */
+    public int decompressedBytes() {
+        return reader == null ? 0 : reader.decompressedBytes();
+    }
+
     /** Releases the memory of the codec. The slice stays open. */
     @Override
     public void close() {

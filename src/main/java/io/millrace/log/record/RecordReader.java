@@ -148,6 +148,11 @@ public final class RecordReader implements AutoCloseable {
         return true;
     }
 
+    /** Returns the heap that holds decompressed records. It is as large as the largest one so far. */
+    int decompressedBytes() {
+        return input == null ? 0 : bytes.capacity();
+    }
+
     private void requireNothingLeft() throws CorruptRecordException {
         try {
             if (recordEnd < bytes.limit() || (input != null && input.read() >= 0)) {

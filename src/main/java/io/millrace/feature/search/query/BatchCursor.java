@@ -190,6 +190,11 @@ final class BatchCursor implements CandidateRecord {
         }
     }
 
+    /** Returns the heap that it keeps between slices, in addition to the batches. */
+    int decompressedBytes() {
+        return cursor.decompressedBytes();
+    }
+
     /** Releases the codec's memory. */
     void close() {
         cursor.close();

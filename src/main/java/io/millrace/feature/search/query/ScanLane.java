@@ -56,11 +56,11 @@ final class ScanLane {
         return filter;
     }
 
-    /** Takes reads from a queue that it shares with other lanes, and runs one time slice of each, until it has enough matches. */
+    /** Takes reads from a queue that it shares with other lanes, and runs one time slice of each, until enough bytes are held. */
     List<Slice> scan(Queue<BufferedRead> reads, Clock clock, int enoughBytes) {
         List<Slice> slices = new ArrayList<>();
-        long matchBytes = 0;
-        while (matchBytes < enoughBytes) {
+        long heldBytes = 0;
+        while (heldBytes < enoughBytes) {
             BufferedRead read = reads.poll();
             if (read == null) {
                 break;
@@ -70,7 +70,8 @@ final class ScanLane {
             if (read.cursor().lacksMemory() || read.cursor().missingSchema().isPresent()) {
                 break;
             }
-            matchBytes += step.matches().stream().mapToLong(Match::heldBytes).sum();
+            heldBytes += read.cursor().decompressedBytes()
+                    + step.matches().stream().mapToLong(Match::heldBytes).sum();
         }
         return slices;
     }

@@ -145,7 +145,7 @@ final class Search {
         if (!reported.isComplete() || !emitMatches()) {
             return;
         }
-        List<BufferedRead> awaited = readBuffer.awaited();
+        List<BufferedRead> awaited = readBuffer.selectAwaited();
         if (!awaited.isEmpty()) {
             scan(awaited);
             return;

@@ -11,6 +11,12 @@ final class SearchReadBuffer {
     private static final Comparator<BufferedRead> FURTHEST_BEHIND_FIRST =
             Comparator.comparingLong(turn -> turn.scan().frontier());
 
+    private static final Comparator<BufferedRead> BY_DECOMPRESSED_BYTES =
+            Comparator.comparingInt(turn -> turn.cursor().decompressedBytes());
+
+    /** What all cursors may keep between slices. Beyond that, each lane has reserved the heap for only one record. */
+    private static final int MAX_DECOMPRESSED_BYTES = 2 << 20;
+
     private final Map<PartitionScan, BufferedRead> bufferedReads = new LinkedHashMap<>();
 
     /** One partition's batches and the search's position in them. */
@@ -20,8 +26,21 @@ final class SearchReadBuffer {
         bufferedReads.put(turn.scan(), turn);
     }
 
-    /** Returns the data of the scans that the merge is waiting for, the furthest behind first. */
-    List<BufferedRead> awaited() {
+    /**
+     * Returns the data of the scans that the merge is waiting for, the furthest behind first. While the cursors keep too much
+     * decompressed data, the largest one continues alone, or is dropped if its matches have to wait.
+     */
+    List<BufferedRead> selectAwaited() {
+        while (bufferedReads.values().stream()
+                        .mapToLong(turn -> turn.cursor().decompressedBytes())
+                        .sum()
+                > MAX_DECOMPRESSED_BYTES) {
+            BufferedRead largest = Collections.max(bufferedReads.values(), BY_DECOMPRESSED_BYTES);
+            if (largest.scan().matches.isEmpty()) {
+                return List.of(largest);
+            }
+            release(largest.scan());
+        }
         return bufferedReads.values().stream()
                 .filter(turn -> turn.scan().matches.isEmpty())
                 .sorted(FURTHEST_BEHIND_FIRST)
