@@ -140,7 +140,13 @@ public final class CommandRunner {
         LogSettings.apply(logLevelOption(args).or(this::logLevelFromEnv).orElse(defaultLevel));
         int exitCode = commandLine(args).execute(escapeOperands(args));
         console.flush();
-        return exitCode;
+        return console.writeFailure()
+                .map(failure -> {
+                    printError(
+                            "Cannot write to standard output: " + failure.getMessage() + ". The output is incomplete.");
+                    return ExitCode.FAILED;
+                })
+                .orElse(exitCode);
     }
 
     /** Picocli would replace {@code @name} with the contents of that file even after {@code --}, such as in {@code curl -d @body}. */

@@ -17,6 +17,12 @@ final class RecordPolls {
     static ConsumerRecords<byte[], byte[]> poll(Consumer<byte[], byte[]> consumer) {
         try {
             return consumer.poll(TIMEOUT);
+        } catch (OutOfMemoryError full) {
+            // The client limits a poll by its number of records, whatever their size after decompression.
+            throw CommandFailure.failed(
+                    "The records of one poll do not fit in this command's heap. Add -X max.poll.records=1, or set a larger"
+                            + " heap, such as MILLRACE_JAVA_OPTS=-Xmx2g.",
+                    full);
         } catch (KafkaException failure) {
             Throwable cause = failure.getCause();
             for (TopicPartition partition : consumer.assignment()) {

@@ -32,10 +32,26 @@ public final class Console {
     private final PrintStream out;
     private final PrintStream err;
     private final PrintStream records;
+    private final Optional<ResultStream> results;
     private volatile Optional<Diversion> diversion = Optional.empty();
 
     /** @param read whether the results go to a terminal */
     public Console(InputStream in, PrintStream out, PrintStream err, boolean read) {
+        this(in, out, err, read, Optional.empty());
+    }
+
+    /** @param results receives the results through a buffer */
+    Console(InputStream in, ResultStream results, PrintStream err, boolean read) {
+        this(
+                in,
+                new PrintStream(new BufferedOutputStream(results, BUFFER_BYTES), false, StandardCharsets.UTF_8),
+                err,
+                read,
+                Optional.of(results));
+    }
+
+    private Console(InputStream in, PrintStream out, PrintStream err, boolean read, Optional<ResultStream> results) {
+        this.results = results;
         this.in = in;
         this.out = out;
         this.err = err;
@@ -47,10 +63,9 @@ public final class Console {
      * output.
      */
     public static Console system() {
-        var out = new BufferedOutputStream(new FileOutputStream(FileDescriptor.out), BUFFER_BYTES);
         return new Console(
                 new FileInputStream(FileDescriptor.in),
-                new PrintStream(out, false, StandardCharsets.UTF_8),
+                new ResultStream(new FileOutputStream(FileDescriptor.out)),
                 new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8),
                 isInteractive());
     }
@@ -179,6 +194,11 @@ public final class Console {
     /** Returns the writer for usage errors. */
     public PrintWriter usageErrorWriter() {
         return new PrintWriter(err, true, StandardCharsets.UTF_8);
+    }
+
+    /** Returns why results could not be written to a file, such as on a full disk. */
+    public Optional<IOException> writeFailure() {
+        return results.flatMap(ResultStream::fileFailure);
     }
 
     public void flush() {
