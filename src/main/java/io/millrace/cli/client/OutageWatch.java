@@ -175,6 +175,12 @@ public final class OutageWatch {
                 .filter(count -> count > 0);
     }
 
+    /** Returns the size of the largest batch that a topic accepts; empty if that is unknown. */
+    public Optional<Integer> maxMessageBytes(String topic) {
+        return cluster.flatMap(check -> probe(PROBE_TIMEOUT_MS, probe -> BatchLimit.read(probe, check, topic)))
+                .flatMap(limit -> limit);
+    }
+
     /** Returns how long a command waits for an offline partition that it needs. */
     public long leaderWaitMs() {
         if (client.waitsThroughOutages()) {

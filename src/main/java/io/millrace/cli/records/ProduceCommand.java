@@ -27,7 +27,6 @@ import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -36,7 +35,6 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.network.Selectable;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -219,7 +217,9 @@ public final class ProduceCommand implements Callable<Integer> {
     }
 
     private Producer<byte[], byte[]> producer() {
-        return new KafkaProducer<>(properties(), new ByteArraySerializer(), new ByteArraySerializer());
+        Optional<Integer> batchLimit =
+                values.size() == 1 ? Optional.empty() : client.outages().maxMessageBytes(topic);
+        return new IsolatingProducer(properties(batchLimit), batchLimit);
     }
 
     private RecordTemplate template(List<Header> recordHeaders) {
@@ -272,7 +272,9 @@ public final class ProduceCommand implements Callable<Integer> {
                     continue;
                 }
                 requireNoneEmpty(emptyLine);
-                inputText.warnIfNotText(line.get(), lines, console);
+                if (!records && !encode) { // Those parse the line, and reject what is not text.
+                    inputText.warnIfNotText(line.get(), lines, console);
+                }
                 action.accept(parse(parser, line.get(), InputPlace.line(lines.lineNumber())));
                 count++;
             }
@@ -341,15 +343,15 @@ public final class ProduceCommand implements Callable<Integer> {
         }
     }
 
-    private Map<String, Object> properties() {
+    private Map<String, Object> properties(Optional<Integer> batchLimit) {
         Map<String, Object> defaults = producing.properties(client.timeoutMs());
         defaults.put(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, MAX_RECORD_BYTES);
         defaults.put(ProducerConfig.SEND_BUFFER_CONFIG, Selectable.USE_DEFAULT_BUFFER_SIZE);
-        if (values.isEmpty()) {
-            client.outages()
-                    .partitionCount(topic)
-                    .ifPresent(count -> defaults.put(ProducerConfig.BATCH_SIZE_CONFIG, batchBytes(count)));
-        }
+        // The producer splits a rejected batch and retries, which is so slow that records time out.
+        batchLimit
+                .flatMap(limit ->
+                        client.outages().partitionCount(topic).map(count -> Math.min(limit, batchBytes(count))))
+                .ifPresent(bytes -> defaults.put(ProducerConfig.BATCH_SIZE_CONFIG, bytes));
         Map<String, Object> properties = client.properties(defaults);
         ProducerOptions.requireNotTransactional(properties);
         return properties;

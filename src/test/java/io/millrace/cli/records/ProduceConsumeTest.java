@@ -115,6 +115,26 @@ class ProduceConsumeTest {
                 .containsExactlyInAnyOrderElementsOf(lines("consume source --json"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"lines, ''", "rows, ' --csv'"})
+    void stopsAtARecordThatIsTooLargeForTheTopic(String topic, String options) {
+        output("", "topic create " + topic + " -p 1");
+        String input = (options.isEmpty() ? "" : "name\n") + "a\n" + "x".repeat(2_000_000) + "\nb\n";
+
+        assertThat(run(input, "produce " + topic + " --timeout 5" + options)).isEqualTo(ExitCode.FAILED);
+
+        assertThat(last.err()).contains("larger than").doesNotContain("timed out");
+        assertThat(lines("consume " + topic)).hasSize(1);
+    }
+
+    @Test
+    void doesNotClaimToProduceInvalidTextThatItRejects(@TempDir Path dir) throws IOException {
+        Path file = Files.write(dir.resolve("latin"), new byte[] {'"', (byte) 0xe9, '"'});
+
+        assertThat(run("", "produce any --records --file " + file)).isEqualTo(ExitCode.FAILED);
+        assertThat(last.err()).contains("not valid UTF-8").doesNotContain("produced unchanged");
+    }
+
     @Test
     void printsTheRecordFormatOfTheApi() {
         output("", "topic create format -p 1");
@@ -217,8 +237,20 @@ class ProduceConsumeTest {
                 .mapToObj(Integer::toString)
                 .toList();
 
+        List<String> rejected = rejectedBatches();
+
         output(String.join("\n", values), "produce " + topic);
 
         assertThat(lines("consume " + topic)).isEqualTo(values);
+        assertThat(rejectedBatches()).isEqualTo(rejected);
+    }
+
+    private static List<String> rejectedBatches() {
+        return node().http()
+                .get("/metrics")
+                .body()
+                .lines()
+                .filter(line -> line.contains("MESSAGE_TOO_LARGE"))
+                .toList();
     }
 }
