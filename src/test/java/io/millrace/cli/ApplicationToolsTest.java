@@ -86,7 +86,9 @@ class ApplicationToolsTest {
 
         assertThat(run("group reset-offsets late --topic timed --to 1767225600000 --execute"))
                 .isEqualTo(ExitCode.USAGE);
-        assertThat(last.err()).contains("2026-01-01T00:00:00Z?", "@1767225600000");
+        assertThat(last.err()).contains("2026-01-01T00:00:00Z? Reset to that timestamp");
+        assertThat(run("group reset-offsets late --topic timed --to 2026-01-01T00:00:00Z"))
+                .isZero();
         assertThat(run("consume timed --from 1767225600")).isEqualTo(ExitCode.FAILED);
         assertThat(last.err()).contains("@1767225600000");
         assertThat(run("group reset-offsets late --topic timed --to 2147483647"))
