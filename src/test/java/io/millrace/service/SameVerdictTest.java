@@ -207,7 +207,7 @@ class SameVerdictTest {
             Verdict verdict = protocol.reset("timed", "plain", 0, "offset", 1_767_225_600_000L);
 
             assertThat(verdict.accepted()).isFalse();
-            assertThat(verdict.explanation()).contains("2026-01-01T00:00:00Z", "@1767225600000");
+            assertThat(verdict.explanation()).contains("2026-01-01T00:00:00Z? Reset to that timestamp");
         }
     }
 

@@ -177,9 +177,8 @@ public final class AppRecordWriter {
                 if (parser.nextToken() == null) {
                     return false;
                 }
-                parser
-                        .finishToken(); // Jackson reads a string faster than it skips one, if digits and letters
-                                        // alternate.
+                // Jackson reads a string faster than it skips one, if digits and letters alternate.
+                parser.finishToken();
             } while (!parser.getParsingContext().inRoot());
             return parser.nextToken() == null;
         } catch (IOException notJson) {
