@@ -5,6 +5,7 @@ import java.util.concurrent.atomic.LongAdder;
 /** What the dispatchers of one broker share: the memory for records in flight, the rate of repeats, and the counters. */
 public final class DeliveryTotals {
     private static final long MAX_BYTES_IN_FLIGHT = 8 << 20;
+    private static final int MAX_READING_AHEAD = 3;
 
     private final LongAdder delivered = new LongAdder();
     private final LongAdder deadLettered = new LongAdder();
@@ -12,6 +13,9 @@ public final class DeliveryTotals {
 
     /** Confined to the dispatchers' thread. */
     private long bytesInFlight;
+
+    /** The partitions whose {@link RoundLoader} keeps records. Confined to the dispatchers' thread. */
+    private int readingAhead;
 
     private final RepeatRateLimiter repeats;
 
@@ -44,6 +48,14 @@ public final class DeliveryTotals {
 
     void addBytesInFlight(long bytes) {
         bytesInFlight += bytes;
+    }
+
+    boolean mayReadAhead() {
+        return readingAhead < MAX_READING_AHEAD;
+    }
+
+    void addReadingAhead(int partitions) {
+        readingAhead += partitions;
     }
 
     void onCommitted(DeliveryRound round) {

@@ -8,7 +8,6 @@ import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.transaction.ProducerIdentity;
 import io.millrace.feature.schedules.index.DueRecord;
 import io.millrace.feature.schedules.index.Progress;
-import io.millrace.feature.schedules.index.RecordLoader;
 import io.millrace.feature.schedules.index.ScheduleIndex;
 import io.millrace.feature.schedules.index.ScheduleLog;
 import io.millrace.feature.schedules.index.ScheduledRecord;
@@ -42,7 +41,6 @@ public final class Dispatcher {
     public static final long NO_TIMER = Long.MAX_VALUE;
 
     private static final Logger log = LoggerFactory.getLogger(Dispatcher.class);
-    private static final int MAX_ROUND_RECORDS = 1_000;
     private static final int MAX_WAITING_CANCELS = 1_000;
     private static final long MEMORY_WAIT_MS = 10;
 
@@ -53,6 +51,7 @@ public final class Dispatcher {
     private final Runnable wake;
     private final DeliveryHealth health;
     private final ProducerSlots slots;
+    private final RoundLoader loader;
     private final List<Cancel> cancels = new ArrayList<>();
     private Future<?> step = Future.succeededFuture();
     private @Nullable ProducerIdentity producer;
@@ -80,6 +79,7 @@ public final class Dispatcher {
         this.wake = wake;
         this.health = new DeliveryHealth(partition.name(), clock, totals);
         this.slots = new ProducerSlots(clock);
+        this.loader = new RoundLoader(partition.log(), partition.index().pending(), totals);
     }
 
     /** Returns why due records are waiting. */
@@ -113,6 +113,7 @@ public final class Dispatcher {
 
     /** Fails the waiting cancellations. The caller must not poll again. Completes when the current step has ended. */
     public Future<?> close() {
+        loader.release();
         failCancels(new OperationError(
                 Reason.NOT_LEADER, "The leader of " + partition.name() + " has changed. Retry the request."));
         return step.otherwiseEmpty();
@@ -146,6 +147,9 @@ public final class Dispatcher {
         horizon = null;
         long firstDueMs = index.pending().first().map(DueRecord::dueMs).orElse(NO_TIMER);
         waitMs = Math.max(waitMs, totals.repeats().waitMs(pause));
+        if (waitMs > 0 || firstDueMs > dueByMs) {
+            loader.release();
+        }
         if (!cancels.isEmpty() && (cancelsGoFirst || waitMs > 0 || firstDueMs > dueByMs)) {
             cancelsGoFirst = false;
             return start(this::writeCancels);
@@ -216,9 +220,7 @@ public final class Dispatcher {
     private Future<?> deliver(ProducerIdentity identity, long dueByMs) {
         List<ScheduledRecord> records;
         try {
-            records = RecordLoader.load(
-                    partition.log(),
-                    partition.index().pending().range(new DueRecord(Long.MIN_VALUE, 0), dueByMs, MAX_ROUND_RECORDS));
+            records = loader.next(dueByMs);
         } catch (IOException | CorruptRecordException unreadable) {
             health.onError("Failed to read a due record: " + unreadable.getMessage());
             return Future.succeededFuture();
@@ -258,6 +260,7 @@ public final class Dispatcher {
         if (!(failure instanceof DeliveryException)) {
             log.error("{}: delivery failed unexpectedly", partition.name(), failure);
         }
+        loader.release();
         producer = null;
         horizon = null;
         failCancels(cancelError(failure));

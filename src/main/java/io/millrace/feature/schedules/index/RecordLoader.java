@@ -6,69 +6,93 @@ import io.millrace.log.record.RecordBatch;
 import io.millrace.log.record.RecordReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Reads pending records from the log, with limits on the work and the memory of one call. Stateless. */
+/**
+ * Reads pending records from the log, with limits on the work and the memory of one call. When it reads a batch, it keeps
+ * the other records in it that it expects to be asked for. Not thread-safe, and valid only until the log is truncated.
+ */
 public final class RecordLoader {
     private static final long MAX_READ_BYTES = 8 << 20;
     private static final long MAX_LOADED_BYTES = 1 << 20;
 
-    private RecordLoader() {}
+    private final ScheduleLog log;
+    private final long maxKeptBytes;
+    private final Map<Long, DueRecord> expected = new HashMap<>();
+    private final Map<DueRecord, ScheduledRecord> kept = new HashMap<>();
+    private long keptBytes;
+    private boolean reachedReadLimit;
 
-    /**
-     * Returns a prefix of the wanted records, in the same order. It has at least the first one. A batch is read once,
-     * however many of the records it holds.
-     */
-    public static List<ScheduledRecord> load(ScheduleLog log, List<DueRecord> wanted)
-            throws IOException, CorruptRecordException {
-        Map<Long, DueRecord> missing = new HashMap<>();
-        wanted.forEach(due -> missing.put(due.offset(), due));
-        Map<Long, ScheduledRecord> loaded = new HashMap<>();
-        long readBytes = 0;
-        long loadedBytes = 0;
-        for (DueRecord due : wanted) {
-            if (readBytes >= MAX_READ_BYTES || loadedBytes >= MAX_LOADED_BYTES) {
-                break;
-            }
-            if (missing.containsKey(due.offset())) {
-                ByteBuffer batch = log.read(due.offset(), 1);
-                readBytes += batch.remaining();
-                loadedBytes = extract(new RecordBatch().wrap(batch, 0), due, missing, loaded, loadedBytes);
-                if (!loaded.containsKey(due.offset())) {
-                    throw new IOException("the pending record at offset " + due.offset() + " is not in the log");
-                }
-            }
-        }
-        return wanted.stream()
-                .takeWhile(due -> loaded.containsKey(due.offset()))
-                .map(due -> loaded.get(due.offset()))
-                .toList();
+    /** Creates a loader for one call of {@link #take}. */
+    public RecordLoader(ScheduleLog log) {
+        this(log, List.of(), MAX_LOADED_BYTES);
     }
 
-    /** Copies the required record, and other missing ones while they fit. Returns the new total size. */
-    private static long extract(
-            RecordBatch batch,
-            DueRecord required,
-            Map<Long, DueRecord> missing,
-            Map<Long, ScheduledRecord> loaded,
-            long loadedBytes)
-            throws CorruptRecordException {
+    /** Creates a loader for several calls, which will probably ask for the {@code upcoming} records. */
+    public RecordLoader(ScheduleLog log, List<DueRecord> upcoming, long maxKeptBytes) {
+        this.log = log;
+        this.maxKeptBytes = maxKeptBytes;
+        expect(upcoming);
+    }
+
+    /** Returns a prefix of the wanted records, in the same order. It has at least the first one. */
+    public List<ScheduledRecord> take(List<DueRecord> wanted) throws IOException, CorruptRecordException {
+        expect(wanted);
+        List<ScheduledRecord> taken = new ArrayList<>();
+        long readBytes = 0;
+        long takenBytes = 0;
+        for (DueRecord due : wanted) {
+            reachedReadLimit = readBytes >= MAX_READ_BYTES && !kept.containsKey(due);
+            if (reachedReadLimit || takenBytes >= MAX_LOADED_BYTES) {
+                break;
+            }
+            if (!kept.containsKey(due)) {
+                ByteBuffer batch = log.read(due.offset(), 1);
+                readBytes += batch.remaining();
+                extract(new RecordBatch().wrap(batch, 0), due);
+            }
+            ScheduledRecord record = kept.remove(due);
+            if (record == null) {
+                throw new IOException("the pending record at offset " + due.offset() + " is not in the log");
+            }
+            long sizeBytes = record.sizeBytes();
+            keptBytes -= sizeBytes;
+            takenBytes += sizeBytes;
+            taken.add(record);
+        }
+        return taken;
+    }
+
+    /** Returns whether the last call ended early because its records are spread over too many batches. */
+    public boolean reachedReadLimit() {
+        return reachedReadLimit;
+    }
+
+    private void expect(List<DueRecord> records) {
+        for (DueRecord due : records) {
+            if (!kept.containsKey(due)) {
+                expected.put(due.offset(), due);
+            }
+        }
+    }
+
+    /** Copies the required record, and other expected ones while they fit. */
+    private void extract(RecordBatch batch, DueRecord required) throws CorruptRecordException {
         Compression compression = Compression.ofId(batch.compressionId()).orElse(Compression.NONE);
-        long totalBytes = loadedBytes;
         try (RecordReader record = RecordReader.open(batch)) {
-            while (record.next()) {
-                DueRecord due = totalBytes < MAX_LOADED_BYTES || record.offset() == required.offset()
-                        ? missing.remove(record.offset())
+            while (!expected.isEmpty() && record.next()) {
+                DueRecord due = keptBytes < maxKeptBytes || record.offset() == required.offset()
+                        ? expected.remove(record.offset())
                         : null;
                 if (due != null) {
                     ScheduledRecord copy = ScheduledRecord.copyOf(due, record, compression);
-                    loaded.put(due.offset(), copy);
-                    totalBytes += copy.sizeBytes();
+                    kept.put(due, copy);
+                    keptBytes += copy.sizeBytes();
                 }
             }
         }
-        return totalBytes;
     }
 }

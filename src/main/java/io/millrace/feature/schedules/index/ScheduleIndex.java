@@ -315,7 +315,7 @@ public final class ScheduleIndex implements LiveRecords {
     }
 
     private long correctedDueMs(DueRecord due) throws IOException, CorruptRecordException {
-        return RecordLoader.load(log, List.of(due)).get(0).correctedDueMs(wallClockMs.getAsLong());
+        return new RecordLoader(log).take(List.of(due)).get(0).correctedDueMs(wallClockMs.getAsLong());
     }
 
     /** Returns whether an append time agrees with the clock, and if so remembers it for {@link #isAheadOfClock}. */

@@ -90,7 +90,7 @@ public final class ScheduleQueries {
                     .filter(due -> pending.at(due.offset()).isPresent())
                     .toList();
             try {
-                List<ScheduledRecord> records = RecordLoader.load(partition.log(), current);
+                List<ScheduledRecord> records = new RecordLoader(partition.log()).take(current);
                 return Outcome.done(new Loaded(records, current.subList(records.size(), current.size())));
             } catch (IOException | CorruptRecordException unreadable) {
                 return Outcome.refused(

@@ -33,6 +33,7 @@ final class SimulatedLog implements ScheduleLog {
     private long startOffset;
     private long endOffset;
     private long highWatermark;
+    private int reads;
     private Runnable onCommit = () -> {};
 
     /** Returns the base offset, or an error if the batch's producer epoch is fenced. A duplicate is dropped. */
@@ -151,6 +152,10 @@ final class SimulatedLog implements ScheduleLog {
         return records;
     }
 
+    int reads() {
+        return reads;
+    }
+
     @Override
     public long startOffset() {
         return startOffset;
@@ -175,6 +180,7 @@ final class SimulatedLog implements ScheduleLog {
         if (offset < startOffset || offset >= beforeOffset) {
             throw new IOException("offset " + offset + " is out of range");
         }
+        reads++;
         ByteBuffer first = Objects.requireNonNull(batches.floorEntry(offset)).getValue();
         ByteBuffer read = ByteBuffer.allocate(Math.max(first.limit(), maxBytes));
         for (ByteBuffer batch :
