@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 class ParallelSearchTest {
-    private static final int PARTITIONS = 5;
+    private static final int PARTITIONS = 12;
     private static final int RECORDS = 60_000;
 
     private final HttpNode node;
@@ -80,10 +80,27 @@ class ParallelSearchTest {
                 .get(search("value.id % " + step + " == 0") + "&export=true&order=" + order)
                 .body();
 
-        assertThat(lines.lines()
-                        .map(line -> new JsonObject(line).getJsonObject("value").getInteger("id"))
-                        .toList())
-                .isEqualTo(expected);
+        assertThat(ids(lines)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"oldest,0,1", "newest,59999,-1"})
+    void aLimitSelectsTheFirstMatchesAlsoIfMoreWaitThanFitInMemory(String order, int first, int step) {
+        String lines = node.http()
+                .get("/topics/orders/search?export=true&limit=9000&order=" + order)
+                .body();
+
+        assertThat(ids(lines))
+                .isEqualTo(IntStream.iterate(first, id -> id + step)
+                        .limit(9_000)
+                        .boxed()
+                        .toList());
+    }
+
+    private static List<Integer> ids(String lines) {
+        return lines.lines()
+                .map(line -> new JsonObject(line).getJsonObject("value").getInteger("id"))
+                .toList();
     }
 
     @Test

@@ -70,6 +70,12 @@ final class BackwardScan extends PartitionScan {
     }
 
     @Override
+    void rewindTo(long offset) {
+        upper = offset + 1;
+        openWindow();
+    }
+
+    @Override
     long readEndOffset() {
         return upper;
     }

@@ -24,6 +24,11 @@ final class ForwardScan extends PartitionScan {
     }
 
     @Override
+    void rewindTo(long offset) {
+        next = offset;
+    }
+
+    @Override
     long readEndOffset() {
         return bounded ? endExclusive : Long.MAX_VALUE;
     }

@@ -74,6 +74,22 @@ final class MatchMerge {
         return bytes;
     }
 
+    /** Limits each scan to its share of a full buffer, so that no match need be emitted early. Returns the scans that went back. */
+    List<PartitionScan> makeRoom() {
+        List<PartitionScan> rewound = new ArrayList<>();
+        if (heldBytes > MAX_HELD_BYTES) {
+            for (PartitionScan scan : List.copyOf(heads)) {
+                long before = held(scan);
+                if (scan.shrinkTo(
+                        MAX_HELD_BYTES / scans.size())) { // Its first match stays, and so does its place in the queue.
+                    heldBytes += held(scan) - before;
+                    rewound.add(scan);
+                }
+            }
+        }
+        return rewound;
+    }
+
     /** Removes and returns the next match, if it need not wait for other scans. */
     Optional<Match> next() {
         PartitionScan first = heads.peek();

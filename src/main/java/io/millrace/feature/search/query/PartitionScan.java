@@ -33,6 +33,23 @@ abstract class PartitionScan {
         frontier = Math.max(frontier, order.rank(timestampMs));
     }
 
+    /** Keeps the first matches that fit, and at least one. The scan finds the others again. Returns whether it dropped any. */
+    final boolean shrinkTo(long maxBytes) {
+        long bytes = matches.stream().mapToLong(Match::heldBytes).sum();
+        boolean dropped = false;
+        while (bytes > maxBytes && matches.size() > 1) {
+            Match last = matches.removeLast();
+            bytes -= last.heldBytes();
+            rewindTo(last.offset());
+            frontier = Math.min(frontier, order.rank(last.timestampMs()));
+            dropped = true;
+        }
+        return dropped;
+    }
+
+    /** Continues the scan at an offset that it has examined. */
+    abstract void rewindTo(long offset);
+
     /** Returns whether all records that existed when the search started have been examined. */
     abstract boolean done();
 

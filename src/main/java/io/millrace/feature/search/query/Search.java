@@ -259,6 +259,9 @@ final class Search {
 
     private void continueAfter(List<Slice> slices, long lateNanos) {
         slices.forEach(this::take);
+        if (request.limit() < Long.MAX_VALUE) { // The order decides which matches are within the limit.
+            merge.makeRoom().forEach(readBuffer::release);
+        }
         if (slices.stream().anyMatch(slice -> slice.read().cursor().lacksMemory())) {
             hasLackedMemory = true;
             readBuffer.releaseAll(); // Waiting with a decompressed record could block the other searches.
