@@ -3,6 +3,7 @@ package io.millrace.feature.queues.dlq;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.log.record.RecordHeader;
+import io.millrace.log.record.delay.TimeText;
 import io.millrace.metadata.ClusterImage;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes the headers of DLQ records: first the unchanged source headers, then Kafka's six, then Millrace's
@@ -38,6 +40,7 @@ public final class DeadLetterHeaders {
     private static final String TIMESTAMP = "dlq.timestamp";
     private static final String REDRIVES = "dlq.redrives";
     private static final String TOPIC_ID = "dlq.topic.id";
+    private static final int MAX_DIGITS = 18;
 
     private DeadLetterHeaders() {}
 
@@ -120,14 +123,7 @@ public final class DeadLetterHeaders {
             return Optional.empty();
         }
         Map<String, String> values = new HashMap<>();
-        headers.subList(begin, headers.size()).forEach(header -> {
-            ByteBuffer value = header.value();
-            values.put(
-                    header.key(),
-                    value == null
-                            ? ""
-                            : StandardCharsets.UTF_8.decode(value.duplicate()).toString());
-        });
+        headers.subList(begin, headers.size()).forEach(header -> values.put(header.key(), text(header.value())));
         long partition = number(values, PARTITION, -1);
         long offset = number(values, OFFSET, -1);
         if (partition < 0 || offset < 0) {
@@ -162,8 +158,17 @@ public final class DeadLetterHeaders {
         return begin;
     }
 
+    private static String text(@Nullable ByteBuffer value) {
+        if (value == null) {
+            return "";
+        }
+        byte[] bytes = new byte[value.remaining()];
+        value.get(value.position(), bytes);
+        return new String(bytes, StandardCharsets.UTF_8);
+    }
+
     private static long number(Map<String, String> values, String key, long otherwise) {
         String text = values.getOrDefault(key, "");
-        return text.matches("\\d{1,18}") ? Long.parseLong(text) : otherwise;
+        return text.length() <= MAX_DIGITS && TimeText.isNumber(text) ? Long.parseLong(text) : otherwise;
     }
 }

@@ -86,8 +86,9 @@ final class DeadLetterReader {
      *
      * @param gaps offsets without a committed record, such as transaction markers
      * @param next the next offset to read; unchanged at the end of the partition
+     * @param sizeBytes the size of all records that were read
      */
-    record Chunk(List<DeadLetterRecord> deadLetters, List<Long> gaps, long next) {}
+    record Chunk(List<DeadLetterRecord> deadLetters, List<Long> gaps, long next, long sizeBytes) {}
 
     /** The offset range of a partition. Immutable. */
     record Span(long first, long end) {}
@@ -234,8 +235,9 @@ final class DeadLetterReader {
                     if (chunk.isEmpty()) {
                         return Future.succeededFuture(Optional.empty());
                     }
-                    if (chunk.get().deadLetters().stream()
-                            .allMatch(letter -> letter.record().sizeBytes() <= CHUNK_BYTES)) {
+                    if (chunk.get().sizeBytes() <= CHUNK_BYTES
+                            || chunk.get().deadLetters().stream()
+                                    .allMatch(letter -> letter.record().sizeBytes() <= CHUNK_BYTES)) {
                         turn.release();
                     }
                     return use.apply(chunk.get()).map(Optional::of);
@@ -260,7 +262,9 @@ final class DeadLetterReader {
                     return true;
                 });
         addGap(gaps, expected[0], records.nextOffset());
-        return turn.isDenied() ? Optional.empty() : Optional.of(new Chunk(letters, gaps, records.nextOffset()));
+        return turn.isDenied()
+                ? Optional.empty()
+                : Optional.of(new Chunk(letters, gaps, records.nextOffset(), bytes[0]));
     }
 
     private static void addGap(List<Long> gaps, long from, long toExclusive) {
