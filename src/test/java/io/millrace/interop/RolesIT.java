@@ -187,7 +187,7 @@ class RolesIT {
                 Await.until("it has the record", () -> stream.stdout().contains("first"));
             }
 
-            assertThat(socket.next().getString("id")).isEqualTo("0:1");
+            assertThat(socket.next().getString("id")).matches("[\\w-]{22}\\.0:1");
 
             admin.alterUserScramCredentials(List.of(
                             new UserScramCredentialDeletion("deleted", ScramMechanism.SCRAM_SHA_512),
