@@ -32,6 +32,6 @@ public final class ViewRead implements Action {
     static String create(Life life, String name, String filter) {
         life.log(filter);
         return life.create(new NewTopic(name, Optional.empty(), Optional.empty())
-                .configs(Map.of("view.of", life.topic(), "view.filter", filter)));
+                .configs(Map.of("view.of", life.topic(), "view.filter", filter, "view.tombstones.enable", "false")));
     }
 }
