@@ -90,7 +90,6 @@ public final class LoadClassesCommand implements Callable<Integer> {
             if (train) {
                 trainKafka(standalone);
                 TrainingLoad.runHttpQueue(address(standalone, "http"), "sample");
-                trainSearch(standalone);
             }
         }
         List<String> addresses = freeAddresses(2 * NODES);
@@ -137,14 +136,6 @@ public final class LoadClassesCommand implements Callable<Integer> {
                 address(broker, "kafka"),
                 address(broker, "http")));
         new ProcessBuilder(line).inheritIO().start().waitFor();
-    }
-
-    private void trainSearch(RunningNode broker) throws IOException {
-        String kafka = "--bootstrap-server=" + address(broker, "kafka");
-        run(List.of(
-                new String[] {"topic", "create", "searched", "--partitions=3", kafka},
-                new String[] {"produce", "searched", "--file=" + TrainingLoad.writeOrders(data), kafka}));
-        TrainingLoad.runSearch(address(broker, "http"), "searched");
     }
 
     private void trainKafka(RunningNode broker) {

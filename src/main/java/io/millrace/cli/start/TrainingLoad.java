@@ -6,7 +6,6 @@ import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
-import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +19,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -33,7 +31,6 @@ final class TrainingLoad {
     private static final int TIMEOUT_SECONDS = 120;
     private static final int WORKERS = 4;
     private static final int JOBS_PER_WORKER = 800;
-    private static final int SEARCHED_RECORDS = 200_000;
     private static final Pattern RECEIPT = Pattern.compile("\"receipt\":(\"[^\"]+\")");
     private static final String ORDER_SCHEMA = """
             {"type":"record","name":"Order","fields":[{"name":"total","type":"double"}]}""";
@@ -55,7 +52,6 @@ final class TrainingLoad {
         Map<String, String> words = Map.of(
                 "KAFKA", "--bootstrap-server=" + kafkaAddress,
                 "HTTP", "--http=" + httpAddress,
-                "BACKUP", directory.resolve("backup").toString(),
                 "JSON",
                         Files.writeString(directory.resolve("orders.jsonl"), "{\"total\":1.5}\n")
                                 .toString(),
@@ -70,7 +66,6 @@ final class TrainingLoad {
                 topic list KAFKA
                 topic describe orders --json KAFKA
                 produce orders --file JSON KAFKA
-                consume orders --filter value.total>1.0 KAFKA
                 produce orders --csv --file CSV KAFKA
                 consume orders --json KAFKA
                 consume orders --records --group printers KAFKA
@@ -79,7 +74,6 @@ final class TrainingLoad {
                 schema register orders-value SCHEMA HTTP
                 produce orders --encode --file JSON KAFKA HTTP
                 consume orders --decode KAFKA HTTP
-                backup BACKUP HTTP
                 """.lines().map(line -> Stream.of(line.split(" ", -1))
                 .map(word -> words.getOrDefault(word, word))
                 .toArray(String[]::new)).toList();
@@ -97,22 +91,6 @@ final class TrainingLoad {
         } finally {
             threads.shutdownNow();
         }
-    }
-
-    /** Writes orders for {@link #runSearch} to a file in a directory. */
-    static Path writeOrders(Path directory) throws IOException {
-        return Files.write(
-                directory.resolve("searched.jsonl"),
-                IntStream.range(0, SEARCHED_RECORDS)
-                        .mapToObj(id -> "{\"id\":" + id + ",\"state\":\"" + (id % 7 == 0 ? "open" : "paid")
-                                + "\",\"price\":" + id % 1_000 / 4.0 + ",\"text\":\"" + "abc ".repeat(id % 20) + "\"}")
-                        .toList());
-    }
-
-    /** Searches a topic by fields. */
-    static void runSearch(String address, String topic) throws IOException {
-        String filter = URLEncoder.encode("value.state == 'open' && value.price > 240.0", StandardCharsets.UTF_8);
-        body(connect("http://" + address + "/topics/" + topic + "/search?export=true&filter=" + filter));
     }
 
     private static int work(String topic) throws IOException {
@@ -135,26 +113,17 @@ final class TrainingLoad {
         return jobs;
     }
 
-    private static String post(String url, String json) throws IOException {
-        HttpURLConnection connection = connect(url);
-        connection.setDoOutput(true);
-        connection.setRequestProperty("Content-Type", "application/json");
-        try (OutputStream body = connection.getOutputStream()) {
-            body.write(json.getBytes(StandardCharsets.UTF_8));
-        }
-        return body(connection);
-    }
-
     /** This client needs much less CPU time and compilation than {@code java.net.http}. */
-    private static HttpURLConnection connect(String url) throws IOException {
+    private static String post(String url, String json) throws IOException {
         HttpURLConnection connection =
                 (HttpURLConnection) URI.create(url).toURL().openConnection(Proxy.NO_PROXY);
         connection.setReadTimeout(TIMEOUT_SECONDS * 1_000);
+        connection.setDoOutput(true);
+        connection.setRequestProperty("Content-Type", "application/json");
         connection.setRequestProperty("Accept", "*/*");
-        return connection;
-    }
-
-    private static String body(HttpURLConnection connection) throws IOException {
+        try (OutputStream body = connection.getOutputStream()) {
+            body.write(json.getBytes(StandardCharsets.UTF_8));
+        }
         try (InputStream body = connection.getInputStream()) {
             return new String(body.readAllBytes(), StandardCharsets.UTF_8);
         }
