@@ -257,7 +257,7 @@ class AccessPageIT {
     }
 
     @Test
-    void saysThatANewUserWouldBeASuperUser() {
+    void warnsThatANewUserWouldBeASuperUser() {
         browser.open("/console/access");
         browser.press("Create user");
         browser.type("dialog [name=user]", "ANONYMOUS");

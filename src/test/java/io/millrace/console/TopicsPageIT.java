@@ -150,7 +150,7 @@ class TopicsPageIT {
     }
 
     @Test
-    void emptyingSeveralTopicsLeavesOutACompactedOneAndSaysWhy() {
+    void emptyingSeveralTopicsLeavesOutACompactedOneAndShowsTheReason() {
         http.createTopic("mixed-plain", 1);
         http.produceNumbers("mixed-plain", 0, 10);
         http.post("/admin/topics", "{\"topic_name\":\"mixed-keyed\",\"configs\":{\"cleanup.policy\":\"compact\"}}");

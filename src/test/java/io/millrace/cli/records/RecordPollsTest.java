@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class RecordPollsTest {
     @Test
-    void saysHowToReadRecordsThatExhaustTheHeap() {
+    void explainsHowToReadRecordsThatExhaustTheHeap() {
         try (var consumer = new MockConsumer<byte[], byte[]>("earliest")) {
             consumer.schedulePollTask(() -> {
                 throw new OutOfMemoryError("Java heap space");

@@ -368,7 +368,7 @@ class QueueCommandTest {
     }
 
     @Test
-    void creationSaysWhichEarlierJobsReturn() {
+    void creationReportsWhichEarlierJobsReturn() {
         succeed("queue create returning");
         failOneJob("returning", "returning");
         call("DELETE", "/admin/topics/returning", "");

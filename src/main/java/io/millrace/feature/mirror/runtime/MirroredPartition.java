@@ -88,12 +88,12 @@ public final class MirroredPartition {
      * Applies a fetch response from the source. The callback runs on another thread and gets false if the response is
      * stale, which includes one that overtakes a response that waits for its admission.
      */
-    public void apply(LeaderFetchResult said, Consumer<Outcome<Boolean>> answer) {
-        Future<Outcome<TopicId>> admitted = said instanceof LeaderFetchResult.Records fetched
+    public void apply(LeaderFetchResult result, Consumer<Outcome<Boolean>> answer) {
+        Future<Outcome<TopicId>> admitted = result instanceof LeaderFetchResult.Records fetched
                 ? admission.admit(topicId(), fetched.records())
                 : Future.succeededFuture(Outcome.done(topicId()));
         admitted.compose(outcome -> outcome instanceof Outcome.Done<TopicId>
-                        ? hosted.appendFromSource(context, DivergentTailBackup.INSTANCE, said)
+                        ? hosted.appendFromSource(context, DivergentTailBackup.INSTANCE, result)
                         : Future.succeededFuture(outcome.<Boolean>propagate()))
                 .onComplete(
                         answer::accept,
