@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The conjunction of several filters, evaluated in order up to the first that does not match. Thread-confined like its
+ * The conjunction of several filters, evaluated in order up to the first that does not match. As thread-safe as its
  * filters.
  */
 final class AllFilters implements RecordFilter {

@@ -11,7 +11,8 @@ import java.util.PriorityQueue;
  * emitted as soon as no lagging scan can still find an earlier one.
  *
  * <p>Owned by the search's event loop. Memory is bounded: when more than {@link #MAX_HELD_BYTES} are buffered, the
- * first match is emitted even if a slow partition might have an earlier one.
+ * first match is emitted even if a slow partition might have an earlier one. {@link #makeRoom} avoids that at the cost of
+ * scanning again.
  */
 final class MatchMerge {
     static final int MAX_HELD_BYTES = 2 << 20;
