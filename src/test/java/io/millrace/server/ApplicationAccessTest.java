@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** API tokens and CORS on a broker with ACLs, an identity provider and an audit log. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -324,6 +326,38 @@ class ApplicationAccessTest {
 
             assertThat(stream.take("error", 1).get(0).fields().encode()).contains("revoked");
         }
+    }
+
+    @ParameterizedTest
+    @RequiresFeature("queues")
+    @ValueSource(strings = {"token", "password"})
+    void aWaitingReceiveGetsNoJobAfterItsCredentialHasEnded(String topic) {
+        node.change("POST", "/admin/topics", Map.of("topic_name", topic, "partitions_count", 1));
+        String queue = "/api/v1/topics/" + topic + "/queues/" + topic;
+        String token =
+                token(root, Map.of("operations", List.of("read"), "topics", List.of(topic), "groups", List.of(topic)));
+        boolean isToken = topic.equals("token");
+        if (!isToken) {
+            node.change("POST", "/admin/users", Map.of("name", "root", "password", "first"));
+        }
+        String credential = isToken
+                ? "Bearer " + token
+                : "Basic " + Base64.getEncoder().encodeToString("root:first".getBytes(StandardCharsets.UTF_8));
+        CompletableFuture<Answer> waiting = CompletableFuture.supplyAsync(
+                () -> node.http().send("POST", queue + "/receive", "", "", "Authorization", credential));
+        Await.until(
+                "the receive waits", () -> send(root, "GET", queue, "").json().getBoolean("started", false));
+
+        if (isToken) {
+            revoke(root, token);
+        } else {
+            assertThat(send(root, "DELETE", "/admin/users/root", "").status()).isLessThan(300);
+        }
+        send(root, "POST", "/api/v1/topics/" + topic + "/records", "{\"salary\":1}");
+
+        assertThat(waiting.join().body()).doesNotContain("salary");
+        assertThat(waiting.join().status()).isEqualTo(401);
+        assertThat(send(root, "POST", queue + "/receive", "").body()).contains("salary", "\"delivery_count\":1");
     }
 
     @Test

@@ -310,11 +310,14 @@ final class ApiDispatch {
                 }));
     }
 
-    /** A read can wait long enough for a permission to end, also because a DLQ gains a source. */
+    /** A read can wait long enough for its credential or a permission to end, also because a DLQ gains a source. */
     private ApiReply unlessRevoked(RoutingContext context, Route route, ApiRequest request, ApiReply reply) {
         if (route.polls() || !route.isMutating() || route.readOnly()) {
-            admission
-                    .aclRejection(context, route)
+            Supplier<Optional<String>> validityError = context.get(HttpAuthenticator.VALIDITY_ERROR, Optional::empty);
+            validityError
+                    .get()
+                    .map(reason -> new Problem(ProblemCode.LOGIN_NEEDED, reason))
+                    .or(() -> admission.aclRejection(context, route))
                     .or(request.permissions()::revocationError)
                     .ifPresent(problem -> {
                         throw new RequestRejectedException(problem);

@@ -240,7 +240,7 @@ final class HttpAuthenticator implements Handler<RoutingContext> {
         return () -> isValid.getAsBoolean()
                 ? Optional.empty()
                 : Optional.of(
-                        "The session has expired or ended, or the user's password has changed since the stream started.");
+                        "The session has expired or ended, or the user's password has changed since the request started.");
     }
 
     static Optional<Secret> bearerToken(HttpServerRequest request) {
