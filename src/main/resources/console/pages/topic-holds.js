@@ -20,7 +20,7 @@ export function TopicHolds({ topic }) {
   const load = useLoad((signal) => get(path`/admin/topics/${topic}/holds`, {}, signal), [topic], { everyMs: 5_000 });
   return html`<h2>Retention holds</h2>
     <${Loaded} from=${load} what="Loading retention holds">${({ groups, max_bytes: limit, unresponsive_brokers: unresponsive }) => html`
-      <p class="quiet">Each partition keeps up to ${bytes(limit)} of expired records until these groups have finished them.</p>
+      <p class="quiet">Each partition keeps ${limit > Number.MAX_SAFE_INTEGER ? 'its' : `up to ${bytes(limit)} of`} expired records until these groups have finished them.</p>
       <${Incomplete} unresponsive=${unresponsive} what="Holds" />
       <${Table} label="Groups that hold records of ${topic}" columns=${COLUMNS} rows=${groups} rowKey=${({ group_id: id }) => id} />`}<//>`;
 }

@@ -115,6 +115,11 @@ class FailedJobsTest {
                 () -> assertThat(http.get("/admin/alerts").body())
                         .contains("3 records of group mailers", "dlq.queue.mailers"));
         assertThat(http.get("/topics/dlq.queue.mailers").body()).contains("dlq.redrive");
+        assertThat(http.get("/admin/topics/dlq.queue.mailers")
+                        .json()
+                        .getJsonObject("overrides")
+                        .getMap())
+                .containsEntry("retention.hold.max.bytes", "9223372036854775807");
     }
 
     @Test

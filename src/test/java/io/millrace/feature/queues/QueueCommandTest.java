@@ -151,6 +151,7 @@ class QueueCommandTest {
                         .getJsonObject("overrides")
                         .getMap())
                 .containsEntry("retention.hold.groups", "emails")
+                .containsEntry("retention.hold.max.bytes", "9223372036854775807")
                 .containsEntry("message.timestamp.type", "LogAppendTime");
         assertThat(call("GET", "/admin/groups/emails", "").getJsonArray("members"))
                 .isEmpty();

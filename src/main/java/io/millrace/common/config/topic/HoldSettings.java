@@ -14,6 +14,9 @@ public record HoldSettings(List<String> groups, long maxBytes) {
     public static final int MAX_GROUPS = 32;
     public static final long DEFAULT_MAX_BYTES = 10L << 30;
 
+    /** The value of {@link #MAX_BYTES_KEY} with which only free disk space limits a hold. */
+    public static final String UNLIMITED = Long.toString(Long.MAX_VALUE);
+
     public HoldSettings {
         groups = List.copyOf(groups);
     }

@@ -66,9 +66,8 @@ public final class RetentionChange {
     }
 
     private static String describe(HoldSettings hold) {
-        return hold.enabled()
-                ? String.join(",", hold.groups()) + " (up to " + Amounts.bytes(hold.maxBytes()) + ")"
-                : "none";
+        String limit = hold.maxBytes() == Long.MAX_VALUE ? "" : " (up to " + Amounts.bytes(hold.maxBytes()) + ")";
+        return hold.enabled() ? String.join(",", hold.groups()) + limit : "none";
     }
 
     private static boolean disablesTiering(Map<String, String> now, Map<String, String> then) {

@@ -2,6 +2,7 @@ package io.millrace.feature.queues.dlq;
 
 import io.millrace.common.InternalGroups;
 import io.millrace.common.config.group.DeadLetterConfig;
+import io.millrace.common.config.topic.HoldSettings;
 import io.millrace.metadata.controller.ConfigOperation;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -23,7 +24,8 @@ public final class AutomaticDlq {
     static final List<ConfigOperation> TOPIC_CONFIGS = List.of(
             ConfigOperation.set(DeadLetterTopics.ENABLE, "true"),
             ConfigOperation.set("cleanup.policy", "delete"),
-            ConfigOperation.set("retention.hold.groups", InternalGroups.RESOLVED_DEAD_LETTERS),
+            ConfigOperation.set(HoldSettings.GROUPS_KEY, InternalGroups.RESOLVED_DEAD_LETTERS),
+            ConfigOperation.set(HoldSettings.MAX_BYTES_KEY, HoldSettings.UNLIMITED),
             ConfigOperation.set("max.message.bytes", Integer.toString(MAX_RECORD_BYTES)));
 
     private AutomaticDlq() {}

@@ -30,6 +30,8 @@ record QueueConfigs(ConfigService service) {
         return new TreeMap<>(Map.of(
                 HoldSettings.GROUPS_KEY,
                 name,
+                HoldSettings.MAX_BYTES_KEY,
+                HoldSettings.UNLIMITED,
                 DESCRIPTION_KEY,
                 description(name),
                 "message.timestamp.type",
