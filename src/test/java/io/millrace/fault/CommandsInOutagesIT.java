@@ -1,7 +1,9 @@
 package io.millrace.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.millrace.cli.terminal.CapturedConsole;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.ChildProcess;
 import io.millrace.testkit.FatJarCluster;
@@ -11,6 +13,8 @@ import io.millrace.testkit.InProcessCommand;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -72,6 +76,32 @@ class CommandsInOutagesIT {
                         .as(command.story())
                         .isZero();
             }
+        }
+    }
+
+    @Test
+    void consumeContinuesAtTheSuccessorOfAFrozenLeader(@TempDir Path home) throws Exception {
+        try (FatJarCluster cluster = new FatJarCluster(home, 3, Map.of())) {
+            cluster.start(1, 2, 3);
+            cluster.createTopics(new NewTopic("orders", Map.of(0, List.of(2, 1, 3))));
+            String bootstrap = cluster.node(2).bootstrap();
+            String records = IntStream.range(0, 1_000)
+                    .mapToObj(index -> index + "x".repeat(10_000) + "\n")
+                    .collect(Collectors.joining());
+            CapturedConsole writer = new CapturedConsole(records);
+            assertThat(writer.runner().run("produce", "orders", "--timeout", "60", "-b", bootstrap))
+                    .as(writer.err())
+                    .isZero();
+            CapturedConsole reader = new CapturedConsole(
+                    "",
+                    () -> assertThatCode(() -> cluster.node(2).process().signal("STOP"))
+                            .doesNotThrowAnyException());
+
+            int exitCode = reader.runner().run("consume", "orders", "-b", bootstrap);
+
+            cluster.node(2).kill();
+            assertThat(exitCode).as(reader.err()).isZero();
+            assertThat(reader.out().equals(records)).isTrue();
         }
     }
 

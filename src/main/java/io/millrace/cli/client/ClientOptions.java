@@ -214,6 +214,11 @@ public final class ClientOptions implements ConnectionOptions {
         }
     }
 
+    /** Makes later clients start at this broker. */
+    void bootstrapAt(Node broker) {
+        responsiveBootstrap = Optional.of(text(broker));
+    }
+
     private void requireListening() {
         Set<String> refusals = new LinkedHashSet<>();
         for (InetSocketAddress address : addresses()) {

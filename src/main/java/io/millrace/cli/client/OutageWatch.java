@@ -13,8 +13,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.utils.Time;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,7 @@ public final class OutageWatch {
     private final ClientOptions client;
     private final OutageWarnings warnings;
     private Optional<ClusterCheck> cluster = Optional.empty();
+    private List<Node> bootstrapNodes = List.of();
     private long checkedAtMs;
     private @Nullable PartitionLeaders leaders;
 
@@ -62,6 +64,7 @@ public final class OutageWatch {
         List<Node> bootstrap = new ArrayList<>();
         addresses.forEach(
                 address -> bootstrap.add(new Node(-1 - bootstrap.size(), address.getHostString(), address.getPort())));
+        bootstrapNodes = List.copyOf(bootstrap);
         Optional<BrokerProbe.Responses> responses = probe(client.timeoutMs(), probe -> {
             probe.onSilence(() -> warnings.warn(OutageMessages.silent(client.bootstrap())));
             return probe.ask(bootstrap, ClusterCheck.request(), SHORT_GRACE_MS);
@@ -176,11 +179,19 @@ public final class OutageWatch {
                 .filter(count -> count > 0);
     }
 
-    /** Returns the IDs of the topics, as far as they are known. */
-    public Map<String, Uuid> topicIds(Set<String> topics) {
-        return cluster.map(check -> readLeaders(check, new MetadataRequest.Builder(List.copyOf(topics), false)))
-                .orElse(PartitionLeaders.UNKNOWN)
-                .topicIds();
+    /** Starts to watch topics, as they are now. */
+    public TopicWatch watch(Set<String> topics) {
+        return new TopicWatch(
+                client, cluster.map(check -> List.of(check.source())).orElse(bootstrapNodes), topics);
+    }
+
+    /** Returns the responses of the brokers that are not much slower than the fastest one. */
+    Map<Node, AbstractResponse> ask(List<Node> brokers, AbstractRequest.Builder<?> request, int timeoutMs) {
+        return brokers.isEmpty()
+                ? Map.of()
+                : probe(timeoutMs, probe -> probe.ask(brokers, request, SHORT_GRACE_MS))
+                        .map(BrokerProbe.Responses::received)
+                        .orElse(Map.of());
     }
 
     /** Returns the size of the largest batch that a topic accepts; empty if that is unknown. */

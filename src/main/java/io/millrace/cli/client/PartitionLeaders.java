@@ -8,35 +8,30 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.requests.MetadataResponse;
 import org.apache.kafka.common.utils.Utils;
 
 /** The partitions without a usable leader, among the topics that the user may describe. Immutable. */
-record PartitionLeaders(Set<TopicPartition> offline, Map<String, Integer> partitionCounts, Map<String, Uuid> topicIds) {
-    static final PartitionLeaders UNKNOWN = new PartitionLeaders(Set.of(), Map.of(), Map.of());
+record PartitionLeaders(Set<TopicPartition> offline, Map<String, Integer> partitionCounts) {
+    static final PartitionLeaders UNKNOWN = new PartitionLeaders(Set.of(), Map.of());
 
     /** An unresponsive leader counts as offline only without a quorum. Otherwise it is slow, or is about to be replaced. */
     static PartitionLeaders read(BrokerProbe probe, ClusterCheck cluster, MetadataRequest.Builder request) {
         Set<Integer> lost = cluster.quorumLost() ? cluster.unresponsive() : Set.of();
         Set<TopicPartition> offline = new HashSet<>();
         Map<String, Integer> counts = new HashMap<>();
-        Map<String, Uuid> ids = new HashMap<>();
         for (var response : ask(probe, cluster, request)) {
             for (var topic : ((MetadataResponse) response).data().topics()) {
                 counts.put(topic.name(), topic.partitions().size());
-                if (!topic.topicId().equals(Uuid.ZERO_UUID)) {
-                    ids.put(topic.name(), topic.topicId());
-                }
                 topic.partitions().stream()
                         .filter(partition -> partition.leaderId() < 0 || lost.contains(partition.leaderId()))
                         .forEach(
                                 partition -> offline.add(new TopicPartition(topic.name(), partition.partitionIndex())));
             }
         }
-        return new PartitionLeaders(Set.copyOf(offline), Map.copyOf(counts), Map.copyOf(ids));
+        return new PartitionLeaders(Set.copyOf(offline), Map.copyOf(counts));
     }
 
     /** The broker that responded at first may have stopped during a long command. */

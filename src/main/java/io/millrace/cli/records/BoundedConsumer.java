@@ -2,8 +2,13 @@ package io.millrace.cli.records;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.ClusterResource;
+import org.apache.kafka.common.ClusterResourceListener;
 import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.Deserializer;
@@ -16,7 +21,11 @@ import org.jspecify.annotations.Nullable;
 final class BoundedConsumer extends KafkaConsumer<byte[], byte[]> {
     private static final int MAX_POLL_BYTES = 4 << 20;
 
+    /** Without a group, closing only ends the fetch sessions, for which a frozen broker would delay it by 30 s. */
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
+
     private final Values values;
+    private final boolean hasGroup;
 
     BoundedConsumer(Map<String, Object> properties) {
         this(properties, new Values());
@@ -25,6 +34,7 @@ final class BoundedConsumer extends KafkaConsumer<byte[], byte[]> {
     private BoundedConsumer(Map<String, Object> properties, Values values) {
         super(properties, new ByteArrayDeserializer(), values);
         this.values = values;
+        this.hasGroup = properties.containsKey(ConsumerConfig.GROUP_ID_CONFIG);
     }
 
     @Override
@@ -33,9 +43,30 @@ final class BoundedConsumer extends KafkaConsumer<byte[], byte[]> {
         return super.poll(timeout);
     }
 
+    /** Returns whether the consumer has received metadata since the last call. */
+    boolean takeNewMetadata() {
+        return values.hasNewMetadata.getAndSet(false);
+    }
+
+    @Override
+    public void close() {
+        if (hasGroup) {
+            super.close();
+        } else {
+            close(CloseOptions.timeout(CLOSE_TIMEOUT));
+        }
+    }
+
     /** If a deserializer fails, the poll returns the earlier records, and the next poll starts with the failed one. */
-    private static final class Values implements Deserializer<byte[]> {
+    private static final class Values implements Deserializer<byte[]>, ClusterResourceListener {
+        private final AtomicBoolean hasNewMetadata = new AtomicBoolean();
         private long polledBytes;
+
+        /** The consumer's background thread also calls this. */
+        @Override
+        public void onUpdate(ClusterResource cluster) {
+            hasNewMetadata.set(true);
+        }
 
         @Override
         public byte @Nullable [] deserialize(String topic, byte @Nullable [] value) {

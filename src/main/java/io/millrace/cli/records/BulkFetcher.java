@@ -7,6 +7,7 @@ import io.millrace.log.record.CorruptRecordException;
 import io.millrace.log.record.LogCursor;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +27,8 @@ import org.apache.kafka.common.requests.FetchResponse;
 
 /** Fetches the batches of a plan from their leaders in turn. It leaves a partition at its first error. Confined to one thread at a time. */
 final class BulkFetcher implements AutoCloseable {
-    /** The last version that identifies topics by name. */
-    private static final short FETCH_VERSION = 12;
+    /** The first version that identifies topics by ID. */
+    private static final short FETCH_VERSION = 13;
 
     private static final int MAX_RESPONSE_BYTES = 3 << 20;
     private static final int MAX_REQUEST_PARTITIONS = 500;
@@ -36,6 +37,8 @@ final class BulkFetcher implements AutoCloseable {
     private final ResponseBuffers buffers = new ResponseBuffers();
     private final BrokerProbe brokers;
     private final ReadPlan plan;
+    private final Map<String, Uuid> topicIds;
+    private final Map<Uuid, String> topicNames = new HashMap<>();
 
     /** The next offsets by leader. A leader or a partition that has had its turn goes last. */
     private final Map<Node, Map<TopicPartition, Long>> unread = new LinkedHashMap<>();
@@ -48,9 +51,11 @@ final class BulkFetcher implements AutoCloseable {
             ByteBuffer batches,
             List<AbortedTransaction> aborted) {}
 
-    BulkFetcher(Map<String, Object> settings, ReadPlan plan, List<PartitionInfo> leaders) {
+    BulkFetcher(Map<String, Object> settings, ReadPlan plan, List<PartitionInfo> leaders, Map<String, Uuid> topicIds) {
         this.brokers = new BrokerProbe(settings, TIMEOUT_MS, buffers);
         this.plan = plan;
+        this.topicIds = topicIds;
+        topicIds.forEach((name, id) -> topicNames.put(id, name));
         for (PartitionInfo info : leaders) {
             TopicPartition partition = new TopicPartition(info.topic(), info.partition());
             Long start = plan.starts().get(partition);
@@ -74,14 +79,13 @@ final class BulkFetcher implements AutoCloseable {
             int partitions = positions.size();
             if (brokers.ask(List.of(leader), request(positions), 0).received().get(leader)
                     instanceof FetchResponse response) {
-                response.data()
-                        .responses()
-                        .forEach(topic -> topic.partitions()
-                                .forEach(data -> advance(
-                                                new TopicPartition(topic.topic(), data.partitionIndex()),
-                                                data,
-                                                positions)
-                                        .ifPresent(chunks::add)));
+                for (var topic : response.data().responses()) {
+                    String name = topicNames.getOrDefault(topic.topicId(), topic.topic());
+                    for (var data : topic.partitions()) {
+                        advance(new TopicPartition(name, data.partitionIndex()), data, positions)
+                                .ifPresent(chunks::add);
+                    }
+                }
             } else {
                 unread.clear(); // A late response would share its buffer with that of the next leader.
                 break;
@@ -118,7 +122,7 @@ final class BulkFetcher implements AutoCloseable {
         return Optional.of(new Chunk(partition, start, end, batches, aborted(data)));
     }
 
-    private static FetchRequest.Builder request(Map<TopicPartition, Long> positions) {
+    private FetchRequest.Builder request(Map<TopicPartition, Long> positions) {
         Map<TopicPartition, FetchRequest.PartitionData> reads = new LinkedHashMap<>();
         for (Map.Entry<TopicPartition, Long> position : positions.entrySet()) {
             if (reads.size() == MAX_REQUEST_PARTITIONS) {
@@ -127,7 +131,7 @@ final class BulkFetcher implements AutoCloseable {
             reads.put(
                     position.getKey(),
                     new FetchRequest.PartitionData(
-                            Uuid.ZERO_UUID,
+                            topicIds.get(position.getKey().topic()),
                             position.getValue(),
                             FetchRequest.INVALID_LOG_START_OFFSET,
                             ConsumerConfig.DEFAULT_MAX_PARTITION_FETCH_BYTES,

@@ -24,6 +24,7 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.record.TimestampType;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,7 @@ final class BulkReader {
     private final Map<String, Object> settings;
     private final Consumer<?, ?> consumer;
     private final ReadPlan plan;
+    private final Map<String, Uuid> topicIds;
 
     /** Takes the records in offset order within each partition. */
     @FunctionalInterface
@@ -44,11 +46,15 @@ final class BulkReader {
         boolean accept(ConsumerRecord<byte[], byte[]> record) throws IOException;
     }
 
-    /** @param consumer is assigned the partitions of the plan, and has not read any */
-    BulkReader(Map<String, Object> settings, Consumer<?, ?> consumer, ReadPlan plan) {
+    /**
+     * @param consumer is assigned the partitions of the plan, and has not read any
+     * @param topicIds the topics to read, so that later ones with their names are left to the consumer
+     */
+    BulkReader(Map<String, Object> settings, Consumer<?, ?> consumer, ReadPlan plan, Map<String, Uuid> topicIds) {
         this.settings = settings;
         this.consumer = consumer;
         this.plan = plan;
+        this.topicIds = topicIds;
     }
 
     /** Returns whether a consumer with these settings reads the same records from the same brokers. */
@@ -63,9 +69,10 @@ final class BulkReader {
         List<PartitionInfo> leaders = plan.starts().keySet().stream()
                 .map(TopicPartition::topic)
                 .distinct()
+                .filter(topicIds::containsKey)
                 .flatMap(topic -> consumer.partitionsFor(topic).stream())
                 .toList();
-        try (BulkFetcher fetcher = new BulkFetcher(settings, plan, leaders)) {
+        try (BulkFetcher fetcher = new BulkFetcher(settings, plan, leaders, topicIds)) {
             ExecutorService thread = Executors.newSingleThreadExecutor();
             try {
                 Future<List<Chunk>> next = thread.submit(fetcher::next);

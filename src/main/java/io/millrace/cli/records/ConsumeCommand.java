@@ -2,8 +2,8 @@ package io.millrace.cli.records;
 
 import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.client.NodeOptions;
-import io.millrace.cli.client.ReadPlan;
 import io.millrace.cli.client.StartPosition;
+import io.millrace.cli.client.TopicWatch;
 import io.millrace.cli.client.Topics;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
@@ -27,7 +27,6 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.network.Selectable;
 import picocli.CommandLine.Command;
@@ -194,16 +193,24 @@ public final class ConsumeCommand implements Callable<Integer> {
         }
         client.requireReachable();
         SkippedPartitions skipped = new SkippedPartitions(client.outages(), clock, topics);
+        TopicWatch watch = client.outages().watch(topics);
         try (out;
-                Transactions transactions = new Transactions(client, console, clock, readUncommitted);
-                var consumer = new BoundedConsumer(properties(transactions))) {
+                Transactions transactions = new Transactions(client, console, clock, readUncommitted)) {
             if (group.isPresent()) {
-                new GroupReader(client, skipped, out, topics, group.get(), transactions)
-                        .read(consumer, output(filter), maxMessages.orElse(Long.MAX_VALUE), follow);
+                Map<String, Object> settings = properties(transactions);
+                try (var consumer = new BoundedConsumer(settings);
+                        var commits = new OffsetCommits(settings, consumer, watch, clock)) {
+                    new GroupReader(client, skipped, out, topics, watch, group.get(), transactions)
+                            .read(consumer, commits, output(filter), maxMessages.orElse(Long.MAX_VALUE), follow);
+                }
             } else {
-                read(consumer, range, skipped, transactions, output(filter));
+                try (var consumer =
+                        new RangeConsumer(client, clock, watch, transactions, () -> properties(transactions), follow)) {
+                    read(consumer, range, skipped, output(filter));
+                }
             }
         }
+        watch.verifyIf(readUncommitted); // A second consumer has looked up the marks by topic name.
         filter.finish(console, decode);
         if (decodeFailures > 0) {
             throw CommandFailure.failed("Some keys or values could not be decoded: " + decodeFailures + ".");
@@ -335,86 +342,37 @@ public final class ConsumeCommand implements Callable<Integer> {
                 .toList());
     }
 
-    /** Starts to read more partitions, and returns the plan for all. */
-    private static ReadPlan assign(
-            KafkaConsumer<?, ?> consumer,
-            ReadPlan plan,
-            List<TopicPartition> added,
-            ReadRange range,
-            Transactions transactions) {
-        if (added.isEmpty()) {
-            return plan;
-        }
-        consumer.assign(
-                Stream.concat(plan.starts().keySet().stream(), added.stream()).toList());
-        transactions.warnIfOpen(consumer, added);
-        ReadPlan more = range.limit(ReadPlan.resolve(consumer, added, range.from()));
-        more.starts().forEach(consumer::seek);
-        return plan.plus(more);
-    }
-
-    private void read(
-            KafkaConsumer<byte[], byte[]> consumer,
-            ReadRange range,
-            SkippedPartitions skipped,
-            Transactions transactions,
-            RecordOutput output)
+    private void read(RangeConsumer consumer, ReadRange range, SkippedPartitions skipped, RecordOutput output)
             throws IOException, InterruptedException {
         // A partition may receive records before this command notices that it is back.
         ReadRange afterRecovery = range.from() instanceof StartPosition.End
                 ? new ReadRange(new StartPosition.Since(clock.nowMs()), range.until())
                 : range;
-        Map<String, Uuid> topicIds = client.outages().topicIds(topics);
-        requestMetadataAtBootstrap(consumer);
-        List<TopicPartition> chosen = topics.stream()
-                .flatMap(topic -> chosenPartitions(consumer, topic).stream())
-                .toList();
-        ReadPlan plan =
-                assign(consumer, new ReadPlan(Map.of(), Map.of()), skipped.skipOffline(chosen), range, transactions);
+        List<TopicPartition> chosen = consumer.ask(kafka -> {
+            requestMetadataAtBootstrap(kafka);
+            return topics.stream()
+                    .flatMap(topic -> chosenPartitions(kafka, topic).stream())
+                    .toList();
+        });
+        consumer.add(skipped.skipOffline(chosen), range);
         remainingRecords = maxMessages.orElse(Long.MAX_VALUE);
-        Map<String, Object> settings = properties(transactions);
-        if (!readUncommitted && BulkReader.supports(settings)) {
-            new BulkReader(settings, consumer, plan)
-                    .read(this::wantsMore, record -> offer(record, Optional.empty(), range, output));
+        if (!readUncommitted) {
+            consumer.readInBulk(this::wantsMore, record -> offer(record, Optional.empty(), range, output));
         }
-        EmptyPollTimeout silence = new EmptyPollTimeout(clock, client.timeoutMs());
-        while (wantsMore() && (follow || !plan.isDone(consumer) || skipped.isAwaited())) {
-            plan = assign(consumer, plan, skipped.takeRecovered(), afterRecovery, transactions);
-            if (follow ? plan.starts().isEmpty() : plan.isDone(consumer)) {
+        while (wantsMore() && (follow || !consumer.isDone() || skipped.isAwaited())) {
+            consumer.add(skipped.takeRecovered(), afterRecovery);
+            if (consumer.isDone()) {
                 Thread.sleep(IDLE_MS);
-                silence = new EmptyPollTimeout(clock, client.timeoutMs());
                 continue;
             }
-            var records = RecordPolls.poll(consumer);
-            var marks = transactions.marks(records);
-            for (TopicPartition partition : records.partitions()) {
-                long end = follow ? Long.MAX_VALUE : plan.endExclusive(partition);
-                for (var record : records.records(partition)) {
-                    if (record.offset() >= end) {
-                        consumer.pause(List.of(partition));
-                        break;
-                    }
-                    offer(record, marks.apply(record), range, output);
-                }
-            }
-            if (!follow) {
-                silence.check(consumer, records.isEmpty(), client.bootstrap());
+            RangeConsumer.Polled polled = consumer.poll();
+            for (var record : polled.records()) {
+                offer(record, polled.marks().apply(record), range, output);
             }
         }
-        requireSameTopics(topicIds);
         if (wantsMore()) {
             skipped.requireNone();
         }
-    }
-
-    /** A consumer continues at its old offsets in a new topic of the same name. */
-    private void requireSameTopics(Map<String, Uuid> idsAtStart) {
-        client.outages().topicIds(topics).forEach((topic, id) -> {
-            if (!idsAtStart.getOrDefault(topic, id).equals(id)) {
-                throw CommandFailure.failed("Topic " + topic + " was deleted and created again during the read, so the"
-                        + " output may have parts of both topics. Run the command again.");
-            }
-        });
     }
 
     private boolean wantsMore() {

@@ -1,6 +1,7 @@
 package io.millrace.cli.records;
 
 import io.millrace.cli.client.ClientOptions;
+import io.millrace.cli.client.TopicWatch;
 import io.millrace.cli.client.Topics;
 import java.io.IOException;
 import java.util.HashMap;
@@ -22,6 +23,7 @@ final class GroupReader {
     private final SkippedPartitions skipped;
     private final RecordBuffer out;
     private final Set<String> topics;
+    private final TopicWatch watch;
     private final String groupId;
     private final Transactions transactions;
 
@@ -35,12 +37,14 @@ final class GroupReader {
             SkippedPartitions skipped,
             RecordBuffer out,
             Set<String> topics,
+            TopicWatch watch,
             String groupId,
             Transactions transactions) {
         this.client = client;
         this.skipped = skipped;
         this.out = out;
         this.topics = topics;
+        this.watch = watch;
         this.groupId = groupId;
         this.transactions = transactions;
     }
@@ -48,8 +52,8 @@ final class GroupReader {
     /**
      * Reads until {@code maxMessages} are printed or, unless following, until all assigned partitions are exhausted.
      */
-    void read(KafkaConsumer<byte[], byte[]> consumer, RecordOutput output, long maxMessages, boolean follow)
-            throws IOException {
+    void read(BoundedConsumer consumer, OffsetCommits commits, RecordOutput output, long maxMessages, boolean follow)
+            throws IOException, InterruptedException {
         for (String topic : topics) {
             // A member waits for its only topic to be created, but would finish without one of several.
             if (!follow && topics.size() > 1 && consumer.partitionsFor(topic).isEmpty()) {
@@ -65,7 +69,7 @@ final class GroupReader {
                                 "Cannot join group " + groupId + ". To read the available partitions, omit --group.");
             }
             Map<TopicPartition, OffsetAndMetadata> printed = new HashMap<>();
-            var records = RecordPolls.poll(consumer);
+            var records = RecordPolls.poll(consumer, watch);
             var marks = transactions.marks(records);
             for (ConsumerRecord<byte[], byte[]> record : records) {
                 if (remaining > 0) {
@@ -79,7 +83,7 @@ final class GroupReader {
                 return; // The reader closed the pipe and may not have seen the last records.
             }
             if (!printed.isEmpty()) {
-                consumer.commitSync(printed);
+                commits.commit(printed);
             }
         }
         if (remaining > 0) {

@@ -1,5 +1,6 @@
 package io.millrace.cli.records;
 
+import io.millrace.cli.client.TopicWatch;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.common.text.EmbeddedMessage;
 import java.time.Duration;
@@ -13,6 +14,28 @@ final class RecordPolls {
     private static final Duration TIMEOUT = Duration.ofMillis(200);
 
     private RecordPolls() {}
+
+    /**
+     * Returns only records of the watched topics, and not of later ones with their names. A consumer fetches by the topic IDs
+     * in its metadata, so it suffices to verify them after each update.
+     */
+    static ConsumerRecords<byte[], byte[]> poll(BoundedConsumer consumer, TopicWatch topics) {
+        ConsumerRecords<byte[], byte[]> records;
+        try {
+            records = poll(consumer);
+        } catch (KafkaException failure) {
+            topics.verifyIf(consumer.takeNewMetadata()); // The old offset may be out of range in a new topic.
+            throw failure;
+        }
+        if (topics.verifyIf(consumer.takeNewMetadata())) {
+            return records;
+        }
+        for (TopicPartition partition : records.partitions()) {
+            var first = records.records(partition).get(0);
+            consumer.seek(partition, first.offset());
+        }
+        return ConsumerRecords.empty();
+    }
 
     static ConsumerRecords<byte[], byte[]> poll(Consumer<byte[], byte[]> consumer) {
         try {

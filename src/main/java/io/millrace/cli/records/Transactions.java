@@ -27,13 +27,17 @@ final class Transactions implements AutoCloseable {
     private final Console console;
     private final Clock clock;
     private final boolean uncommitted;
-    private final KafkaConsumer<byte[], byte[]> other;
+    private KafkaConsumer<byte[], byte[]> other;
 
     Transactions(ClientOptions client, Console console, Clock clock, boolean uncommitted) {
         this.client = client;
         this.console = console;
         this.clock = clock;
         this.uncommitted = uncommitted;
+        this.other = connect(client, uncommitted);
+    }
+
+    private static BoundedConsumer connect(ClientOptions client, boolean uncommitted) {
         Map<String, Object> settings = new HashMap<>(client.properties(Map.of(
                 ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG,
                 false,
@@ -44,7 +48,13 @@ final class Transactions implements AutoCloseable {
         settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
         settings.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, 10);
         settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, level(!uncommitted));
-        this.other = new BoundedConsumer(settings);
+        return new BoundedConsumer(settings);
+    }
+
+    /** Replaces the second consumer, which may be waiting for a frozen broker. */
+    void reconnect() {
+        other.close();
+        other = connect(client, uncommitted);
     }
 
     private static String level(boolean uncommitted) {

@@ -26,6 +26,7 @@ import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -112,8 +113,7 @@ class BulkReaderTest {
         try (BoundedConsumer consumer = new BoundedConsumer(settings())) {
             ReadPlan plan = assign(consumer, partitions);
             List<String> records = new ArrayList<>();
-            new BulkReader(settings(), consumer, plan)
-                    .read(() -> true, record -> records.add(describe(record)) && records.size() < 3);
+            reader(consumer, plan).read(() -> true, record -> records.add(describe(record)) && records.size() < 3);
             assertThat(records).hasSize(3);
             records.addAll(drain(consumer, plan));
 
@@ -211,8 +211,22 @@ class BulkReaderTest {
     private static List<String> readInBulk(BoundedConsumer consumer, ReadPlan plan)
             throws IOException, InterruptedException {
         List<String> records = new ArrayList<>();
-        new BulkReader(settings(), consumer, plan).read(() -> true, record -> records.add(describe(record)));
+        reader(consumer, plan).read(() -> true, record -> records.add(describe(record)));
         return records;
+    }
+
+    private static BulkReader reader(BoundedConsumer consumer, ReadPlan plan) {
+        String topic = plan.starts().keySet().iterator().next().topic();
+        try (Admin admin = Admin.create(settings())) {
+            var described = admin.describeTopics(List.of(topic)).allTopicNames();
+            Uuid id = Objects.requireNonNull(described
+                            .toCompletionStage()
+                            .toCompletableFuture()
+                            .join()
+                            .get(topic))
+                    .topicId();
+            return new BulkReader(settings(), consumer, plan, Map.of(topic, id));
+        }
     }
 
     private static List<String> consumeAll(List<TopicPartition> partitions) {

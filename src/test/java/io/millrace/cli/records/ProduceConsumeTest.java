@@ -298,20 +298,46 @@ class ProduceConsumeTest {
         assertThat(lines("consume long --follow --from beginning -n 30000")).isEqualTo(values);
     }
 
-    @Test
-    void failsIfTheTopicIsCreatedAgainDuringTheRead() {
-        String input = ("x".repeat(100_000) + "\n").repeat(50);
-        output("", "topic create replaced -p 1");
-        output(input, "produce replaced");
+    @ParameterizedTest
+    @CsvSource({
+        "finite, 50, ''",
+        "uncommitted, 50, ' --read-uncommitted'",
+        "followed, 50, ' --follow --from beginning -n 50'",
+        "shorter, 1, ' --follow --from beginning -n 50'",
+        "grouped, 50, ' --group grouped'",
+        "member, 50, ' --group member --follow -n 50 -X group.protocol=consumer'"
+    })
+    void failsIfTheTopicIsCreatedAgainDuringTheRead(String topic, int newRecords, String options) {
+        String padding = "x".repeat(100_000) + "\n";
+        output("", "topic create " + topic + " -p 1");
+        output(("old" + padding).repeat(50), "produce " + topic);
         CapturedConsole reader = new CapturedConsole("", () -> {
-            output("", "topic delete replaced --yes");
-            output("", "topic create replaced -p 1");
-            output(input, "produce replaced");
+            output("", "topic delete " + topic + " --yes");
+            output("", "topic create " + topic + " -p 1");
+            output(("new" + padding).repeat(newRecords), "produce " + topic);
         });
 
-        assertThat(reader.runner().run("consume", "replaced", "-b", node().bootstrap()))
-                .isEqualTo(ExitCode.FAILED);
-        assertThat(reader.err()).contains("Topic replaced was deleted and created again during the read");
+        int exitCode = reader.runner().run(("consume " + topic + options + " -b " + node().bootstrap()).split(" ", -1));
+
+        assertThat(exitCode).isEqualTo(ExitCode.FAILED);
+        assertThat(reader.err()).contains("Topic " + topic + " was deleted and created again during the read");
+        assertThat(reader.out().contains("new")).isFalse();
+        if (options.contains("--group")) {
+            assertThat(lines("consume " + topic + " --group " + topic).size()).isEqualTo(newRecords);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"gone, ' --follow --from beginning'", "left, ' --group left'"})
+    void failsIfTheTopicIsDeletedDuringTheRead(String topic, String options) {
+        output("", "topic create " + topic + " -p 1");
+        output("a", "produce " + topic);
+        CapturedConsole reader = new CapturedConsole("", () -> output("", "topic delete " + topic + " --yes"));
+
+        int exitCode = reader.runner().run(("consume " + topic + options + " -b " + node().bootstrap()).split(" ", -1));
+
+        assertThat(exitCode).isEqualTo(ExitCode.FAILED);
+        assertThat(reader.err()).contains("Topic " + topic + " was deleted during the read");
     }
 
     @Test
