@@ -46,7 +46,7 @@ final class CelFilter implements RecordFilter {
 
     @Override
     public Verdict test(CandidateRecord record) {
-        RecordVariables variables = new RecordVariables(record, fields.names(), selection);
+        RecordVariables variables = new RecordVariables(record, fields, selection);
         for (SizeClass size : SIZE_CLASSES) {
             CelRuntime.Program program = programs.get(size);
             if (program != null

@@ -8,6 +8,7 @@ import io.millrace.filter.FieldHistory;
 import io.millrace.filter.JsonTokens;
 import io.millrace.filter.PayloadFormat;
 import io.millrace.filter.Payloads;
+import io.millrace.filter.RecordFilter.Input;
 import io.millrace.log.record.RecordHeader;
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -27,14 +28,16 @@ final class RecordVariables implements CelVariableResolver {
 
     private final CandidateRecord record;
     private final FieldSelection selection;
+    private final Set<Input> inputs;
     private final JsonValues json;
     private final TraversalBudget budget = new TraversalBudget();
     private final Map<String, Object> computed = new HashMap<>(4);
     private JsonTokens.@Nullable Value valueTokens;
 
-    RecordVariables(CandidateRecord record, Set<String> fieldNames, FieldSelection selection) {
+    RecordVariables(CandidateRecord record, UsedFields fields, FieldSelection selection) {
         this.selection = selection;
-        this.json = new JsonValues(fieldNames, budget);
+        this.json = new JsonValues(fields.names(), budget);
+        this.inputs = fields.inputs();
         this.record = record;
     }
 
@@ -43,7 +46,9 @@ final class RecordVariables implements CelVariableResolver {
      * the size.
      */
     boolean tryTokens(int maxBytes) {
-        valueTokens = record.valueTokens(maxBytes - length(record.key())).orElse(null);
+        valueTokens = inputs.contains(Input.VALUE)
+                ? record.valueTokens(maxBytes - keyBytes()).orElse(null)
+                : null;
         return valueTokens != null;
     }
 
@@ -51,9 +56,13 @@ final class RecordVariables implements CelVariableResolver {
         return budget.isExceeded();
     }
 
-    /** Returns the combined size of the key and the value. */
+    /** Returns the combined size of the key and the value. One that the expression does not read is neither decoded nor counted. */
     int sizeBytes() {
-        return length(record.key()) + length(record.value());
+        return keyBytes() + (inputs.contains(Input.VALUE) ? length(record.value()) : 0);
+    }
+
+    private int keyBytes() {
+        return inputs.contains(Input.KEY) ? length(record.key()) : 0;
     }
 
     private static int length(@Nullable ByteBuffer payload) {

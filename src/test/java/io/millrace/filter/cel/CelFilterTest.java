@@ -11,6 +11,7 @@ import io.millrace.filter.FilterCompilation.Invalid;
 import io.millrace.filter.RecordFilter;
 import io.millrace.filter.RecordFilter.Verdict;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -145,10 +146,29 @@ class CelFilterTest {
 
     @Test
     void doesNotLookAtRecordsBeyondItsBound() {
-        RecordFilter filter = compiled("partition == 3");
+        RecordFilter filter = compiled("value.price > 12");
 
         assertThat(filter.test(ORDER.withValue(new byte[2 << 20]))).isEqualTo(FAILED);
         assertThat(filter.firstFailure().orElseThrow()).contains("1048576");
+    }
+
+    @Test
+    void aPayloadThatItDoesNotReadHasNoBound() {
+        FakeCandidate largeValue = ORDER.withValue(new byte[2 << 20]);
+        FakeCandidate largeKey = FakeCandidate.of("k".repeat(2 << 20), "{\"price\":13}");
+
+        for (String expression : List.of(
+                "headers.trace == 't1'",
+                "key == 'k'",
+                "key_text == 'k'",
+                "offset == 7",
+                "partition == 3",
+                "timestamp > timestamp('2023-01-01T00:00:00Z')")) {
+            assertThat(compiled(expression).test(largeValue)).as(expression).isEqualTo(ACCEPTED);
+        }
+        assertThat(compiled("headers.trace == 't2'").test(largeValue)).isEqualTo(REJECTED);
+        assertThat(compiled("value.price > 12").test(largeKey)).isEqualTo(ACCEPTED);
+        assertThat(compiled("key == 'k'").test(largeKey)).isEqualTo(FAILED);
     }
 
     @ParameterizedTest
