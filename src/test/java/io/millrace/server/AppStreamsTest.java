@@ -12,6 +12,10 @@ import io.millrace.testkit.HttpProbe.Answer;
 import io.millrace.testkit.SocketStream;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -341,6 +345,32 @@ class AppStreamsTest {
             assertThat(stream.next().name()).isEqualTo("gap");
             assertReceives(stream, 5, 15);
             assertThat(commit(topic, topic, id).body()).contains("40903", "recreated");
+        }
+    }
+
+    @Test
+    void declinesToCompressAWebSocket() throws Exception {
+        nodes.createTopic("plain", 1, 1);
+        try (Socket socket = new Socket(http().uri().getHost(), http().uri().getPort())) {
+            String request = String.join(
+                    "\r\n",
+                    "GET /api/v1/topics/plain/stream HTTP/1.1",
+                    "Host: " + http().uri().getAuthority(),
+                    "Connection: Upgrade",
+                    "Upgrade: websocket",
+                    "Sec-WebSocket-Version: 13",
+                    "Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==",
+                    "Sec-WebSocket-Extensions: permessage-deflate, deflate-frame",
+                    "\r\n");
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+
+            List<String> head = new BufferedReader(
+                            new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8))
+                    .lines()
+                    .takeWhile(line -> !line.isEmpty())
+                    .toList();
+
+            assertThat(head).contains("HTTP/1.1 101 Switching Protocols").noneMatch(line -> line.contains("deflate"));
         }
     }
 

@@ -85,6 +85,9 @@ public final class HttpVerticle extends VerticleBase {
                 .setMaxChunkSize(MAX_CHUNK_BYTES)
                 .setMaxWebSocketFrameSize(MAX_WEB_SOCKET_FRAME_BYTES)
                 .setMaxWebSocketMessageSize(MAX_WEB_SOCKET_FRAME_BYTES)
+                // Compressing a large record would hold up the other connections of the event loop.
+                .setPerMessageWebSocketCompressionSupported(false)
+                .setPerFrameWebSocketCompressionSupported(false)
                 .setHandle100ContinueAutomatically(true);
         // Java's HttpClient uses one connection, fails requests beyond this limit, and resets the stream of each one
         // that it cancels.

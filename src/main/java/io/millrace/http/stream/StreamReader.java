@@ -301,6 +301,10 @@ final class StreamReader {
         }
 
         private boolean add(OutgoingRecord record, TransactionState state) {
+            if (backlog.bytes() > MAX_BACKLOG_BYTES) {
+                stopped = true;
+                return false;
+            }
             Future<byte[]> json = format.write(record);
             if (!json.succeeded()) {
                 obstacle = json;
@@ -308,7 +312,7 @@ final class StreamReader {
                 return false;
             }
             long eventBytes = (long) json.result().length + EVENT_BYTES;
-            stopped = backlog.bytes() > MAX_BACKLOG_BYTES || !backlog.tryReserve(eventBytes);
+            stopped = !backlog.tryReserve(eventBytes);
             if (stopped) {
                 missingBytes = eventBytes;
                 return false;
