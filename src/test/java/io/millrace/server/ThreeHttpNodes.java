@@ -11,6 +11,7 @@ import io.millrace.testkit.FakeSharedMap;
 import io.millrace.testkit.FreePorts;
 import io.millrace.testkit.HttpProbe;
 import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.EventBus;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -78,6 +79,11 @@ public final class ThreeHttpNodes implements AutoCloseable {
     public void crashWithoutQuorum(int... nodeIds) {
         stores.forEach(FakeCluster.Store::cutOff);
         Arrays.stream(nodeIds).forEach(cluster::leave);
+    }
+
+    /** The bus on which the nodes call each other. */
+    public EventBus eventBus() {
+        return vertx.eventBus();
     }
 
     public String bootstrap() {

@@ -215,6 +215,9 @@ class JobCountsTest {
 
         JsonObject result = ok(http.post(path("expired") + "/redrive", "{\"all\":true}"));
 
+        assertThat(result.getBoolean("complete"))
+                .as("no repetition can redrive them")
+                .isTrue();
         assertThat(result.getJsonArray("failures"))
                 .map(failure -> failure.toString().split(" ", 3)[1])
                 .containsExactly("expired-0-0", "expired-0-1", "expired-0-2");

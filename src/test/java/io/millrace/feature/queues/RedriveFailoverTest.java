@@ -1,5 +1,6 @@
 package io.millrace.feature.queues;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.server.ThreeHttpNodes;
@@ -17,11 +18,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -30,10 +33,13 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Letters are on their way back when the node dies that takes them. */
 class RedriveFailoverTest {
     private static final int LETTERS = 60;
+    private static final String QUEUE = "/api/v1/topics/jobs/queues/jobs";
 
     private static Answer post(HttpProbe node, String path, String body) {
         Answer answer = node.post(path, body);
@@ -131,7 +137,7 @@ class RedriveFailoverTest {
                     });
                     return worker.commitSync().values().stream().allMatch(Optional::isEmpty) && rejected.size() == 2;
                 });
-                int leader = leader(all);
+                int leader = leader(all, "jobs");
 
                 nodes.stop(leader);
                 nodes.http(leader).createTopic("dlq.jobs", 1, 2);
@@ -207,6 +213,108 @@ class RedriveFailoverTest {
         }
     }
 
+    @Test
+    void aRedriveIsCompleteOnlyIfNoLeaderHasLeftJobs(@TempDir Path home) throws Exception {
+        try (ThreeHttpNodes nodes = withOneCoordinator(home)) {
+            HttpProbe http = nodes.http(0);
+            failJobsOnAnotherBroker(nodes, 2);
+            String both = "{\"ids\":[\"0:0\",\"0:1\"]}";
+            AtomicInteger lostReads = lose(nodes, ".http-offset", false);
+            AtomicInteger lostWrites = lose(nodes, ".http-share-reopen", false);
+
+            lostWrites.set(1);
+            assertThat(post(http, QUEUE + "/redrive", both).json().getMap())
+                    .containsEntry("redriven", 0)
+                    .containsEntry("complete", false);
+
+            lostReads.set(Integer.MAX_VALUE);
+            assertThat(post(http, QUEUE + "/redrive", both).json().getMap())
+                    .containsEntry("redriven", 0)
+                    .containsEntry("complete", false);
+
+            lostReads.set(3);
+            assertThat(post(http, QUEUE + "/redrive", both).json())
+                    .isEqualTo(JsonObject.of("redriven", 2, "failures", new JsonArray(), "complete", true));
+            assertThat(http.get(QUEUE).json().getMap())
+                    .containsEntry("failed", 0)
+                    .containsEntry("waiting", 2);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theFailedCountFollowsTheDlqIfItsLeaderDoesNotConfirm(boolean arrives, @TempDir Path home) throws Exception {
+        try (ThreeHttpNodes nodes = withOneCoordinator(home)) {
+            HttpProbe http = nodes.http(0);
+            failJobsOnAnotherBroker(nodes, 5);
+            AtomicInteger lost = lose(nodes, ".share-dismiss", arrives);
+            String dlq = "/admin/dead-letters/dlq.queue.jobs/";
+
+            lost.set(Integer.MAX_VALUE);
+            post(http, dlq + "discard", "{\"all\":true,\"max\":2}");
+            post(http, dlq + "redrive", "{\"records\":[{\"partition\":0,\"offset\":2}],\"to\":\"source\"}");
+            assertThat(lost.getAndSet(0)).isLessThan(Integer.MAX_VALUE - 1);
+
+            try (Admin admin = Clients.admin(nodes.bootstrap())) {
+                Await.until("the DLQ's start offset has passed them", () -> ledgerStart(admin) == 3);
+            }
+            assertThat(http.get(QUEUE).json().getMap()).containsEntry("failed", 2);
+            assertThat(http.get(QUEUE + "/failed").json().getJsonArray("records"))
+                    .hasSize(2);
+        }
+    }
+
+    private static long ledgerStart(Admin admin) throws Exception {
+        var offsets = admin.listShareGroupOffsets(Map.of("dlq.redrive", new ListShareGroupOffsetsSpec()))
+                .partitionsToOffsetInfo("dlq.redrive")
+                .get();
+        return requireNonNull(offsets.get(new TopicPartition("dlq.queue.jobs", 0)))
+                .startOffset();
+    }
+
+    private static ThreeHttpNodes withOneCoordinator(Path home) throws Exception {
+        return new ThreeHttpNodes(
+                home, "offsets.topic.num.partitions", "1", "share.coordinator.state.topic.num.partitions", "1");
+    }
+
+    /** The broker that resolves DLQ records has the DLQ, and reaches the jobs only over the bus. */
+    private static void failJobsOnAnotherBroker(ThreeHttpNodes nodes, int jobs) throws Exception {
+        try (Admin admin = Clients.admin(nodes.bootstrap())) {
+            admin.listConsumerGroupOffsets("any").all().get(); // Creates the coordinator.
+            int owner = leader(nodes.bootstrap(), "__consumer_offsets");
+            admin.createTopics(List.of(
+                            new NewTopic("jobs", Map.of(0, List.of(owner % 3 + 1))),
+                            new NewTopic("dlq.queue.jobs", Map.of(0, List.of(owner)))
+                                    .configs(Map.of("errors.deadletterqueue.group.enable", "true"))))
+                    .all()
+                    .get();
+        }
+        nodes.http(0).produceNumbers("jobs", 0, jobs);
+        rejectAll(nodes.http(0), QUEUE, jobs);
+        assertThat(nodes.http(0).get(QUEUE + "/failed").json().getJsonArray("records"))
+                .hasSize(jobs);
+    }
+
+    /**
+     * Fails as many calls of a kind as the returned counter says.
+     *
+     * @param arrives whether the other broker still carries them out
+     */
+    private static AtomicInteger lose(ThreeHttpNodes nodes, String kind, boolean arrives) {
+        AtomicInteger calls = new AtomicInteger();
+        nodes.eventBus().addInboundInterceptor(delivery -> {
+            boolean lost = delivery.message().address().endsWith(kind)
+                    && calls.getAndUpdate(left -> Math.max(0, left - 1)) > 0;
+            if (lost) {
+                delivery.message().fail(0, "The connection was lost.");
+            }
+            if (!lost || arrives) {
+                delivery.next();
+            }
+        });
+        return calls;
+    }
+
     private static void rejectAll(HttpProbe http, String queue, int jobs) {
         for (int left = jobs; left > 0; ) {
             List<String> receipts =
@@ -223,9 +331,9 @@ class RedriveFailoverTest {
         }
     }
 
-    private static int leader(String bootstrap) throws Exception {
+    private static int leader(String bootstrap, String topic) throws Exception {
         try (Admin admin = Clients.admin(bootstrap)) {
-            return admin.describeTopics(List.of("jobs"))
+            return admin.describeTopics(List.of(topic))
                     .allTopicNames()
                     .get()
                     .values()

@@ -93,7 +93,7 @@ final class QueueRedriveCommand implements Callable<Integer> {
             redriven += result.getLong("redriven");
             result.getJsonArray("failures").forEach(failure -> failures.add(String.valueOf(failure)));
             if (!result.getBoolean("complete")) {
-                failures.add("The broker ran out of time. Repeat the command for the remaining jobs.");
+                failures.add("The redrive is incomplete. Repeat the command for the remaining jobs.");
             }
         }
         return report(new Result(false, redriven, failures), "Redrove " + DisplayFormat.count(redriven, "job") + ".");

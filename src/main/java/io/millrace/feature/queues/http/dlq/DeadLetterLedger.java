@@ -71,7 +71,8 @@ public final class DeadLetterLedger {
                     int runsBefore = marks.runCount();
                     offsets.forEach((mark, some) -> marks.mark(some, mark));
                     marks.advance(logStart);
-                    if (marks.runCount() > Math.max(runsBefore, SharePartition.MAX_RUNS / 2)) {
+                    int maxRuns = Math.max(runsBefore, SharePartition.MAX_RUNS / 2);
+                    if (marks.runCount() > maxRuns && runsOnceConfirmed(stored, offsets, logStart) > maxRuns) {
                         throw new RequestRejectedException(
                                 ProblemCode.ILLEGAL_STATE,
                                 topic.name() + "-" + partition
@@ -90,6 +91,14 @@ public final class DeadLetterLedger {
                 });
         last = next;
         return next;
+    }
+
+    /** An unconfirmed mark does not merge with its neighbors yet, which must not keep a full ledger from shrinking. */
+    private static int runsOnceConfirmed(ShareState stored, Map<Mark, List<Long>> offsets, long logStart) {
+        ResolvedDeadLetters marks = new ResolvedDeadLetters(stored);
+        offsets.forEach((mark, some) -> marks.mark(some, Mark.UNCONFIRMED.contains(mark) ? mark.last() : mark));
+        marks.advance(logStart);
+        return marks.runCount();
     }
 
     /** Registers the group and initializes its state for the partitions of a topic, each only once. */

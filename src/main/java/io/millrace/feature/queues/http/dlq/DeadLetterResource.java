@@ -227,17 +227,20 @@ final class DeadLetterResource {
             TopicRegistration topic, DeadLetterSelection selection, RecordFilter filter, RedriveDestination to) {
         List<String> failures = new ArrayList<>();
         long[] redriven = {0};
+        boolean[] retriable = {false};
         return newScan(topic, selection, filter, ScanCaller.withoutDeadline())
-                .run(found -> tasks.redriveAndResolve(topic, found, found.deadLetters(), to)
+                .run(found -> tasks.route(found.deadLetters(), to)
+                        .compose(routes -> tasks.redriveAndResolve(topic, found, routes, to))
                         .map(tally -> {
                             redriven[0] += tally.redriven().size();
-                            failures.addAll(tally.failures());
+                            failures.addAll(tally.failures().messages());
+                            retriable[0] |= tally.failures().hasRetriable();
                             return true;
                         }))
                 .map(done -> {
                     if (redriven[0] == 0) {
                         throw new RequestRejectedException(
-                                ProblemCode.ILLEGAL_STATE,
+                                retriable[0] ? ProblemCode.NOT_READY : ProblemCode.ILLEGAL_STATE,
                                 failures.isEmpty()
                                         ? "None of the selected records is open. They were already redriven or discarded, or are not"
                                                 + " DLQ records."
@@ -264,7 +267,7 @@ final class DeadLetterResource {
                             .forEach(record ->
                                     groups.merge(record.parsedHeaders().groupId(), 1L, Long::sum));
                     routes.copies().forEach(record -> copies.merge(Redrive.targetOf(record, to), 1L, Long::sum));
-                    routes.failures().stream()
+                    routes.failures().messages().stream()
                             .limit(MAX_LISTED_FAILURES - failures.size())
                             .forEach(failures::add);
                     count[0] += routes.inPlace().size() + routes.copies().size();

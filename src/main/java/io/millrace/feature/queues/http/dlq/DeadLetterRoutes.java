@@ -73,19 +73,11 @@ public final class DeadLetterRoutes {
         DeadLetterLedger ledger = new DeadLetterLedger(
                 ports.states(),
                 new LedgerGroup(ports.groups(), ports.cluster(), ports.forwarded(), ports.coordinators()));
-        PendingRedrives pending = new PendingRedrives(ports.cluster(), topics, reads, ledger, ports.states());
+        FailedCounts counts = new FailedCounts(ports.cluster(), ports.leaders());
+        FailedRecount recount = new FailedRecount(reads, ledger, counts);
+        PendingRedrives pending = new PendingRedrives(ports.cluster(), topics, reads, ledger, ports.states(), recount);
         ports.deadLetterWriter().useRedriven(pending);
-        RedriveTasks tasks = new RedriveTasks(
-                ports.vertx(),
-                ports.clock()::nowMs,
-                ports.forwarded().nodeId(),
-                ports.cluster(),
-                ports.coordinators(),
-                new RedriveTaskStore(ports.groups(), ports.cluster()),
-                reads,
-                ledger,
-                new Redrive(ports, reads),
-                pending);
+        RedriveTasks tasks = new RedriveTasks(ports, reads, ledger, counts, recount, pending);
         tasks.start();
         new SourceDiscovery(
                         ports.vertx(),

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Takes discarded and copied DLQ records out of the failed jobs that their queues count. It follows the ledger's write and is not
- * repeated, so it never hides a failed job, and records are resolved only while their leaders respond. Immutable.
+ * repeated, so it never hides a failed job. {@link FailedRecount} makes up for one that is lost. Immutable.
  */
 record FailedCounts(ClusterView cluster, LeaderCounts leaders) {
     private static final Logger log = LoggerFactory.getLogger(FailedCounts.class);
@@ -42,7 +42,7 @@ record FailedCounts(ClusterView cluster, LeaderCounts leaders) {
                                         + " Retry when their source partition is available."))));
     }
 
-    private Map<ShareKey, List<Failure>> byQueue(List<DeadLetterRecord> records, LongPredicate isOpen) {
+    Map<ShareKey, List<Failure>> byQueue(List<DeadLetterRecord> records, LongPredicate isOpen) {
         Map<ShareKey, List<Failure>> byQueue = new HashMap<>();
         for (DeadLetterRecord record : records) {
             DeadLetterHeaders.Parsed headers = record.parsedHeaders();
@@ -61,18 +61,26 @@ record FailedCounts(ClusterView cluster, LeaderCounts leaders) {
         return byQueue;
     }
 
-    /** @param before the marks that the ledger's write has replaced. Another request may have resolved some of the records */
-    Future<?> dismiss(List<DeadLetterRecord> records, ResolvedDeadLetters before) {
+    /**
+     * Returns whether all leaders have confirmed.
+     *
+     * @param before the marks that the ledger's write has replaced. Another request may have resolved some of the records
+     */
+    Future<Boolean> dismiss(List<DeadLetterRecord> records, ResolvedDeadLetters before) {
+        boolean[] confirmed = {true};
         return AsyncLoop.forEach(
-                byQueue(records, before::isOpen).entrySet(),
-                queue -> leaders.dismiss(queue.getKey(), queue.getValue()).onSuccess(outcome -> {
-                    if (outcome instanceof Outcome.Refused<?> refused) {
-                        log.warn(
-                                "Group {} may still count the jobs of {} resolved DLQ records as failed: {}",
-                                queue.getKey().groupId(),
-                                queue.getValue().size(),
-                                refused.error().message());
-                    }
-                }));
+                        byQueue(records, before::isOpen).entrySet(),
+                        queue -> leaders.dismiss(queue.getKey(), queue.getValue())
+                                .map(outcome -> {
+                                    if (outcome instanceof Outcome.Refused<?> refused) {
+                                        confirmed[0] = false;
+                                        log.info(
+                                                "The failed jobs of group {} will be recounted when their leader responds: {}",
+                                                queue.getKey().groupId(),
+                                                refused.error().message());
+                                    }
+                                    return outcome;
+                                }))
+                .map(done -> confirmed[0]);
     }
 }

@@ -43,7 +43,8 @@ final class FailedJobMessages {
             @Doc("Why other records could not be redriven. They stay failed")
             List<String> failures,
 
-            @Doc("False if `all` ran out of time, or some records are not in the DLQ yet. Repeat the request")
+            @Doc(
+                    "False if selected records are left that another request may redrive, as after a timeout or a leader change. Repeat the request")
             boolean complete) {}
 
     private FailedJobMessages() {}

@@ -43,8 +43,9 @@ final class PendingRedrives implements RedrivenRecords {
     private final DeadLetterReader reads;
     private final DeadLetterLedger ledger;
     private final ShareStateStore states;
+    private final FailedRecount recount;
 
-    /** The names of the DLQs that may have pending records. */
+    /** The names of the DLQs that may have pending or unconfirmed records. */
     private final Set<String> watched = new HashSet<>();
 
     private boolean owner;
@@ -55,12 +56,14 @@ final class PendingRedrives implements RedrivenRecords {
             DeadLetterTopicLookup topics,
             DeadLetterReader reads,
             DeadLetterLedger ledger,
-            ShareStateStore states) {
+            ShareStateStore states,
+            FailedRecount recount) {
         this.cluster = cluster;
         this.topics = topics;
         this.reads = reads;
         this.ledger = ledger;
         this.states = states;
+        this.recount = recount;
     }
 
     @Override
@@ -124,7 +127,7 @@ final class PendingRedrives implements RedrivenRecords {
         watched.add(dlq.name());
     }
 
-    /** Releases the records whose jobs have ended. Called periodically, so the next call repeats what has failed. */
+    /** Releases the records whose jobs have ended, and settles unconfirmed ones. Called periodically, so the next call repeats what has failed. */
     void check(boolean isOwner) {
         if (isOwner && !owner) {
             topics.all().forEach(this::watch);
@@ -139,9 +142,11 @@ final class PendingRedrives implements RedrivenRecords {
         watched.clear();
         releasing = AsyncLoop.forEach(
                 due,
-                dlq -> AsyncLoop.forEach(partitionsOf(dlq), partition -> release(dlq, partition))
+                dlq -> AsyncLoop.forEach(
+                                partitionsOf(dlq),
+                                partition -> Future.join(release(dlq, partition), recount.settle(dlq, partition)))
                         .otherwise(failure -> {
-                            log.debug("Failed to check the redriven records of {}. Retrying", dlq.name(), failure);
+                            log.debug("Failed to check the resolved records of {}. Retrying", dlq.name(), failure);
                             watch(dlq);
                             return null;
                         }));

@@ -33,6 +33,11 @@ record QueueRedrives(
             BrokerCall.of("queue-redrive", Jobs.class, RedrivenJobs.class);
     private static final int TIMEOUT_MS = 60_000;
 
+    /** Enough for a partition to change its leader, and leaves half of a request's time for the other partitions. */
+    private static final int MAX_PAUSES = 10;
+
+    private static final long PAUSE_MS = 1_000;
+
     /**
      * The jobs to redrive.
      *
@@ -47,6 +52,10 @@ record QueueRedrives(
         private final Set<DlqOffset> unknown;
         private final List<String> failures = new ArrayList<>();
         private long redriven;
+        private int pauses;
+
+        /** Whether records were left that another request may redrive. */
+        private boolean retriable;
 
         Tally(List<DlqOffset> chosen) {
             unknown = new LinkedHashSet<>(chosen);
@@ -58,9 +67,20 @@ record QueueRedrives(
             return true;
         }
 
-        RedrivenJobs end(boolean complete) {
-            add(0, complete ? unknown.stream().map(QueueRedrives::unknownError).toList() : List.of());
-            return new RedrivenJobs(redriven, failures, complete);
+        boolean add(Redrive.Result result) {
+            retriable |= result.failures().hasRetriable();
+            return add(
+                    result.inPlace().size() + result.copied().size(),
+                    result.failures().messages());
+        }
+
+        RedrivenJobs end(boolean scannedAll) {
+            add(
+                    0,
+                    scannedAll
+                            ? unknown.stream().map(QueueRedrives::unknownError).toList()
+                            : List.of());
+            return new RedrivenJobs(redriven, failures, scannedAll && !retriable);
         }
     }
 
@@ -97,23 +117,29 @@ record QueueRedrives(
         TopicRegistration dlq = dlqOf(jobs);
         RedriveDestination to = new RedriveDestination(
                 jobs.mayCopy() ? RedriveDestination.Kind.AUTO : RedriveDestination.Kind.IN_PLACE, "");
-        return tasks.onOwner(() -> scan(jobs, caller).run(page -> redrivePage(dlq, page, to, tally)))
+        return tasks.onOwner(() -> scan(jobs, caller).run(page -> redrivePage(dlq, page, to, tally, caller)))
                 .map(tally::end);
     }
 
-    /** Reloads the marks, because another request may have resolved records since the scan began. */
+    /**
+     * Reloads the marks, because another request may have resolved records since the scan began. Only the routing is retried, which
+     * changes nothing. A write without a response may have succeeded, and a worker may have done its jobs since.
+     */
     private Future<Boolean> redrivePage(
-            TopicRegistration dlq, DeadLetterScan.Page page, RedriveDestination to, Tally tally) {
+            TopicRegistration dlq, DeadLetterScan.Page page, RedriveDestination to, Tally tally, ScanCaller caller) {
         return ledger.load(dlq, page.partition())
                 .compose(marks -> {
                     List<DeadLetterRecord> open = page.deadLetters().stream()
                             .filter(job -> marks.isOpen(job.offset()))
                             .toList();
                     open.forEach(job -> tally.unknown.remove(new DlqOffset(job.partition(), job.offset())));
-                    return tasks.redriveAndResolve(dlq, page, open, to);
+                    return tasks.route(open, to);
                 })
-                .map(result ->
-                        tally.add(result.inPlace().size() + result.copied().size(), result.failures()))
+                .compose(routes -> routes.failures().hasRetriable()
+                                && tally.pauses++ < MAX_PAUSES
+                                && !caller.isExpired()
+                        ? broker.vertx().timer(PAUSE_MS).compose(due -> redrivePage(dlq, page, to, tally, caller))
+                        : tasks.redriveAndResolve(dlq, page, routes, to).map(tally::add))
                 .recover(failure -> is(ProblemCode.ILLEGAL_STATE, failure)
                         ? Future.succeededFuture(tally.add(
                                 0,
@@ -141,7 +167,13 @@ record QueueRedrives(
                                 return offsets.isEmpty()
                                         ? Future.succeededFuture(false)
                                         : resource.redriveOnOwner(dlqOf(jobs), offsets, jobs.mayCopy())
-                                                .map(result -> tally.add(result.redriven(), result.failures()));
+                                                .map(result -> {
+                                                    // That broker does not say which failures are retriable.
+                                                    tally.retriable |= result.redriven() > 0
+                                                            && !result.failures()
+                                                                    .isEmpty();
+                                                    return tally.add(result.redriven(), result.failures());
+                                                });
                             });
                 })
                 .map(done -> tally.end(complete[0]));

@@ -43,7 +43,6 @@ final class Redrive {
     private final RecordProducer producer;
     private final BatchValidation validation;
     private final DeadLetterReader reads;
-    private final FailedCounts failedCounts;
 
     Redrive(DeadLetterRoutes.Dependencies ports, DeadLetterReader reads) {
         this.reads = reads;
@@ -52,18 +51,13 @@ final class Redrive {
         this.states = ports.states();
         this.producer = ports.producer();
         this.validation = ports.validation();
-        this.failedCounts = new FailedCounts(cluster, ports.leaders());
-    }
-
-    FailedCounts failedCounts() {
-        return failedCounts;
     }
 
     /** Where some records go, and why the others cannot be redriven. */
-    record Routes(List<DeadLetterRecord> inPlace, List<DeadLetterRecord> copies, List<String> failures) {}
+    record Routes(List<DeadLetterRecord> inPlace, List<DeadLetterRecord> copies, RedriveFailures failures) {}
 
     /** The records that were redriven, and why the others were not. */
-    record Result(List<DeadLetterRecord> inPlace, List<DeadLetterRecord> copied, List<String> failures) {
+    record Result(List<DeadLetterRecord> inPlace, List<DeadLetterRecord> copied, RedriveFailures failures) {
         List<DeadLetterRecord> redriven() {
             return Stream.concat(inPlace.stream(), copied.stream()).toList();
         }
@@ -86,7 +80,7 @@ final class Redrive {
 
     /** Decides where each record goes, for both a plan and its execution. */
     Future<Routes> route(List<DeadLetterRecord> letters, RedriveDestination to) {
-        Routes routes = new Routes(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        Routes routes = new Routes(new ArrayList<>(), new ArrayList<>(), new RedriveFailures());
         Map<TopicPartition, List<DeadLetterRecord>> bySource = new LinkedHashMap<>();
         for (DeadLetterRecord record : letters) {
             TopicPartition source = record.parsedHeaders().source();
@@ -152,9 +146,13 @@ final class Redrive {
                 copies,
                 record -> validate(record, to)
                         .map(valid -> routes.copies().add(record))
-                        .otherwise(invalid -> routes.failures()
-                                .add(nameOf(record) + " cannot be copied to " + targetOf(record, to) + ". "
-                                        + invalid.getMessage())));
+                        .otherwise(invalid -> {
+                            routes.failures()
+                                    .add(
+                                            nameOf(record) + " cannot be copied to " + targetOf(record, to) + ". ",
+                                            invalid);
+                            return false;
+                        }));
     }
 
     private Future<Void> validate(DeadLetterRecord record, RedriveDestination to) {
@@ -257,7 +255,7 @@ final class Redrive {
                     return null;
                 }))
                 .otherwise(failure -> {
-                    routes.failures().add("Failed to read " + source + ": " + failure.getMessage());
+                    routes.failures().add("Failed to read " + source + ": ", failure);
                     return null;
                 });
     }
@@ -292,7 +290,8 @@ final class Redrive {
         return shares.redeliver(batch.groupId(), place, offsetsOf(letters), batch.redrives() + 1)
                 .map(outcome -> {
                     if (!(outcome instanceof Outcome.Done<Long> logStart)) {
-                        return result.failures().add(outcome.error().message());
+                        result.failures().add(outcome.error());
+                        return false;
                     }
                     for (DeadLetterRecord record : letters) {
                         if (record.parsedHeaders().offset() >= logStart.value()) {
@@ -309,7 +308,7 @@ final class Redrive {
             List<DeadLetterRecord> letters,
             RedriveDestination to,
             List<DeadLetterRecord> redriven,
-            List<String> failures) {
+            RedriveFailures failures) {
         Map<String, List<DeadLetterRecord>> byTopic = new LinkedHashMap<>();
         letters.forEach(record -> byTopic.computeIfAbsent(targetOf(record, to), name -> new ArrayList<>())
                 .add(record));
@@ -327,7 +326,7 @@ final class Redrive {
             List<DeadLetterRecord> letters,
             RedriveDestination to,
             List<DeadLetterRecord> redriven,
-            List<String> failures) {
+            RedriveFailures failures) {
         boolean home = to.kind() != RedriveDestination.Kind.TOPIC;
         List<IncomingRecord> records = letters.stream()
                 .map(record -> copyOf(
@@ -339,7 +338,7 @@ final class Redrive {
         return producer.produce(topic, records).map(outcomes -> {
             for (int index = 0; index < letters.size(); index++) {
                 if (outcomes.get(index) instanceof Outcome.Refused<RecordLocation> refused) {
-                    failures.add(refused.error().message());
+                    failures.add(refused.error());
                 } else {
                     redriven.add(letters.get(index));
                 }

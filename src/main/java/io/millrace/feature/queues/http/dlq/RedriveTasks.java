@@ -16,12 +16,10 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -42,14 +40,6 @@ final class RedriveTasks {
     private static final long LEADER_BACKOFF_MS = 1_000;
     private static final int LOAD_ATTEMPTS = 50;
     private static final long LOAD_BACKOFF_MS = 100;
-    private static final Set<ProblemCode> RETRIABLE = EnumSet.of(
-            ProblemCode.NO_LEADER,
-            ProblemCode.NO_COORDINATOR,
-            ProblemCode.NODE_NOT_AVAILABLE,
-            ProblemCode.NOT_READY,
-            ProblemCode.RETRIABLE,
-            ProblemCode.THROTTLED,
-            ProblemCode.TIMED_OUT);
 
     private final Vertx vertx;
     private final Context context;
@@ -63,6 +53,8 @@ final class RedriveTasks {
     private final DeadLetterReader reads;
     private final DeadLetterLedger ledger;
     private final Redrive redrive;
+    private final FailedCounts counts;
+    private final FailedRecount recount;
     private final PendingRedrives pending;
     private final Map<TopicId, Run> running = new HashMap<>();
     /** Count the writes of final states. Until such a write completes, the store still has the task as running. */
@@ -71,26 +63,24 @@ final class RedriveTasks {
     private long endsFinished;
 
     RedriveTasks(
-            Vertx vertx,
-            LongSupplier clock,
-            int nodeId,
-            ClusterView cluster,
-            CoordinatorLookup coordinators,
-            RedriveTaskStore taskStore,
+            DeadLetterRoutes.Dependencies ports,
             DeadLetterReader reads,
             DeadLetterLedger ledger,
-            Redrive redrive,
+            FailedCounts counts,
+            FailedRecount recount,
             PendingRedrives pending) {
-        this.vertx = vertx;
+        this.vertx = ports.vertx();
         this.context = vertx.getOrCreateContext();
-        this.clock = clock;
-        this.nodeId = nodeId;
-        this.cluster = cluster;
-        this.coordinators = coordinators;
-        this.taskStore = taskStore;
+        this.clock = ports.clock()::nowMs;
+        this.nodeId = ports.forwarded().nodeId();
+        this.cluster = ports.cluster();
+        this.coordinators = ports.coordinators();
+        this.taskStore = new RedriveTaskStore(ports.groups(), cluster);
         this.reads = reads;
         this.ledger = ledger;
-        this.redrive = redrive;
+        this.redrive = new Redrive(ports, reads);
+        this.counts = counts;
+        this.recount = recount;
         this.pending = pending;
     }
 
@@ -210,9 +200,7 @@ final class RedriveTasks {
     private Future<Boolean> scanOrWait(Run run, DeadLetterScan scan) {
         run.retryReason = "";
         return scan.run(page -> redrivePage(run, page)).map(false).recover(failure -> {
-            if (run.writing
-                    || !(failure instanceof RequestRejectedException rejected)
-                    || !RETRIABLE.contains(rejected.problem().code())) {
+            if (run.writing || !RedriveFailures.isRetriable(failure)) {
                 return Future.failedFuture(failure);
             }
             run.retryReason = "Retrying: " + failure.getMessage();
@@ -244,11 +232,12 @@ final class RedriveTasks {
         List<DeadLetterRecord> chunk = page.deadLetters().subList(from, to);
         long pauseMs = Math.max(1, chunk.size() * 1_000L / rate);
         Future<Void> paced = vertx.timer(pauseMs, TimeUnit.MILLISECONDS).mapEmpty();
-        return redriveAndResolve(run.topic, page, chunk, run.task.to())
+        return route(chunk, run.task.to())
+                .compose(routes -> redriveAndResolve(run.topic, page, routes, run.task.to()))
                 .compose(result -> {
                     int redriven = result.redriven().size();
                     String error =
-                            result.failures().isEmpty() ? "" : result.failures().get(0);
+                            result.failures().messages().stream().findFirst().orElse("");
                     run.task = run.task.progress(redriven, chunk.size() - redriven, error);
                     return isActive(run) ? taskStore.write(run.topic, run.task) : Future.succeededFuture();
                 })
@@ -266,48 +255,63 @@ final class RedriveTasks {
      * beforehand, so that its leader finds their content as soon as it can lose the original.
      */
     Future<Redrive.Result> redriveAndResolve(
-            TopicRegistration topic, DeadLetterScan.Page found, List<DeadLetterRecord> letters, RedriveDestination to) {
-        return redrive.route(letters, to)
-                .compose(
-                        routes -> awaitLeaders(routes.copies(), LEADER_ATTEMPTS).map(routes))
-                .compose(routes -> (routes.inPlace().isEmpty()
-                                ? Future.<ResolvedDeadLetters>succeededFuture()
-                                : ledger.mark(
-                                        topic,
-                                        found.partition(),
-                                        Map.of(Mark.STARTED, offsetsOf(routes.inPlace())),
-                                        found.logStart()))
-                        .compose(marked -> redrive.redrive(routes, to)))
-                .compose(result -> result.redriven().isEmpty()
-                        ? Future.succeededFuture(result)
-                        : ledger.mark(
-                                        topic,
-                                        found.partition(),
-                                        Map.of(
-                                                Mark.PENDING,
-                                                offsetsOf(result.inPlace()),
-                                                Mark.RELEASED,
-                                                found.withGaps(offsetsOf(result.copied()))),
-                                        found.logStart())
-                                .onComplete(done -> pending.watch(topic))
-                                .compose(before -> redrive.failedCounts().dismiss(result.copied(), before))
-                                .map(result));
+            TopicRegistration topic, DeadLetterScan.Page found, Redrive.Routes routes, RedriveDestination to) {
+        return awaitLeaders(routes.copies(), LEADER_ATTEMPTS)
+                .compose(available -> routes.inPlace().isEmpty()
+                        ? Future.<ResolvedDeadLetters>succeededFuture()
+                        : mark(topic, found, Map.of(Mark.STARTED, offsetsOf(routes.inPlace()))))
+                .compose(marked -> recount.excluding(
+                        topic,
+                        () -> redrive.redrive(routes, to)
+                                .compose(result ->
+                                        markRedriven(topic, found, result).map(result))))
+                .andThen(done -> pending.watch(topic));
+    }
+
+    private Future<?> markRedriven(TopicRegistration topic, DeadLetterScan.Page found, Redrive.Result result) {
+        if (result.redriven().isEmpty()) {
+            return Future.succeededFuture();
+        }
+        List<Long> others = found.withGaps(offsetsOf(result.copied()));
+        Mark mark = result.copied().isEmpty() ? Mark.RELEASED : Mark.COPIED_UNCONFIRMED;
+        return mark(topic, found, Map.of(Mark.PENDING, offsetsOf(result.inPlace()), mark, others))
+                .compose(before -> result.copied().isEmpty()
+                        ? Future.succeededFuture()
+                        : dismiss(topic, found, result.copied(), before, Mark.RELEASED));
     }
 
     /** Marks the records of a page as resolved. */
     Future<?> discard(TopicRegistration topic, DeadLetterScan.Page found) {
+        List<Long> offsets = found.withGaps(offsetsOf(found.deadLetters()));
         return awaitLeaders(found.deadLetters(), LEADER_ATTEMPTS)
-                .compose(available -> ledger.mark(
+                .compose(available -> recount.excluding(
                         topic,
-                        found.partition(),
-                        Map.of(Mark.DISCARDED, found.withGaps(offsetsOf(found.deadLetters()))),
-                        found.logStart()))
-                .compose(before -> redrive.failedCounts().dismiss(found.deadLetters(), before));
+                        () -> mark(topic, found, Map.of(Mark.DISCARDED_UNCONFIRMED, offsets))
+                                .compose(before -> dismiss(topic, found, found.deadLetters(), before, Mark.DISCARDED))))
+                .andThen(done -> pending.watch(topic));
+    }
+
+    /** Gives records their final mark once their queues no longer count them. {@link FailedRecount} settles the others. */
+    private Future<?> dismiss(
+            TopicRegistration topic,
+            DeadLetterScan.Page found,
+            List<DeadLetterRecord> letters,
+            ResolvedDeadLetters before,
+            Mark last) {
+        List<Long> own = found.withGaps(offsetsOf(letters)).stream()
+                .filter(before::isOpen)
+                .toList();
+        return counts.dismiss(letters, before)
+                .compose(confirmed -> confirmed ? mark(topic, found, Map.of(last, own)) : Future.succeededFuture());
+    }
+
+    private Future<ResolvedDeadLetters> mark(
+            TopicRegistration topic, DeadLetterScan.Page found, Map<Mark, List<Long>> offsets) {
+        return ledger.mark(topic, found.partition(), offsets, found.logStart());
     }
 
     private Future<Void> awaitLeaders(List<DeadLetterRecord> letters, int attempts) {
-        return redrive.failedCounts()
-                .requireLeaders(letters)
+        return counts.requireLeaders(letters)
                 .<Void>mapEmpty()
                 .recover(failure -> attempts > 1
                         ? vertx.timer(LEADER_BACKOFF_MS, TimeUnit.MILLISECONDS)

@@ -23,7 +23,13 @@ final class ResolvedDeadLetters {
         PENDING(RecordState.ACKNOWLEDGED, 2),
         /** It was redriven, and is no longer needed. */
         RELEASED(RecordState.ACKNOWLEDGED, 0),
-        DISCARDED(RecordState.ARCHIVED, 0);
+        DISCARDED(RecordState.ARCHIVED, 0),
+        /** A copy was redriven, and its queue may still count the job as failed. The start offset stays before it. */
+        COPIED_UNCONFIRMED(RecordState.ACKNOWLEDGED, 3),
+        /** It was discarded, and its queue may still count the job as failed. The start offset stays before it. */
+        DISCARDED_UNCONFIRMED(RecordState.ARCHIVED, 3);
+
+        static final Set<Mark> UNCONFIRMED = Set.of(COPIED_UNCONFIRMED, DISCARDED_UNCONFIRMED);
 
         private final RecordState state;
         private final int deliveries;
@@ -33,12 +39,26 @@ final class ResolvedDeadLetters {
             this.deliveries = deliveries;
         }
 
+        /** Returns the mark that a resolved record has in the end. */
+        Mark last() {
+            return state == RecordState.ARCHIVED ? DISCARDED : RELEASED;
+        }
+
         private static Optional<Mark> of(StoredRun run) {
             return switch (run.state()) {
-                case ACKNOWLEDGED -> Optional.of(run.deliveries() == PENDING.deliveries ? PENDING : RELEASED);
-                case ARCHIVED -> Optional.of(DISCARDED);
+                case ACKNOWLEDGED -> Optional.of(acknowledged(run.deliveries()));
+                case ARCHIVED ->
+                    Optional.of(
+                            run.deliveries() == DISCARDED_UNCONFIRMED.deliveries ? DISCARDED_UNCONFIRMED : DISCARDED);
                 default -> run.deliveries() > 0 ? Optional.of(STARTED) : Optional.empty();
             };
+        }
+
+        private static Mark acknowledged(int deliveries) {
+            if (deliveries == COPIED_UNCONFIRMED.deliveries) {
+                return COPIED_UNCONFIRMED;
+            }
+            return deliveries == PENDING.deliveries ? PENDING : RELEASED;
         }
     }
 
@@ -47,7 +67,7 @@ final class ResolvedDeadLetters {
         state.runs().forEach(run -> Mark.of(run).ifPresent(mark -> marks.put(run.first(), run.last(), mark)));
     }
 
-    /** Returns the offset of the first record that is unresolved or pending. */
+    /** Returns the offset of the first record that is unresolved, pending or unconfirmed. */
     long startOffset() {
         return startOffset;
     }
@@ -62,8 +82,8 @@ final class ResolvedDeadLetters {
         }
         return switch (marks.at(offset).map(Run::value).orElse(Mark.STARTED)) {
             case STARTED -> "open";
-            case PENDING, RELEASED -> "redriven";
-            case DISCARDED -> "discarded";
+            case PENDING, RELEASED, COPIED_UNCONFIRMED -> "redriven";
+            case DISCARDED, DISCARDED_UNCONFIRMED -> "discarded";
         };
     }
 
@@ -95,13 +115,14 @@ final class ResolvedDeadLetters {
         return Long.MAX_VALUE;
     }
 
-    /** Marks unresolved records, or releases pending ones. */
+    /** Marks unresolved records, or gives resolved ones their last mark. */
     void mark(List<Long> offsets, Mark mark) {
         OffsetRuns<Mark> wanted = OffsetRuns.of(offsets, mark);
         wanted.removeBelow(startOffset);
         for (Run<Mark> range : wanted.all()) {
             for (Run<Mark> known : marks.within(range.first(), range.last())) {
-                if (known.value() != Mark.STARTED && !(mark == Mark.RELEASED && known.value() == Mark.PENDING)) {
+                if (known.value() != Mark.STARTED
+                        && (mark == known.value() || mark != known.value().last())) {
                     wanted.remove(known.first(), known.last());
                 }
             }
@@ -116,7 +137,7 @@ final class ResolvedDeadLetters {
     void advance(long logStart) {
         startOffset = Math.max(startOffset, logStart);
         for (Run<Mark> run : marks.from(startOffset)) {
-            if (run.first() > startOffset || run.value() == Mark.STARTED || run.value() == Mark.PENDING) {
+            if (run.first() > startOffset || run.value() != run.value().last()) {
                 break;
             }
             startOffset = run.last() + 1;
