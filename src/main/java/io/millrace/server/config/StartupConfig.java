@@ -11,6 +11,7 @@ import io.millrace.common.config.source.ExposedPasswordCheck;
 import io.millrace.common.config.source.KafkaDefaults;
 import io.millrace.common.text.UnescapedPathCheck;
 import io.millrace.server.port.SecureListenerSetup;
+import io.millrace.server.port.UnauthenticatedPorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -122,6 +123,9 @@ public final class StartupConfig {
             joinListener = kafka.apply();
         } else {
             kafka.warnIfNeeded();
+            sources.preview()
+                    .filter(UnauthenticatedPorts::httpBypassesListeners)
+                    .ifPresent(config -> new KafkaSecurity(settings, config).protectHttp());
         }
     }
 

@@ -83,6 +83,17 @@ public final class UnauthenticatedPorts {
         return ports;
     }
 
+    /** Returns whether HTTP gives every permission to clients that no listener accepts without credentials. May perform DNS lookups. */
+    public static boolean httpBypassesListeners(BrokerConfig config) {
+        return config.http().enabled()
+                && !authenticatesClients(config.http())
+                && !config.aclsEnabled()
+                && config.listeners().stream()
+                        .filter(listener -> !listener.name().equals(BrokerRegistration.CONTROLLER_ONLY))
+                        .filter(listener -> !authenticatesClients(config, listener))
+                        .noneMatch(open -> !isReachable(config.http().host()) || isReachable(open.host()));
+    }
+
     private static boolean authenticatesClients(BrokerConfig config, Listener listener) {
         return config.protocol(listener).usesSasl()
                 || (config.protocol(listener).isEncrypted() && wantsCertificate(config.of(listener)));

@@ -37,6 +37,25 @@ class KafkaSecurityTest {
     KAFKA_SSL_KEYSTORE_FILENAME=key.jks KAFKA_SSL_TRUSTSTORE_FILENAME=trust.jks
     """;
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+    SASL_PLAINTEXT://:1                          | 127.0.0.1 | true  | NODE_ID=1
+    SSL://:1                                     | 127.0.0.1 | true  | SSL_CLIENT_AUTH=required
+    SSL://:1                                     | 127.0.0.1 | false | NODE_ID=1
+    SASL_PLAINTEXT://:1,PLAINTEXT://127.0.0.1:2  | 0.0.0.0   | true  | NODE_ID=1
+    SASL_PLAINTEXT://:1,PLAINTEXT://127.0.0.1:2  | 127.0.0.1 | false | NODE_ID=1
+    SASL_PLAINTEXT://:1,PLAINTEXT://:2           | 0.0.0.0   | false | NODE_ID=1
+    PLAINTEXT://127.0.0.1:2                      | 0.0.0.0   | false | NODE_ID=1
+    SASL_PLAINTEXT://:1                          | 127.0.0.1 | false | HTTP_LOGIN=false
+    """)
+    void httpDoesNotBypassTheAuthenticationOfListeners(
+            String listeners, String httpHost, boolean requiresLogin, String variable) {
+        container.set("MILLRACE_LISTENERS", listeners).set("MILLRACE_HTTP_HOST", httpHost);
+        container.with("MILLRACE_KAFKA_COMPATIBILITY_ENABLE=false MILLRACE_" + variable);
+
+        assertThat(container.load().http().authenticationRequired()).isEqualTo(requiresLogin);
+    }
+
     @Test
     void usesTheListenersCertificatesBetweenBrokers() throws IOException {
         container.write("etc/kafka/secrets/creds", "\uFEFFopen sesame\r\n");

@@ -86,7 +86,8 @@ final class HttpKeys {
                         "Whether HTTP requests require authentication: HTTP Basic with the credentials of a user"
                                 + " ('millrace user create'), an OAuth bearer token (see sasl.oauthbearer.jwks.endpoint.url),"
                                 + " or a client certificate if ssl.client.auth requests one. Health checks never require"
-                                + " authentication."),
+                                + " authentication. The default is true if HTTP would otherwise bypass the authentication of the"
+                                + " listeners, on a broker without an authorizer."),
                 broker(
                         "http.instances",
                         INT,
