@@ -120,6 +120,40 @@ class ParallelSearchTest {
                 .isEqualTo(IntStream.range(0, count).boxed().toList());
     }
 
+    /** The matches of the last run are found early, and exceed the memory for waiting matches. */
+    @Test
+    void findsAndCountsEachRecordOnceInPartitionsThatWereWrittenInTurn() throws Exception {
+        node.http().createTopic("turns", PARTITIONS);
+        int run = RECORDS / PARTITIONS;
+        long startMs = System.currentTimeMillis();
+        List<Future<?>> sent = new ArrayList<>();
+        try (KafkaProducer<String, String> producer =
+                Clients.producer(node.bootstrap(), Map.of("batch.size", 300_000, "linger.ms", 100))) {
+            for (int id = 0; id < RECORDS; id++) {
+                String value = JsonObject.of("id", id, "note", "x".repeat(600)).encode();
+                sent.add(producer.send(new ProducerRecord<>("turns", id / run, startMs + id, null, value)));
+            }
+        }
+        for (Future<?> each : sent) {
+            each.get();
+        }
+        int dense = RECORDS - 2 * run;
+        List<Integer> expected = IntStream.range(0, RECORDS)
+                .filter(id -> id % 997 == 0 || (id >= dense && id % run > 2_000))
+                .boxed()
+                .toList();
+        String path = search("value.id %% 997 == 0 || (value.id >= %s && value.id %% %s > 2000)".formatted(dense, run))
+                        .replace("/orders/", "/turns/")
+                + "&order=oldest";
+
+        assertThat(ids(node.http().get(path + "&export=true").body())).isEqualTo(expected);
+        try (EventStream events = new EventStream(node.http().uri() + path + "&limit=10000", "")) {
+            assertThat(events.take("done", 1).get(0).fields().getMap())
+                    .containsEntry("records", RECORDS)
+                    .containsEntry("matches", expected.size());
+        }
+    }
+
     private static List<Integer> ids(String lines) {
         return lines.lines()
                 .map(line -> new JsonObject(line).getJsonObject("value").getInteger("id"))

@@ -137,13 +137,29 @@ final class MatchMerge {
         return Optional.of(match);
     }
 
-    /** Returns the scans to read next, the furthest behind first. Empty if all are finished or have matches. */
-    List<PartitionScan> toRead(int most) {
+    /** Returns whether scans that already have matches can add more without filling the buffer. */
+    boolean hasRoomAhead() {
+        return heldBytes < capacityBytes / 2;
+    }
+
+    /**
+     * Returns the scans to read next, the furthest behind first. Empty if all are finished or have matches.
+     *
+     * @param looksAhead whether scans with matches fill the remaining places
+     */
+    List<PartitionScan> toRead(int most, boolean looksAhead) {
         List<PartitionScan> wanted = new ArrayList<>();
         while (wanted.size() < most && !searching.isEmpty()) {
             wanted.add(searching.remove());
         }
         searching.addAll(wanted);
+        if (looksAhead && !wanted.isEmpty()) {
+            heads.stream()
+                    .filter(scan -> !scan.done())
+                    .limit(most - wanted.size())
+                    .forEach(wanted::add);
+            wanted.sort(Comparator.comparingLong(PartitionScan::frontier));
+        }
         return wanted;
     }
 }

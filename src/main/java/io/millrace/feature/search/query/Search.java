@@ -161,14 +161,15 @@ final class Search {
         if (!reported.isComplete() || !emitMatches()) {
             return;
         }
-        List<BufferedRead> awaited = readBuffer.selectAwaited();
+        boolean looksAhead = looksAhead();
+        List<BufferedRead> awaited = readBuffer.selectAwaited(looksAhead);
         if (!awaited.isEmpty()) {
             scan(awaited);
             return;
         }
         readBuffer.trimTo(SearchReads.READ_BYTES);
         releaseLargeRecords();
-        List<PartitionScan> wanted = merge.toRead(SearchReads.PARTITIONS_AT_ONCE);
+        List<PartitionScan> wanted = merge.toRead(SearchReads.PARTITIONS_AT_ONCE, looksAhead);
         if (!wanted.isEmpty()) {
             read(wanted, 0);
         } else if (request.follow()) {
@@ -333,6 +334,18 @@ final class Search {
         return isParallel()
                 && progress.isLongAndSelective(emittedMatches)
                 && lanes.get(0).tryReserve(SearchReads.WIDE_READ_BYTES - SearchReads.READ_BYTES);
+    }
+
+    /**
+     * Returns whether scans continue while their matches wait for other partitions. Otherwise a topic that was written to one partition
+     * at a time, as by a producer without keys, would keep only one lane busy. A backward scan that loses such matches would count
+     * the records of its open window twice.
+     */
+    private boolean looksAhead() {
+        return request.order() == SearchOrder.OLDEST
+                && isParallel()
+                && progress.isLongAndSelective(emittedMatches)
+                && merge.hasRoomAhead();
     }
 
     private boolean isParallel() {

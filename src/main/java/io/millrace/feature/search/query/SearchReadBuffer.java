@@ -29,20 +29,22 @@ final class SearchReadBuffer {
     /**
      * Returns the data of the scans that the merge is waiting for, the furthest behind first. While the cursors keep too much
      * decompressed data, the largest one continues alone, or is dropped if its matches have to wait.
+     *
+     * @param looksAhead whether scans continue although they have matches
      */
-    List<BufferedRead> selectAwaited() {
+    List<BufferedRead> selectAwaited(boolean looksAhead) {
         while (bufferedReads.values().stream()
                         .mapToLong(turn -> turn.cursor().decompressedBytes())
                         .sum()
                 > MAX_DECOMPRESSED_BYTES) {
             BufferedRead largest = Collections.max(bufferedReads.values(), BY_DECOMPRESSED_BYTES);
-            if (largest.scan().matches.isEmpty()) {
+            if (looksAhead || largest.scan().matches.isEmpty()) {
                 return List.of(largest);
             }
             release(largest.scan());
         }
         return bufferedReads.values().stream()
-                .filter(turn -> turn.scan().matches.isEmpty())
+                .filter(turn -> looksAhead || turn.scan().matches.isEmpty())
                 .sorted(FURTHEST_BEHIND_FIRST)
                 .toList();
     }

@@ -76,7 +76,7 @@ class SearchOrderTest {
             for (Optional<Match> next = merge.next(); next.isPresent(); next = merge.next()) {
                 answered.add(next.get());
             }
-            List<PartitionScan> wanted = merge.toRead(2);
+            List<PartitionScan> wanted = merge.toRead(2, order == SearchOrder.OLDEST && random.nextBoolean());
             if (wanted.isEmpty()) {
                 return answered;
             }
