@@ -1,10 +1,12 @@
 package io.millrace.filter;
 
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.util.JsonGeneratorDelegate;
 import com.fasterxml.jackson.databind.util.TokenBuffer;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 
 /**
  * Takes a decoded value as the tokens that a parser would read from its JSON text, which saves writing and parsing that text. It
@@ -29,7 +31,7 @@ public final class JsonTokens extends JsonGeneratorDelegate {
 
     /** @param maxBytes the size that the text must not exceed */
     public JsonTokens(int maxBytes) {
-        super(new TokenBuffer(null, false), false);
+        super(new Tokens(), false);
         this.remainingBytes = maxBytes;
     }
 
@@ -78,6 +80,12 @@ public final class JsonTokens extends JsonGeneratorDelegate {
         delegate.writeString(text);
     }
 
+    /** Writes a string that is decoded only if the parser is asked for its text. */
+    public void writeUtf8(byte[] text) throws IOException {
+        count(text.length);
+        ((Tokens) delegate).append(new Utf8Text(text));
+    }
+
     @Override
     public void writeNull() throws IOException {
         count(0);
@@ -121,6 +129,30 @@ public final class JsonTokens extends JsonGeneratorDelegate {
             delegate.writeNumber(value.longValue());
         } else {
             delegate.writeNumber(Double.parseDouble(value.toPlainString()));
+        }
+    }
+
+    private static final class Tokens extends TokenBuffer {
+        Tokens() {
+            super(null, false);
+        }
+
+        /** The parser returns the {@code toString} of a string token's object. */
+        void append(Utf8Text text) {
+            _appendValue(JsonToken.VALUE_STRING, text);
+        }
+    }
+
+    private static final class Utf8Text {
+        private final byte[] bytes;
+
+        Utf8Text(byte[] bytes) {
+            this.bytes = bytes;
+        }
+
+        @Override
+        public String toString() {
+            return new String(bytes, StandardCharsets.UTF_8);
         }
     }
 }

@@ -3,6 +3,7 @@ package io.millrace.feature.schemas.avro;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.millrace.feature.schemas.type.JsonForm;
 import io.millrace.feature.schemas.type.SchemaMismatchException;
+import io.millrace.filter.JsonTokens;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +34,7 @@ final class AvroJsonWriter {
             case LONG -> writeNumber(schema, input.readLong());
             case FLOAT -> json.writeNumber(input.readFloat());
             case DOUBLE -> json.writeNumber(input.readDouble());
-            case STRING -> json.writeString(new String(input.readBytes(), StandardCharsets.UTF_8));
+            case STRING -> writeString(input.readBytes());
             case BYTES -> writeBytes(schema, input.readBytes());
             case FIXED -> writeBytes(schema, input.readFixed(schema.getFixedSize()));
             case ENUM ->
@@ -43,6 +44,14 @@ final class AvroJsonWriter {
             case MAP -> writeMap(schema.getValueType());
             case UNION -> writeUnion(schema);
             case RECORD -> writeRecord(schema);
+        }
+    }
+
+    private void writeString(byte[] utf8) throws IOException {
+        if (json instanceof JsonTokens tokens) {
+            tokens.writeUtf8(utf8);
+        } else {
+            json.writeString(new String(utf8, StandardCharsets.UTF_8));
         }
     }
 
