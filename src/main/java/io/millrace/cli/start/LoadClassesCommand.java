@@ -90,6 +90,7 @@ public final class LoadClassesCommand implements Callable<Integer> {
             if (train) {
                 trainKafka(standalone);
                 TrainingLoad.runHttpQueue(address(standalone, "http"), "sample");
+                TrainingLoad.runSearch(address(standalone, "http"), "batches");
             }
         }
         List<String> addresses = freeAddresses(2 * NODES);

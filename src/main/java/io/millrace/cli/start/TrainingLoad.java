@@ -6,6 +6,7 @@ import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -34,6 +37,11 @@ final class TrainingLoad {
     private static final Pattern RECEIPT = Pattern.compile("\"receipt\":(\"[^\"]+\")");
     private static final String ORDER_SCHEMA = """
             {"type":"record","name":"Order","fields":[{"name":"total","type":"double"}]}""";
+
+    private static final String ORDER = """
+            {"value":{"order":%s,"paid":%s,"total":%s,"note":null,"items":[{"sku":"A-1"}],"delivery_address":"%s"}}""";
+    private static final List<String> FILTERS = List.of(
+            "value.delivery_address == 'High Street 2' && value.total >= 124", "value.order < 2 || value.note != null");
 
     private TrainingLoad() {}
 
@@ -79,6 +87,21 @@ final class TrainingLoad {
                 .toArray(String[]::new)).toList();
     }
 
+    /** Posts JSON records, and searches them by their fields. The topic must exist. */
+    static void runSearch(String address, String topic) throws IOException {
+        String batch = IntStream.range(0, 500)
+                .mapToObj(order -> ORDER.formatted(
+                        order, order % 2 == 0, order / 4.0, order % 3 == 0 ? "Rue de l’Église 1" : "High Street 2"))
+                .collect(Collectors.joining(",", "{\"records\":[", "]}"));
+        for (int count = 0; count < 60; count++) {
+            post("http://" + address + "/api/v1/topics/" + topic + "/batch", batch);
+        }
+        for (String filter : FILTERS) {
+            read(connect("http://" + address + "/topics/" + topic + "/search?from=offset:0&export=true&filter="
+                    + URLEncoder.encode(filter, StandardCharsets.UTF_8)));
+        }
+    }
+
     /** Posts, receives and accepts jobs, one at a time. The topic must exist. */
     static void runHttpQueue(String address, String topic) throws InterruptedException, ExecutionException {
         String base = "http://" + address + "/api/v1/topics/" + topic;
@@ -113,17 +136,26 @@ final class TrainingLoad {
         return jobs;
     }
 
-    /** This client needs much less CPU time and compilation than {@code java.net.http}. */
     private static String post(String url, String json) throws IOException {
-        HttpURLConnection connection =
-                (HttpURLConnection) URI.create(url).toURL().openConnection(Proxy.NO_PROXY);
-        connection.setReadTimeout(TIMEOUT_SECONDS * 1_000);
+        HttpURLConnection connection = connect(url);
         connection.setDoOutput(true);
         connection.setRequestProperty("Content-Type", "application/json");
-        connection.setRequestProperty("Accept", "*/*");
         try (OutputStream body = connection.getOutputStream()) {
             body.write(json.getBytes(StandardCharsets.UTF_8));
         }
+        return read(connection);
+    }
+
+    /** This client needs much less CPU time and compilation than {@code java.net.http}. */
+    private static HttpURLConnection connect(String url) throws IOException {
+        HttpURLConnection connection =
+                (HttpURLConnection) URI.create(url).toURL().openConnection(Proxy.NO_PROXY);
+        connection.setReadTimeout(TIMEOUT_SECONDS * 1_000);
+        connection.setRequestProperty("Accept", "*/*");
+        return connection;
+    }
+
+    private static String read(HttpURLConnection connection) throws IOException {
         try (InputStream body = connection.getInputStream()) {
             return new String(body.readAllBytes(), StandardCharsets.UTF_8);
         }
