@@ -39,14 +39,23 @@ final class CelConsumeFilter implements ConsumeFilter {
     }
 
     @Override
-    public boolean matches(ConsumedRecord record, Console console) {
-        RecordFilter.Verdict verdict = filter.test(new Candidate(
+    public boolean rejects(ConsumedRecord record) {
+        return test(record) == RecordFilter.Verdict.REJECTED;
+    }
+
+    private RecordFilter.Verdict test(ConsumedRecord record) {
+        return filter.test(new Candidate(
                 record.partition(),
                 record.offset(),
                 record.timestampMs(),
                 record.key(),
                 record.value(),
                 record.headers()));
+    }
+
+    @Override
+    public boolean matches(ConsumedRecord record, Console console) {
+        RecordFilter.Verdict verdict = test(record);
         if (verdict == RecordFilter.Verdict.FAILED && failures++ == 0) {
             String message = "The filter failed in topic " + record.topic() + ". "
                     + EmbeddedMessage.asSentence(filter.firstFailure().orElse("unknown error"));

@@ -1,13 +1,7 @@
 package io.millrace.cli.records;
 
 import io.millrace.cli.client.ReadPlan;
-import io.millrace.cli.records.BulkFetcher.Chunk;
-import io.millrace.log.record.CorruptRecordException;
-import io.millrace.log.record.LogCursor;
-import io.millrace.log.record.RecordHeader;
-import io.millrace.log.record.RecordReader;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +11,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -25,9 +20,6 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.header.internals.RecordHeaders;
-import org.apache.kafka.common.record.TimestampType;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the committed records that partitions already have, in about half the time that Kafka's consumer takes. It handles no
@@ -38,6 +30,10 @@ final class BulkReader {
     private final Consumer<?, ?> consumer;
     private final ReadPlan plan;
     private final Map<String, Uuid> topicIds;
+    private final Optional<Predicate<ConsumedRecord>> rejects;
+
+    /** Also read by the thread that fetches. */
+    private volatile boolean isCallerBusy;
 
     /** Takes the records in offset order within each partition. */
     @FunctionalInterface
@@ -49,8 +45,15 @@ final class BulkReader {
     /**
      * @param consumer is assigned the partitions of the plan, and has not read any
      * @param topicIds the topics to read, so that later ones with their names are left to the consumer
+     * @param rejects a thread-safe test for records that the sink would ignore
      */
-    BulkReader(Map<String, Object> settings, Consumer<?, ?> consumer, ReadPlan plan, Map<String, Uuid> topicIds) {
+    BulkReader(
+            Map<String, Object> settings,
+            Consumer<?, ?> consumer,
+            ReadPlan plan,
+            Map<String, Uuid> topicIds,
+            Optional<Predicate<ConsumedRecord>> rejects) {
+        this.rejects = rejects;
         this.settings = settings;
         this.consumer = consumer;
         this.plan = plan;
@@ -75,76 +78,47 @@ final class BulkReader {
         try (BulkFetcher fetcher = new BulkFetcher(settings, plan, leaders, topicIds)) {
             ExecutorService thread = Executors.newSingleThreadExecutor();
             try {
-                Future<List<Chunk>> next = thread.submit(fetcher::next);
+                Future<List<ChunkReader>> next = thread.submit(() -> prepare(fetcher));
                 while (wantsMore.getAsBoolean() && !next.get().isEmpty()) {
-                    List<Chunk> chunks = next.get();
-                    next = thread.submit(fetcher::next);
-                    for (Chunk chunk : chunks) {
+                    List<ChunkReader> chunks = next.get();
+                    isCallerBusy = true;
+                    next = thread.submit(() -> prepare(fetcher));
+                    for (ChunkReader chunk : chunks) {
                         if (!read(chunk, sink)) {
                             return;
                         }
                     }
+                    isCallerBusy = false;
                 }
             } catch (ExecutionException failed) {
                 throw new KafkaException("Failed to fetch records: " + failed.getMessage(), failed.getCause());
             } finally {
+                isCallerBusy = false;
                 thread.shutdownNow();
                 thread.awaitTermination(1, TimeUnit.MINUTES);
             }
         }
     }
 
-    /** Returns whether all records of the chunk were intact, and the sink takes more. */
-    private boolean read(Chunk chunk, Sink sink) throws IOException {
-        LogCursor cursor = LogCursor.over(chunk.batches(), chunk.start())
-                .until(chunk.endExclusive())
-                .hiding(chunk.aborted())
-                .verifying();
-        try (cursor) {
-            while (cursor.next()) {
-                if (!sink.accept(copy(chunk.partition(), cursor))) {
-                    cursor.passRecord();
-                    return false;
+    /** Fetches the next chunks, and filters their first records for as long as the caller is busy with the previous ones. */
+    private List<ChunkReader> prepare(BulkFetcher fetcher) {
+        List<ChunkReader> chunks = fetcher.next().stream().map(ChunkReader::new).toList();
+        rejects.ifPresent(filter -> {
+            for (ChunkReader chunk : chunks) {
+                if (!chunk.filterAhead(filter, () -> isCallerBusy)) {
+                    return;
                 }
             }
-            return true;
-        } catch (CorruptRecordException leftToTheConsumer) {
-            // The consumer reports damage, and also reads the formats before version 2 that a Kafka cluster may hold.
-            return false;
+        });
+        return chunks;
+    }
+
+    /** Returns whether all records of the chunk were intact, and the sink takes more. */
+    private boolean read(ChunkReader chunk, Sink sink) throws IOException {
+        try (chunk) {
+            return chunk.readInto(sink);
         } finally {
-            consumer.seek(chunk.partition(), cursor.nextOffset());
+            consumer.seek(chunk.partition(), chunk.nextOffset());
         }
-    }
-
-    private static ConsumerRecord<byte[], byte[]> copy(TopicPartition partition, LogCursor cursor)
-            throws CorruptRecordException {
-        RecordReader record = cursor.record();
-        RecordHeaders headers = new RecordHeaders();
-        if (record.headerCount() > 0) {
-            for (RecordHeader header : record.headers()) {
-                headers.add(header.key(), copy(header.value()));
-            }
-        }
-        return new ConsumerRecord<>(
-                partition.topic(),
-                partition.partition(),
-                record.offset(),
-                record.timestampMs(),
-                cursor.batch().isLogAppendTime() ? TimestampType.LOG_APPEND_TIME : TimestampType.CREATE_TIME,
-                ConsumerRecord.NULL_SIZE,
-                ConsumerRecord.NULL_SIZE,
-                copy(record.key()),
-                copy(record.value()),
-                headers,
-                Optional.empty());
-    }
-
-    private static byte @Nullable [] copy(@Nullable ByteBuffer view) {
-        if (view == null) {
-            return null;
-        }
-        byte[] bytes = new byte[view.remaining()];
-        view.get(view.position(), bytes);
-        return bytes;
     }
 }

@@ -206,7 +206,7 @@ public final class ConsumeCommand implements Callable<Integer> {
             } else {
                 try (var consumer =
                         new RangeConsumer(client, clock, watch, transactions, () -> properties(transactions), follow)) {
-                    read(consumer, range, skipped, output(filter));
+                    read(consumer, range, skipped, filter);
                 }
             }
         }
@@ -342,8 +342,9 @@ public final class ConsumeCommand implements Callable<Integer> {
                 .toList());
     }
 
-    private void read(RangeConsumer consumer, ReadRange range, SkippedPartitions skipped, RecordOutput output)
+    private void read(RangeConsumer consumer, ReadRange range, SkippedPartitions skipped, ConsumeFilter filter)
             throws IOException, InterruptedException {
+        RecordOutput output = output(filter);
         // A partition may receive records before this command notices that it is back.
         ReadRange afterRecovery = range.from() instanceof StartPosition.End
                 ? new ReadRange(new StartPosition.Since(clock.nowMs()), range.until())
@@ -357,7 +358,10 @@ public final class ConsumeCommand implements Callable<Integer> {
         consumer.add(skipped.skipOffline(chosen), range);
         remainingRecords = maxMessages.orElse(Long.MAX_VALUE);
         if (!readUncommitted) {
-            consumer.readInBulk(this::wantsMore, record -> offer(record, Optional.empty(), range, output));
+            consumer.readInBulk(
+                    expression.isEmpty() || decode ? Optional.empty() : Optional.of(filter::rejects),
+                    this::wantsMore,
+                    record -> offer(record, Optional.empty(), range, output));
         }
         while (wantsMore() && (follow || !consumer.isDone() || skipped.isAwaited())) {
             consumer.add(skipped.takeRecovered(), afterRecovery);

@@ -20,6 +20,9 @@ public interface ConsumeFilter {
 
     boolean matches(ConsumedRecord record, Console console);
 
+    /** Returns whether {@link #matches} would return false without a failure. Any thread can call it at any time before {@link #finish}. */
+    boolean rejects(ConsumedRecord record);
+
     /** Warns about probable mistakes, and fails the command if matches may be missing. */
     void finish(Console console, boolean decoded);
 }

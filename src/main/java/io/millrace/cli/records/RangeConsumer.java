@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -96,10 +97,11 @@ final class RangeConsumer implements AutoCloseable {
     }
 
     /** Reads as much as a {@link BulkReader} can. Call it before the first poll. */
-    void readInBulk(BooleanSupplier wantsMore, BulkReader.Sink sink) throws IOException, InterruptedException {
+    void readInBulk(Optional<Predicate<ConsumedRecord>> rejects, BooleanSupplier wantsMore, BulkReader.Sink sink)
+            throws IOException, InterruptedException {
         Map<String, Object> current = settings.get();
         if (BulkReader.supports(current)) {
-            new BulkReader(current, consumer, plan, topics.ids()).read(wantsMore, sink);
+            new BulkReader(current, consumer, plan, topics.ids(), rejects).read(wantsMore, sink);
             positions.replaceAll((partition, start) -> new OffsetAndMetadata(consumer.position(partition)));
             restartSilence();
         }

@@ -15,7 +15,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -122,6 +126,37 @@ class BulkReaderTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"none, 1000", "lz4, 1000", "none, 70", "lz4, 70"})
+    void filteringAheadLosesNoMatchWhereverTheSinkStops(String compression, int limit) throws Exception {
+        List<TopicPartition> partitions = createTopic("filtered-" + compression + limit, 2);
+        try (var producer = producer(Map.of("compression.type", compression, "batch.size", 200_000))) {
+            IntStream.range(0, 1_000)
+                    .forEach(count -> send(producer, partitions.get(count % 2), new Random(count), 30_000));
+        }
+        Predicate<String> matches = Pattern.compile("^\\d:\\d*[05] ").asPredicate();
+        AtomicInteger filteredAhead = new AtomicInteger();
+        try (BoundedConsumer consumer = new BoundedConsumer(settings())) {
+            ReadPlan plan = assign(consumer, partitions);
+            List<String> records = new ArrayList<>();
+            Predicate<ConsumedRecord> rejects =
+                    record -> filteredAhead.incrementAndGet() > 0 && record.offset() % 5 != 0;
+            reader(consumer, plan, Optional.of(rejects)).read(() -> true, record -> {
+                Await.until("the next response is being filtered", () -> filteredAhead.get() > 50);
+                if (record.offset() % 5 == 0) {
+                    records.add(describe(record));
+                }
+                return records.size() < limit;
+            });
+            drain(consumer, plan).stream().filter(matches).forEach(records::add);
+
+            assertThat(records)
+                    .hasSize(200)
+                    .containsExactlyInAnyOrderElementsOf(
+                            consumeAll(partitions).stream().filter(matches).toList());
+        }
+    }
+
+    @ParameterizedTest
     @CsvSource({"isolation.level, read_uncommitted", "client.rack, a", "interceptor.classes, com.example.Decryptor"})
     void leavesSettingsThatItWouldIgnoreToTheConsumer(String key, String value) {
         Map<String, Object> settings = new HashMap<>(settings());
@@ -216,6 +251,11 @@ class BulkReaderTest {
     }
 
     private static BulkReader reader(BoundedConsumer consumer, ReadPlan plan) {
+        return reader(consumer, plan, Optional.empty());
+    }
+
+    private static BulkReader reader(
+            BoundedConsumer consumer, ReadPlan plan, Optional<Predicate<ConsumedRecord>> rejects) {
         String topic = plan.starts().keySet().iterator().next().topic();
         try (Admin admin = Admin.create(settings())) {
             var described = admin.describeTopics(List.of(topic)).allTopicNames();
@@ -225,7 +265,7 @@ class BulkReaderTest {
                             .join()
                             .get(topic))
                     .topicId();
-            return new BulkReader(settings(), consumer, plan, Map.of(topic, id));
+            return new BulkReader(settings(), consumer, plan, Map.of(topic, id), rejects);
         }
     }
 
