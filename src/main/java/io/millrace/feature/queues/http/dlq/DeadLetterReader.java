@@ -49,9 +49,9 @@ import java.util.function.Supplier;
 final class DeadLetterReader {
 
     /** The size of one read, unless a single record is larger. Decompressed records can take much more memory. */
-    private static final int CHUNK_BYTES = ReadPermits.FREE_BYTES;
+    static final int CHUNK_BYTES = ReadPermits.FREE_BYTES;
 
-    /** A redrive writes three states for each chunk, so a read should fill one. */
+    /** Fills most of a chunk. */
     private static final int READ_BYTES = CHUNK_BYTES * 3 / 4;
 
     private static final int MAX_GAPS = 10_000;
@@ -229,7 +229,7 @@ final class DeadLetterReader {
     /**
      * Reads the next chunk from an offset, skipping records that are not DLQ records.
      *
-     * @param use must not keep the records or read another chunk, because a large record is only accounted for until it completes
+     * @param use must not read another chunk, or keep one beyond {@link #CHUNK_BYTES}, which is only accounted for until it completes
      */
     <T> Future<T> read(TopicRegistration topic, int partition, long from, Span span, Function<Chunk, Future<T>> use) {
         return permits.scan(turn -> fetch(

@@ -8,6 +8,7 @@ import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -18,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * use is constant. Confined to one context, except for the filter, which runs on a worker.
  */
 final class DeadLetterScan {
+    /** A page is handled on an event loop, which a larger one would delay. */
+    private static final int ENOUGH_OFFSETS = 5_000;
+
     private final DeadLetterReader reads;
     private final DeadLetterLedger ledger;
     private final TopicRegistration topic;
@@ -28,6 +32,7 @@ final class DeadLetterScan {
     private final PayloadDecoder payloads;
     private Predicate<DeadLetterRecord> origin = record -> true;
     private boolean includeResolved;
+    private long pageBytes;
     private long left;
     private int partition;
     private long offset;
@@ -82,6 +87,12 @@ final class DeadLetterScan {
         return this;
     }
 
+    /** Delivers several chunks at once, up to this size, for a caller that has reserved their memory. */
+    DeadLetterScan inPagesOf(long bytes) {
+        pageBytes = bytes;
+        return this;
+    }
+
     /** The selected records of one partition, and its log start offset. */
     record Page(
             int partition,
@@ -99,6 +110,25 @@ final class DeadLetterScan {
 
     /** The selected records of a chunk, and the offset after the last record examined. */
     private record Matches(List<DeadLetterRecord> deadLetters, List<Long> gaps, long next) {}
+
+    /** The matches of consecutive chunks. */
+    private static final class Gathered {
+        private final List<DeadLetterRecord> deadLetters = new ArrayList<>();
+        private final List<Long> gaps = new ArrayList<>();
+        private long sizeBytes;
+        private long next;
+
+        Gathered(long from) {
+            next = from;
+        }
+
+        void add(Matches matches, long chunkBytes, long endOffset) {
+            deadLetters.addAll(matches.deadLetters());
+            gaps.addAll(matches.gaps());
+            sizeBytes += chunkBytes;
+            next = matches.next() > next ? matches.next() : endOffset; // Otherwise there is nothing to read.
+        }
+    }
 
     /**
      * Delivers records until none are left, the limit is reached, {@code take} returns false, or the caller stops
@@ -138,7 +168,7 @@ final class DeadLetterScan {
             offset = 0;
             return Future.succeededFuture(true);
         }
-        return part(bounds, take);
+        return readPage(bounds, new Gathered(offset), take);
     }
 
     private boolean enter(Bounds found) {
@@ -148,41 +178,56 @@ final class DeadLetterScan {
         return true;
     }
 
-    private Future<Boolean> part(Bounds known, Function<Page, Future<Boolean>> take) {
-        long from = offset;
+    /** The scan advances only with a whole page, so that a failed read loses no earlier chunk. */
+    private Future<Boolean> readPage(Bounds known, Gathered page, Function<Page, Future<Boolean>> take) {
         return reads.read(
-                topic,
-                partition,
-                from,
-                known.span(),
-                chunk -> findMatches(chunk, known.resolved()).compose(matches -> {
-                    left -= matches.deadLetters().size();
-                    offset = matches.next() > from
-                            ? matches.next()
-                            : known.span().end(); // Otherwise there is nothing to read.
-                    return matches.deadLetters().isEmpty()
-                            ? Future.succeededFuture(true)
-                            : take.apply(new Page(
-                                    partition,
-                                    known.span().first(),
-                                    known.resolved(),
-                                    matches.deadLetters(),
-                                    matches.gaps()));
-                }));
+                        topic,
+                        partition,
+                        page.next,
+                        known.span(),
+                        chunk -> findMatches(chunk, known.resolved(), left - page.deadLetters.size())
+                                .compose(matches -> {
+                                    page.add(
+                                            matches,
+                                            chunk.sizeBytes(),
+                                            known.span().end());
+                                    return fitsAnother(page, chunk)
+                                                    && page.next < known.span().end()
+                                            ? Future.succeededFuture(Optional.<Boolean>empty())
+                                            : deliver(known, page, take).map(Optional::of);
+                                }))
+                .compose(more -> more.map(Future::succeededFuture).orElseGet(() -> readPage(known, page, take)));
+    }
+
+    /** A large record must be delivered while its read holds the permit. */
+    private boolean fitsAnother(Gathered page, DeadLetterReader.Chunk last) {
+        return last.sizeBytes() <= DeadLetterReader.CHUNK_BYTES
+                && page.sizeBytes + DeadLetterReader.CHUNK_BYTES <= pageBytes
+                && !page.deadLetters.isEmpty()
+                && page.deadLetters.size() + page.gaps.size() < Math.min(left, ENOUGH_OFFSETS)
+                && !selection.isChosen();
+    }
+
+    private Future<Boolean> deliver(Bounds known, Gathered page, Function<Page, Future<Boolean>> take) {
+        left -= page.deadLetters.size();
+        offset = page.next;
+        return page.deadLetters.isEmpty()
+                ? Future.succeededFuture(true)
+                : take.apply(new Page(partition, known.span().first(), known.resolved(), page.deadLetters, page.gaps));
     }
 
     /** Payloads are decoded only if there is a filter. */
-    private Future<Matches> findMatches(DeadLetterReader.Chunk chunk, ResolvedDeadLetters settled) {
+    private Future<Matches> findMatches(DeadLetterReader.Chunk chunk, ResolvedDeadLetters settled, long most) {
         return selection.filter().isEmpty()
-                ? Future.succeededFuture(choose(chunk, settled))
+                ? Future.succeededFuture(choose(chunk, settled, most))
                 : payloads.fetchFor(chunk.deadLetters())
-                        .compose(done -> reads.runThrottled(() -> choose(chunk, settled)));
+                        .compose(done -> reads.runThrottled(() -> choose(chunk, settled, most)));
     }
 
-    private Matches choose(DeadLetterReader.Chunk chunk, ResolvedDeadLetters settled) {
+    private Matches choose(DeadLetterReader.Chunk chunk, ResolvedDeadLetters settled, long most) {
         List<DeadLetterRecord> letters = new ArrayList<>();
         for (DeadLetterRecord deadLetterRecord : chunk.deadLetters()) {
-            if (letters.size() >= left) {
+            if (letters.size() >= most) {
                 return new Matches(letters, chunk.gaps(), deadLetterRecord.offset());
             }
             if (deadLetterRecord.timestampMs() <= untilMs

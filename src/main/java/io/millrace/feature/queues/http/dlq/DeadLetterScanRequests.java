@@ -16,6 +16,12 @@ import java.util.function.Supplier;
  * closes. Thread-safe because the map is.
  */
 final class DeadLetterScanRequests {
+    /** The size of the pages of a redrive, which writes three states for each. */
+    static final int PAGE_BYTES = (int) Math.min(6 << 20, Runtime.getRuntime().maxMemory() / 256);
+
+    /** Includes the objects of the headers. */
+    private static final long HEAP_PER_PAGE_BYTE = 3;
+
     /** Memory for two chunks of a topic and their decoded records. */
     private static final int SCAN_BYTES = 4 << 20;
     /**
@@ -82,6 +88,12 @@ final class DeadLetterScanRequests {
     /** Runs a scan once its memory is reserved. */
     <T> Future<T> reserve(Supplier<Future<T>> scan) {
         return memory.withReservation(SCAN_BYTES, scan);
+    }
+
+    /** Runs a scan that already has its memory, once that for pages of {@link #PAGE_BYTES} is reserved too. */
+    <T> Future<T> reservePages(Supplier<Future<T>> scan) {
+        return memory.withReservation(
+                Math.max(0, PAGE_BYTES - DeadLetterReader.CHUNK_BYTES) * HEAP_PER_PAGE_BYTE, scan);
     }
 
     /** Cancels the scan of a request whose client has disconnected. */

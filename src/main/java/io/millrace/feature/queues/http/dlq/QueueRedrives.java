@@ -117,7 +117,9 @@ record QueueRedrives(
         TopicRegistration dlq = dlqOf(jobs);
         RedriveDestination to = new RedriveDestination(
                 jobs.mayCopy() ? RedriveDestination.Kind.AUTO : RedriveDestination.Kind.IN_PLACE, "");
-        return tasks.onOwner(() -> scan(jobs, caller).run(page -> redrivePage(dlq, page, to, tally, caller)))
+        return scans.reservePages(() -> tasks.onOwner(() -> scan(jobs, caller)
+                        .inPagesOf(DeadLetterScanRequests.PAGE_BYTES)
+                        .run(page -> redrivePage(dlq, page, to, tally, caller))))
                 .map(tally::end);
     }
 
