@@ -1,5 +1,6 @@
 package io.millrace.feature.queues;
 
+import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -255,6 +256,34 @@ class FailedJobsTest {
                     .containsEntry("redriven", 3)
                     .containsEntry("complete", true);
         });
+    }
+
+    @Test
+    void aRedriveOfSeveralPagesDeliversEachJobOnce() {
+        int jobs = 3_000;
+        http.createTopic("paged", 1);
+        String queue = "/api/v1/topics/paged/queues/paged/";
+        try (var producer = Clients.producer(node.bootstrap(), Map.of())) {
+            for (int index = 0; index < jobs; index++) {
+                var unused = producer.send(new ProducerRecord<>("paged", "x".repeat(3_000)));
+            }
+        }
+        fail(queue, "reject", jobs, new JsonObject());
+
+        assertThat(http.post(queue + "redrive", "{\"all\":true}").json().getMap())
+                .containsEntry("redriven", jobs)
+                .containsEntry("complete", true);
+
+        List<Integer> offsets = new ArrayList<>();
+        while (offsets.size() < jobs) {
+            List<JsonObject> held = records(http.post(queue + "receive?max_records=500&wait_ms=30000", ""));
+            assertThat(held).isNotEmpty();
+            held.forEach(job -> offsets.add(job.getInteger("offset")));
+            List<String> receipts = held.stream().map(job -> job.getString("receipt")).toList();
+            http.post(queue + "accept", JsonObject.of("receipts", receipts).encode());
+        }
+        assertThat(offsets).containsExactlyInAnyOrderElementsOf(IntStream.range(0, jobs).boxed().toList());
+        assertThat(records(http.get(queue + "failed"))).isEmpty();
     }
 
     @Test
