@@ -185,13 +185,18 @@ public final class OutageWatch {
                 client, cluster.map(check -> List.of(check.source())).orElse(bootstrapNodes), topics);
     }
 
-    /** Returns the responses of the brokers that are not much slower than the fastest one. */
+    /** Returns the responses of the brokers that are not much slower than the fastest one. Fails if they reject the login. */
     Map<Node, AbstractResponse> ask(List<Node> brokers, AbstractRequest.Builder<?> request, int timeoutMs) {
-        return brokers.isEmpty()
-                ? Map.of()
-                : probe(timeoutMs, probe -> probe.ask(brokers, request, SHORT_GRACE_MS))
-                        .map(BrokerProbe.Responses::received)
-                        .orElse(Map.of());
+        Optional<BrokerProbe.Responses> responses = brokers.isEmpty()
+                ? Optional.empty()
+                : probe(timeoutMs, probe -> probe.ask(brokers, request, SHORT_GRACE_MS));
+        responses
+                .filter(found -> found.received().isEmpty())
+                .flatMap(BrokerProbe.Responses::rejection)
+                .ifPresent(rejection -> {
+                    throw rejection;
+                });
+        return responses.map(BrokerProbe.Responses::received).orElse(Map.of());
     }
 
     /** Returns the size of the largest batch that a topic accepts; empty if that is unknown. */
