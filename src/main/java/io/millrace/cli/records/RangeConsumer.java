@@ -44,6 +44,7 @@ final class RangeConsumer implements AutoCloseable {
     private ReadPlan plan = new ReadPlan(Map.of(), Map.of());
     private EmptyPollTimeout silence;
     private long checkLeadersAtMs;
+    private boolean hadRecords;
 
     /** The records of one poll, and their {@link Transactions#marks}. */
     record Polled(ConsumerRecords<byte[], byte[]> records, Function<ConsumerRecord<?, ?>, Optional<String>> marks) {}
@@ -114,6 +115,9 @@ final class RangeConsumer implements AutoCloseable {
 
     /** Returns the next records, without those after the end of their range. */
     Polled poll() {
+        if (hadRecords) {
+            restartSilence(); // The caller may have waited for the reader of its output.
+        }
         Polled polled = ask(current -> {
             var records = RecordPolls.poll(consumer, topics);
             if (!follow) {
@@ -122,9 +126,8 @@ final class RangeConsumer implements AutoCloseable {
             return new Polled(follow ? records : withinPlan(records), transactions.marks(records));
         });
         positions.putAll(polled.records().nextOffsets());
-        if (follow || !polled.records().isEmpty()) {
-            checkLeadersAtMs = clock.monotonicMs() + LEADER_CHECK_MS;
-        } else if (clock.monotonicMs() >= checkLeadersAtMs) {
+        hadRecords = !polled.records().isEmpty();
+        if (!follow && !hadRecords && clock.monotonicMs() >= checkLeadersAtMs) {
             if (topics.takeNewLeaders()) {
                 reconnect();
             }
