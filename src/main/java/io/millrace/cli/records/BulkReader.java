@@ -26,6 +26,9 @@ import org.apache.kafka.common.Uuid;
  * error: it stops at the first one, and the consumer continues from there, to retry or report it. Confined to its command.
  */
 final class BulkReader {
+    /** Bounds the records of a response that wait in the heap. A filter that accepts this much gains little from running ahead. */
+    private static final int MAX_KEPT_BYTES = 1 << 20;
+
     private final Map<String, Object> settings;
     private final Consumer<?, ?> consumer;
     private final ReadPlan plan;
@@ -104,10 +107,12 @@ final class BulkReader {
     private List<ChunkReader> prepare(BulkFetcher fetcher) {
         List<ChunkReader> chunks = fetcher.next().stream().map(ChunkReader::new).toList();
         rejects.ifPresent(filter -> {
+            long roomBytes = MAX_KEPT_BYTES;
             for (ChunkReader chunk : chunks) {
-                if (!chunk.filterAhead(filter, () -> isCallerBusy)) {
+                if (!chunk.filterAhead(filter, () -> isCallerBusy, roomBytes)) {
                     return;
                 }
+                roomBytes -= chunk.keptBytes();
             }
         });
         return chunks;

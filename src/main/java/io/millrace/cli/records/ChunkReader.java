@@ -21,9 +21,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Decodes the committed records of one fetched chunk. Confined to one thread at a time. */
 final class ChunkReader implements AutoCloseable {
-    /** Bounds the records that wait in the heap. A filter that accepts this much gains little from running ahead. */
-    private static final int MAX_KEPT_BYTES = 256 << 10;
-
     /** Covers the objects of a record or a header. */
     private static final int OVERHEAD_BYTES = 200;
 
@@ -33,6 +30,7 @@ final class ChunkReader implements AutoCloseable {
     /** The records before the cursor that the filter has not rejected, and that no sink has taken. */
     private final Queue<ConsumerRecord<byte[], byte[]>> kept = new ArrayDeque<>();
 
+    private long keptBytes;
     private boolean isDamaged;
 
     ChunkReader(Chunk chunk) {
@@ -52,10 +50,14 @@ final class ChunkReader implements AutoCloseable {
         return kept.isEmpty() ? cursor.nextOffset() : kept.element().offset();
     }
 
+    /** Returns the heap of the records that {@link #filterAhead} has kept. */
+    long keptBytes() {
+        return keptBytes;
+    }
+
     /** Drops the rejected records at the start of the chunk while there is time, and returns whether it has reached the end. */
-    boolean filterAhead(Predicate<ConsumedRecord> rejects, BooleanSupplier hasTime) {
-        long keptBytes = 0;
-        while (hasTime.getAsBoolean() && keptBytes < MAX_KEPT_BYTES) {
+    boolean filterAhead(Predicate<ConsumedRecord> rejects, BooleanSupplier hasTime, long maxKeptBytes) {
+        while (hasTime.getAsBoolean() && keptBytes < maxKeptBytes) {
             ConsumerRecord<byte[], byte[]> record = next();
             if (record == null) {
                 return !isDamaged;
