@@ -128,6 +128,11 @@ final class DeadLetterScan {
             sizeBytes += chunkBytes;
             next = matches.next() > next ? matches.next() : endOffset; // Otherwise there is nothing to read.
         }
+
+        /** The ledger limits its ranges, and rejects all marks of a page that would add too many. */
+        boolean isOneRange() {
+            return !deadLetters.isEmpty() && next - deadLetters.get(0).offset() == deadLetters.size();
+        }
     }
 
     /**
@@ -203,7 +208,7 @@ final class DeadLetterScan {
     private boolean fitsAnother(Gathered page, DeadLetterReader.Chunk last) {
         return last.sizeBytes() <= DeadLetterReader.CHUNK_BYTES
                 && page.sizeBytes + DeadLetterReader.CHUNK_BYTES <= pageBytes
-                && !page.deadLetters.isEmpty()
+                && page.isOneRange()
                 && page.deadLetters.size() + page.gaps.size() < Math.min(left, ENOUGH_OFFSETS)
                 && !selection.isChosen();
     }
