@@ -54,13 +54,13 @@ final class CellParser {
 
     /** Returns the cell as JSON, or empty if it is blank and the type has no such value. */
     Optional<String> json(String cell, ColumnType type) throws InvalidCell {
-        String text = Whitespace.strip(cell);
+        String text = type == ColumnType.STRING ? cell : Whitespace.strip(cell);
         if (text.isEmpty() && type != ColumnType.STRING) {
             return Optional.empty();
         }
         return Optional.of(
                 switch (type) {
-                    case STRING -> string(cell);
+                    case STRING -> string(text);
                     case INTEGER -> integer(text);
                     case NUMBER -> number(text);
                     case BOOLEAN -> bool(text);
@@ -78,9 +78,9 @@ final class CellParser {
         return json.append('"').toString();
     }
 
+    @SuppressWarnings("LoopOverCharArray") // charAt is slower, once it has seen both Latin-1 and other strings.
     private static boolean needsEscapes(String text) {
-        for (int at = 0; at < text.length(); at++) {
-            char next = text.charAt(at);
+        for (char next : text.toCharArray()) {
             if (next < ' ' || next == '"' || next == '\\') {
                 return true;
             }

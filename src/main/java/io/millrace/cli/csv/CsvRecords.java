@@ -85,6 +85,11 @@ public final class CsvRecords {
         }
     }
 
+    /** Leaves the string columns out of later values, for a caller that only checks the rows. They cannot be invalid. */
+    public void omitStrings() {
+        fields.removeIf(field -> field.type() == ColumnType.STRING);
+    }
+
     /** Returns the number of blank rows that were skipped between other rows. */
     public long blankRows() {
         return rows.blankRows();

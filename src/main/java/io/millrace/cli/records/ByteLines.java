@@ -91,6 +91,10 @@ final class ByteLines {
 
     private static int lineEnd(byte[] bytes, int from, int to) {
         int at = from;
+        while (at <= to - Long.BYTES
+                && !ByteScan.hasByteBelow((long) WORDS.get(bytes, at) ^ ByteScan.repeated('\n'), 1)) {
+            at += Long.BYTES;
+        }
         while (at < to && bytes[at] != '\n') {
             at++;
         }

@@ -47,10 +47,14 @@ final class CsvProduction {
         this.template = template;
     }
 
-    /** Converts every row without producing it. A dry run also prints the first records and the result. */
-    void check(InputStream utf8, boolean dryRun) {
+    /**
+     * Converts every row without producing it. A dry run also prints the first records and the result.
+     *
+     * @param encodes whether the values must fit a schema
+     */
+    void check(InputStream utf8, boolean dryRun, boolean encodes) {
         try {
-            forEachRow(utf8, "Checked", (row, record) -> {
+            forEachRow(utf8, "Checked", dryRun || encodes, (row, record) -> {
                 if (dryRun && rows < PREVIEW_ROWS) {
                     console.println(row.key().map(key -> key + " ").orElse("") + row.json());
                 }
@@ -70,7 +74,7 @@ final class CsvProduction {
         RowTracker tracker = new RowTracker();
         Optional<CommandFailure> stop = Optional.empty();
         try {
-            forEachRow(utf8, "Sent", (row, record) -> {
+            forEachRow(utf8, "Sent", true, (row, record) -> {
                 producer.send(record, tracker.callback(row.line()));
                 tracker.sent(row.line());
                 return tracker.firstFailure().isEmpty();
@@ -99,11 +103,17 @@ final class CsvProduction {
 
     /** Passes each row to the action until it returns false. */
     private void forEachRow(
-            InputStream utf8, String verb, BiPredicate<CsvRecord, ProducerRecord<byte[], byte[]>> action) {
+            InputStream utf8,
+            String verb,
+            boolean needsStrings,
+            BiPredicate<CsvRecord, ProducerRecord<byte[], byte[]>> action) {
         rows = 0;
         long reportedMs = clock.monotonicMs();
         try {
             CsvRecords records = new CsvRecords(utf8, options, target);
+            if (!needsStrings) {
+                records.omitStrings();
+            }
             for (var row = records.next(); row.isPresent(); row = records.next()) {
                 if (!action.test(row.get(), record(row.get()))) {
                     break;

@@ -186,7 +186,7 @@ public final class ProduceCommand implements Callable<Integer> {
         RecordTemplate template = template(recordHeaders);
         try (InputStream input = input()) {
             if (csv.isEnabled()) {
-                csvProduction(template, partitionCount).check(inputText.text(input), true);
+                csvProduction(template, partitionCount).check(inputText.text(input), true, encode);
             } else {
                 long count = forEachRecord(input, parser(template, partitionCount), record -> {});
                 console.println("Checked " + DisplayFormat.count(count, "record") + " for " + topic
@@ -209,7 +209,7 @@ public final class ProduceCommand implements Callable<Integer> {
             CsvProduction production = csvProduction(template(recordHeaders), partitionCount);
             if (file.filter(Files::isRegularFile).isPresent()) {
                 try (InputStream firstPass = input()) {
-                    production.check(inputText.text(firstPass), false);
+                    production.check(inputText.text(firstPass), false, encode);
                 }
             }
             production.produce(inputText.text(input), producer, refusals);

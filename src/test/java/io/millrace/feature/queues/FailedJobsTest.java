@@ -1,6 +1,5 @@
 package io.millrace.feature.queues;
 
-import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -18,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.RecordsToDelete;
@@ -279,10 +279,13 @@ class FailedJobsTest {
             List<JsonObject> held = records(http.post(queue + "receive?max_records=500&wait_ms=30000", ""));
             assertThat(held).isNotEmpty();
             held.forEach(job -> offsets.add(job.getInteger("offset")));
-            List<String> receipts = held.stream().map(job -> job.getString("receipt")).toList();
+            List<String> receipts =
+                    held.stream().map(job -> job.getString("receipt")).toList();
             http.post(queue + "accept", JsonObject.of("receipts", receipts).encode());
         }
-        assertThat(offsets).containsExactlyInAnyOrderElementsOf(IntStream.range(0, jobs).boxed().toList());
+        assertThat(offsets)
+                .containsExactlyInAnyOrderElementsOf(
+                        IntStream.range(0, jobs).boxed().toList());
         assertThat(records(http.get(queue + "failed"))).isEmpty();
     }
 
