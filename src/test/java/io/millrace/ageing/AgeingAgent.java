@@ -18,10 +18,11 @@ import net.bytebuddy.asm.AsmVisitorWrapper;
 
 /**
  * The Java agent in each broker of the ageing test. It shifts the broker's wall clock, counts {@link BrokerEvent}s, and makes metadata
- * snapshots frequent, for which there is no config. Hazelcast keeps the real time, because it would take every member for dead.
+ * snapshots frequent and their buffers small, for which there is no config. Hazelcast keeps the real time, because it would take every member for dead.
  */
 public final class AgeingAgent {
     private static final String METADATA_LOG = "io.millrace.metadata.log.FileMetadataLog";
+    private static final String RETAINED_ENTRIES = "io.millrace.metadata.log.RetainedEntries";
     private static final String WRITES_PROPERTY = "millrace.ageing.writes.per.snapshot";
     private static final int WRITES_PER_SNAPSHOT = Integer.getInteger(WRITES_PROPERTY, 1);
     private static final AtomicLong METADATA_WRITES = new AtomicLong();
@@ -48,6 +49,10 @@ public final class AgeingAgent {
                             .on(named(event.method)));
         }
         agent = advise(agent, METADATA_LOG, Advice.to(EarlySnapshot.class).on(named("compactWhenLarge")));
+        agent = advise(
+                agent,
+                RETAINED_ENTRIES,
+                Advice.to(SmallEntryBuffer.class).on(isConstructor().or(named("clear"))));
         advise(agent, METADATA_LOG, Advice.to(SmallPreallocation.class).on(isConstructor()))
                 .installOn(instrumentation);
     }
@@ -92,6 +97,21 @@ public final class AgeingAgent {
         @Advice.OnMethodEnter
         static void shrink(@Advice.Argument(value = 3, readOnly = false) int preallocateBytes) {
             preallocateBytes = Math.min(preallocateBytes, 8_192);
+        }
+    }
+
+    /**
+     * Leaves 256 KB of the buffer's 4 MB. A broker empties it when it installs a snapshot, and the load would take most
+     * of a run to fill all of it again, which would look like a leak.
+     */
+    static final class SmallEntryBuffer {
+        private SmallEntryBuffer() {}
+
+        @Advice.OnMethodExit
+        static void shrink(
+                @Advice.FieldValue("MAX_BYTES") int maxBytes,
+                @Advice.FieldValue(value = "bytes", readOnly = false) long bytes) {
+            bytes = maxBytes - (256 << 10);
         }
     }
 }

@@ -67,9 +67,6 @@ public final class AgeingSuite {
         limits.crossSegmentLimits();
         limits.crossSequenceLimit();
         System.out.println("Crossed the limits of byte positions, relative offsets and sequence numbers");
-        if (cluster.size() > 1) {
-            RecentMetadata.fill(cluster);
-        }
         ClusterState before = cluster.metadata(1).state();
         // After a failure, the clients are still in use, and end with the process.
         CheckedRecords records = new CheckedRecords(cluster, seed);

@@ -21,7 +21,7 @@ final class Sampler {
             List.of("__consumer_offsets", "__transaction_state", "__share_group_state", "_schemas", "__millrace_audit");
     private static final Pattern HISTOGRAM_TOTAL = Pattern.compile("(?m)^Total +\\d+ +(\\d+)");
 
-    /** The class histograms that are kept, to find the cause of a growing heap. */
+    /** The class histograms and metrics that are kept, to find the cause of growth. */
     private static final int HISTOGRAMS = 12;
 
     private final AgeingCluster cluster;
@@ -57,18 +57,18 @@ final class Sampler {
         long residentBytes = ResidentMemory.bytesOf(pid);
         Matcher total = HISTOGRAM_TOTAL.matcher(histogram);
         assertThat(total.find()).as(histogram).isTrue();
-        if (number % samplesPerHistogram == 0) {
-            Files.writeString(
-                    home.resolve(String.format(Locale.ROOT, "histograms/broker-%s-%03d.txt", id, number)), histogram);
-        }
         String metrics = cluster.http(id, "GET", "/metrics", "").body();
+        if (number % samplesPerHistogram == 0) {
+            String name = String.format(Locale.ROOT, "histograms/broker-%s-%03d", id, number);
+            Files.writeString(home.resolve(name + ".txt"), histogram);
+            Files.writeString(home.resolve(name + ".metrics"), metrics);
+        }
         samples.add("live heap, MB", broker, 1, Long.parseLong(total.group(1)) / MB);
         samples.add(
                 "direct memory, MB",
                 broker,
                 2,
                 ResourceUse.metric(metrics, "jvm_buffer_pool_used_bytes\\{pool=\"direct\"\\}") / MB);
-        // Compiled code is not a series of its own, because the JVM regularly empties and refills its cache.
         double heapBytes = ResourceUse.metric(metrics, "jvm_memory_bytes_max\\{area=\"heap\"\\}");
         samples.add("native memory, MB", broker, 5, (residentBytes - heapBytes) / MB);
         samples.add("threads", broker, 3, ResourceUse.threads(pid));

@@ -14,8 +14,11 @@ import java.util.stream.Stream;
 
 /** Measures what a running broker process uses, for the leak checks. Needs Linux. Stateless. */
 public final class ResourceUse {
-    /** Makes the whole heap resident from the start. Otherwise the first use of its pages looks like a native leak. */
-    public static final List<String> JVM_OPTIONS = List.of("-Xms256m", "-XX:+AlwaysPreTouch");
+    /**
+     * Makes the whole heap and code cache resident from the start. Otherwise the first use of their pages looks like a native leak.
+     */
+    public static final List<String> JVM_OPTIONS =
+            List.of("-Xms256m", "-XX:InitialCodeCacheSize=48m", "-XX:+AlwaysPreTouch");
 
     /**
      * Makes glibc return the free memory at the top of its arenas, which {@code System.trim_native_heap} leaves resident. By default, the
