@@ -291,12 +291,12 @@ final class RouteWiring {
                 http.consume(),
                 reads,
                 offsets,
-                new StreamConsumers(hub, http.consume(), services.coordinators(), forwarded),
+                new StreamConsumers(hub, services.coordinators(), forwarded),
                 joined,
                 http.checkpoints(),
                 memory);
         StreamOffsets groupOffsets = new StreamOffsets(streams, services.coordinators(), forwarded);
-        new TopicStreamResource(streams, groupOffsets, codec).addTo(routes);
+        new TopicStreamResource(streams, codec).addTo(routes);
         new AppStreamResource(streams, groupOffsets, codec).addTo(routes);
     }
 }

@@ -19,6 +19,7 @@ import java.util.function.Supplier;
 final class HttpMembers implements AutoCloseable {
     private static final int NO_SUCH_CONSUMER = 40403;
 
+    private final String topic;
     private final String streamGroup;
     private final HttpProbe consumerNode;
     private final HttpProbe streamNode;
@@ -26,9 +27,11 @@ final class HttpMembers implements AutoCloseable {
     private final EventStream events;
     private final Set<Integer> consumed = new HashSet<>();
     private final Set<Integer> streamed = new HashSet<>();
+    private String lastEventId = "";
 
     /** Members that join and read from now on. */
     HttpMembers(String topic, String group, HttpProbe consumerNode, String streamGroup, HttpProbe streamNode) {
+        this.topic = topic;
         this.streamGroup = streamGroup;
         this.consumerNode = consumerNode;
         this.streamNode = streamNode;
@@ -38,9 +41,8 @@ final class HttpMembers implements AutoCloseable {
         Answer created = consumerNode.postKafka("/consumers/" + group, "", options);
         assertThat(created.status()).as(created.body()).isEqualTo(200);
         done(consumerNode.post(instance + "/subscription", "{\"topics\":[\"" + topic + "\"]}"));
-        this.events = new EventStream(
-                streamNode.uri() + "/topics/" + topic + "/stream?group=" + streamGroup + "&from=earliest&format=json",
-                "");
+        this.events =
+                new EventStream(streamNode.uri() + "/api/v1/topics/" + topic + "/stream?group=" + streamGroup, "");
     }
 
     Set<Integer> consumed() {
@@ -54,7 +56,9 @@ final class HttpMembers implements AutoCloseable {
     /** Reads until both have seen so many different numbers since the last commit. */
     void read(int count) {
         while (streamed.size() < count) {
-            streamed.add(events.next().fields().getInteger("value"));
+            EventStream.Event event = events.take("message", 1).get(0);
+            streamed.add(Integer.valueOf(event.fields().getString("value")));
+            lastEventId = event.id();
         }
         Await.until(
                 "the consumer has seen " + count + " numbers",
@@ -71,11 +75,12 @@ final class HttpMembers implements AutoCloseable {
                 seen -> seen >= count);
     }
 
-    /** Commits what the consumer has read, awaits what the stream commits by itself, and counts anew from here. */
+    /** Commits what both have read, and counts again from here. */
     void commit() {
         Await.until(
                 "the consumer has committed",
                 () -> consumerNode.post(instance + "/offsets", "").status() == 204);
+        streamNode.commitEvent(topic, streamGroup, lastEventId);
         Supplier<Long> lag = () ->
                 streamNode.get("/admin/groups/" + streamGroup + "/lag").json().getLong("lag", -1L);
         Await.until("the stream has committed", ClientSession.PATIENCE, lag::get, left -> left == 0);

@@ -120,18 +120,6 @@ class AnyRecordBytesTest {
     }
 
     @Test
-    void groupStreams() {
-        readAll(() -> {
-            String group = "stream-" + seen.size();
-            http.post("/consumers/" + group, "{\"name\":\"c\"}");
-            assertThat(http.post("/consumers/" + group + "/instances/c/offsets", nextOffset())
-                            .status())
-                    .isEqualTo(204);
-            takeEvents("json", http.get("/topics/bytes/stream?format=json&take_over=true&group=" + group));
-        });
-    }
-
-    @Test
     @RequiresFeature("queues")
     void shareConsumersAreToldOfTheRecordsThatAPollLeftOut() throws Exception {
         try (Admin admin = Clients.admin(node.bootstrap())) {

@@ -124,11 +124,8 @@ class AppStreamsTest {
             assertThat(committed.status()).isBetween(400, 499);
             assertThat(committed.body()).contains("Kafka consumers");
             assertThat(consumer.committed(Set.of(partition))).containsEntry(partition, new OffsetAndMetadata(1));
-            for (String api : List.of("/api/v1", "")) {
-                try (EventStream stream =
-                        new EventStream(http().uri() + api + "/topics/shared/stream?group=shared", "")) {
-                    assertThat(stream.next().fields().encode()).contains("Kafka consumers");
-                }
+            try (EventStream stream = open("shared", "group=shared", "")) {
+                assertThat(stream.next().fields().encode()).contains("Kafka consumers");
             }
             assertThat(http().get("/admin/groups/shared").json().getJsonArray("members"))
                     .hasSize(1);
@@ -192,41 +189,6 @@ class AppStreamsTest {
             }
 
             assertThat(consumer.committed(Set.of(partition))).containsEntry(partition, committed);
-        }
-    }
-
-    @Test
-    void aRestProxyStreamCommitsNothingOnceAKafkaConsumerHasJoined() {
-        nodes.createTopic("joined", 1, 1);
-        nodes.createTopic("joined-other", 1, 1);
-        http().produceNumbers("joined", 0, 1);
-        http().produceNumbers("joined-other", 0, 1);
-        TopicPartition partition = new TopicPartition("joined", 0);
-        OffsetAndMetadata ofStream = new OffsetAndMetadata(1, "http-stream");
-        try (EventStream stream =
-                        new EventStream(http().uri() + "/topics/joined/stream?group=joined&from=earliest", "");
-                KafkaConsumer<String, String> consumer = Clients.consumer(
-                        nodes.bootstrap(),
-                        Map.of(
-                                "group.id",
-                                "joined",
-                                "group.protocol",
-                                "consumer",
-                                "enable.auto.commit",
-                                false,
-                                "auto.offset.reset",
-                                "earliest"))) {
-            stream.take("message", 1);
-            Await.until(
-                    "the stream has committed",
-                    () -> consumer.committed(Set.of(partition)).containsValue(ofStream));
-            consumer.subscribe(List.of("joined-other"));
-            ClientSession.poll(consumer, 1);
-
-            http().produceNumbers("joined", 1, 3);
-
-            assertThat(stream.take("error", 1).get(0).fields().encode()).contains("Kafka consumers");
-            assertThat(consumer.committed(Set.of(partition))).containsEntry(partition, ofStream);
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.testkit.Await;
 import io.millrace.testkit.EventStream;
+import io.millrace.testkit.EventStream.Event;
 import io.millrace.testkit.HostedNode;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.SocketStream;
@@ -51,14 +52,11 @@ class GroupStreamFailoverTest {
             List<Integer> ofEvents = new ArrayList<>();
             try (EventStream events = new EventStream(eventNode.uri() + path(eventGroup), "");
                     SocketStream socket = new SocketStream(vertx, socketNode.uri(), path(socketGroup))) {
-                Supplier<Integer> nextOfSocket =
-                        () -> socket.next().getJsonObject("record").getInteger("value");
-                Supplier<Integer> nextOfEvents = () -> events.next().fields().getInteger("value");
+                Supplier<Event> nextOfSocket = () -> nextRecord(socket);
+                Supplier<Event> nextOfEvents = () -> events.take("message", 1).get(0);
                 eventNode.produceNumbers(TOPIC, 0, 60);
-                readUntil(60, nextOfEvents, ofEvents);
-                readUntil(60, nextOfSocket, ofSocket);
-                awaitCommitted(eventNode, eventGroup);
-                awaitCommitted(eventNode, socketGroup);
+                eventNode.commitEvent(TOPIC, eventGroup, readUntil(60, nextOfEvents, ofEvents));
+                eventNode.commitEvent(TOPIC, socketGroup, readUntil(60, nextOfSocket, ofSocket));
                 ofEvents.clear();
                 ofSocket.clear();
                 eventNode.produceNumbers(TOPIC, 60, 120);
@@ -118,20 +116,25 @@ class GroupStreamFailoverTest {
                 () -> leaders(http, TOPIC).stream().allMatch(leader -> leader > 0 && leader != gone));
     }
 
-    private static void awaitCommitted(HttpProbe http, String group) {
-        Await.until(
-                group + " has committed everything",
-                () -> http.get("/admin/groups/" + group + "/lag").json().getLong("lag") == 0);
-    }
-
     private static String path(String group) {
-        return "/topics/" + TOPIC + "/stream?group=" + group + "&from=earliest&format=json";
+        return "/api/v1/topics/" + TOPIC + "/stream?group=" + group;
     }
 
-    /** Reads until so many different values have come. */
-    private static void readUntil(int count, Supplier<Integer> next, List<Integer> values) {
-        while (new HashSet<>(values).size() < count) {
-            values.add(next.get());
+    private static Event nextRecord(SocketStream socket) {
+        JsonObject message = socket.next();
+        while (!message.containsKey("record")) {
+            message = socket.next();
         }
+        return new Event("message", message.getString("id"), message.getJsonObject("record"));
+    }
+
+    /** Reads until there are so many different values, and returns the last event ID. */
+    private static String readUntil(int count, Supplier<Event> next, List<Integer> values) {
+        Event event;
+        do {
+            event = next.get();
+            values.add(Integer.valueOf(event.fields().getString("value")));
+        } while (new HashSet<>(values).size() < count);
+        return event.id();
     }
 }

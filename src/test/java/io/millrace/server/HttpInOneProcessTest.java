@@ -397,7 +397,8 @@ class HttpInOneProcessTest {
             assertThat(looking.post("/admin/topics?dry_run=true", "{\"topic_name\":\"t\"}")
                             .status())
                     .isEqualTo(200);
-            assertThat(looking.get("/topics/t/stream?group=g").errorCode()).isEqualTo(40301);
+            assertThat(looking.get("/api/v1/topics/t/stream?group=g").errorCode())
+                    .isEqualTo(40301);
             assertThat(looking.get("/admin/cluster").status()).isEqualTo(200);
         }
     }

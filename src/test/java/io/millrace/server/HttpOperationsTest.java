@@ -5,16 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.cli.CommandRunner;
 import io.millrace.cli.terminal.CapturedConsole;
 import io.millrace.testkit.Await;
+import io.millrace.testkit.EventStream;
+import io.millrace.testkit.EventStream.Event;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.HttpProbe.Answer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.net.HttpURLConnection;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -275,14 +271,13 @@ class HttpOperationsTest {
     @Test
     void aStreamOfAGroupGoesOnWhereTheGroupIsOnAnyNode() throws Exception {
         nodes.createTopic("shared-stream", 3, 3);
-        String path = "/topics/shared-stream/stream?group=streamers&from=earliest";
+        String path = "/api/v1/topics/shared-stream/stream?group=streamers&from=earliest";
         produce("shared-stream", 60, null);
-        List<Integer> first = new ArrayList<>();
-        try (EventReader events = new EventReader(nodes.http(0).uri() + path)) {
-            events.read(60, first);
-            Await.until(
-                    "everything is committed",
-                    () -> ok(nodes.http(1).get("/admin/groups/streamers/lag")).getLong("lag") == 0);
+        List<Event> first;
+        try (EventStream events = new EventStream(nodes.http(0).uri() + path, "")) {
+            first = events.take("message", 60);
+            nodes.http(1)
+                    .commitEvent("shared-stream", "streamers", first.get(59).id());
         }
         Await.until(
                 "the reader that went is no member any more",
@@ -290,20 +285,21 @@ class HttpOperationsTest {
                         .getJsonArray("members")
                         .isEmpty());
         produce("shared-stream", 30, null);
-        List<Integer> second = new ArrayList<>();
-        try (EventReader events = new EventReader(nodes.http(2).uri() + path)) {
-            events.read(30, second);
+        List<Event> second;
+        try (EventStream events = new EventStream(nodes.http(2).uri() + path, "")) {
+            second = events.take("message", 30);
         }
 
         assertThat(first)
+                .extracting(event -> Integer.valueOf(event.fields().getString("value")))
                 .containsExactlyInAnyOrderElementsOf(
                         IntStream.range(0, 60).boxed().toList());
         assertThat(second)
+                .extracting(event -> Integer.valueOf(event.fields().getString("value")))
                 .containsExactlyInAnyOrderElementsOf(
                         IntStream.range(0, 30).boxed().toList());
-        assertThat(nodes.http(1).get(path + "&partition=1").errorCode()).isEqualTo(40003);
-        assertThat(nodes.http(1).get(path.replace("earliest", "17")).errorCode())
-                .isEqualTo(40003);
+        assertThat(nodes.http(1).get(path + "&partition=1").status()).isEqualTo(400);
+        assertThat(nodes.http(1).get(path.replace("earliest", "17")).status()).isEqualTo(400);
     }
 
     /** Lets another node coordinate all groups; returns when it does. */
@@ -369,32 +365,5 @@ class HttpOperationsTest {
             return found.size() >= count;
         });
         return found;
-    }
-
-    /** Reads Server-Sent Events whose records have numbers as values, until it is closed. */
-    private static final class EventReader implements AutoCloseable {
-        private final HttpURLConnection connection;
-        private final BufferedReader lines;
-
-        EventReader(String address) throws IOException {
-            connection = (HttpURLConnection) URI.create(address).toURL().openConnection();
-            connection.setReadTimeout((int) Await.PATIENCE.toMillis());
-            lines = new BufferedReader(new InputStreamReader(connection.getInputStream(), StandardCharsets.UTF_8));
-        }
-
-        void read(int count, List<Integer> values) throws IOException {
-            while (values.size() < count) {
-                String line = lines.readLine();
-                assertThat(line).as("the stream ended").isNotNull().doesNotContain("event: error");
-                if (line.startsWith("data: ")) {
-                    values.add(Integer.parseInt(new JsonObject(line.substring("data: ".length())).getString("value")));
-                }
-            }
-        }
-
-        @Override
-        public void close() {
-            connection.disconnect();
-        }
     }
 }

@@ -27,7 +27,6 @@ import java.util.Locale;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterAll;
@@ -172,14 +171,15 @@ class HttpStreamsTest {
     }
 
     @Test
-    void aGroupStreamIgnoresAHeaderThatIsNotAnEventId() throws IOException {
-        http.createTopic("initial-id", 1);
-        produce("initial-id", 0, 3);
-        List<Integer> values = new ArrayList<>();
+    void rejectsAGroupOnTheRouteWithoutAcknowledgments() {
+        http.createTopic("unacknowledged", 1);
+        produce("unacknowledged", 0, 3);
 
-        read("/topics/initial-id/stream?group=initial-id&from=earliest", "0", 3, values);
+        Answer answer = http.get("/topics/unacknowledged/stream?group=unacknowledged&from=earliest");
 
-        assertThat(values).containsExactlyInAnyOrder(0, 1, 2);
+        assertThat(answer.errorCode()).isEqualTo(40003);
+        assertThat(answer.body()).contains("/api/v1/topics/unacknowledged/stream");
+        assertThat(http.get("/admin/groups/unacknowledged").status()).isEqualTo(404);
     }
 
     @Test
@@ -277,55 +277,6 @@ class HttpStreamsTest {
         }
         assertThat(bodies).isGreaterThan(15);
         http.delete("/consumers/0/instances/0");
-    }
-
-    @Test
-    void resumesAGroupAfterTheLastEventAlthoughMoreWasCommitted() throws Exception {
-        http.createTopic("resumed", 3);
-        produce("resumed", 0, 200);
-        String path = "/topics/resumed/stream?group=resumed&from=earliest";
-        List<Integer> values = new ArrayList<>();
-        String id;
-        try (EventStream first = new EventStream(http.uri() + path, "");
-                Admin admin = Clients.admin(node.bootstrap())) {
-            List<EventStream.Event> handled = first.take("message", 200).subList(0, 5);
-            handled.forEach(event -> values.add(Integer.parseInt(event.fields().getString("value"))));
-            id = handled.get(4).id();
-            Await.until(
-                    "all records are committed",
-                    () ->
-                            admin
-                                            .listConsumerGroupOffsets("resumed")
-                                            .partitionsToOffsetAndMetadata()
-                                            .get()
-                                            .values()
-                                            .stream()
-                                            .mapToLong(OffsetAndMetadata::offset)
-                                            .sum()
-                                    == 200);
-        }
-
-        id = read(path, id, 95, values);
-        produce("resumed", 200, 210);
-        read(path, id, 110, values);
-
-        assertThat(values).hasSize(210).doesNotHaveDuplicates();
-    }
-
-    @Test
-    void aGroupCommitsTheRecordsBeforeOneThatEndsItsStream() {
-        http.createTopic("mixed", 1);
-        produce("mixed", 0, 2);
-        http.send("POST", "/api/v1/topics/mixed/records", "text/plain", "not JSON");
-        String url = http.uri() + "/topics/mixed/stream?group=mixed&from=earliest&format=json";
-
-        try (EventStream first = new EventStream(url, "")) {
-            first.take("message", 2);
-            assertThat(first.next().name()).isEqualTo("error");
-        }
-        try (EventStream second = new EventStream(url, "0:2")) {
-            assertThat(second.next().name()).isEqualTo("error");
-        }
     }
 
     @Test

@@ -183,4 +183,14 @@ public final class HttpProbe {
     public static Optional<OpenApiValidator> validator() {
         return Optional.ofNullable(VALIDATOR.get());
     }
+
+    /** Commits an event of a group's stream. Repeats the request while the coordinator moves. */
+    public void commitEvent(String topic, String group, String eventId) {
+        String path = "/api/v1/topics/" + topic + "/groups/" + group + "/commit";
+        Await.until(
+                "the event is committed",
+                Await.PATIENCE,
+                () -> post(path, JsonObject.of("id", eventId).encode()),
+                answer -> answer.status() == 200);
+    }
 }

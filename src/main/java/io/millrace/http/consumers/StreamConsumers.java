@@ -1,20 +1,14 @@
 package io.millrace.http.consumers;
 
 import io.millrace.common.TopicPartition;
-import io.millrace.coordinator.group.command.SkipRecords;
 import io.millrace.coordinator.runtime.CoordinatorLookup;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.Problems;
 import io.millrace.http.cluster.BrokerCall;
 import io.millrace.http.cluster.BrokerCall.None;
 import io.millrace.http.cluster.ForwardedRequests;
-import io.millrace.http.consumers.ConsumerMessages.ConsumerOffset;
-import io.millrace.http.consumers.ConsumerMessages.ConsumerOffsets;
 import io.millrace.http.consumers.ConsumerMessages.CreatedConsumer;
 import io.millrace.http.consumers.ConsumerMessages.Subscription;
-import io.millrace.http.proxy.NamedPartition;
-import io.millrace.metadata.TopicRegistration;
-import io.millrace.service.consume.ConsumeService;
 import io.millrace.service.hosted.ConsumerHub;
 import io.millrace.service.hosted.OffsetConsumer;
 import io.vertx.core.Future;
@@ -24,14 +18,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * The group members of streams. Each is a hosted consumer that is never polled, because a stream reads the records itself.
  * Thread-safe because it has no mutable state.
  */
-public record StreamConsumers(
-        ConsumerHub hub, ConsumeService consume, CoordinatorLookup coordinators, ForwardedRequests forwarded) {
+public record StreamConsumers(ConsumerHub hub, CoordinatorLookup coordinators, ForwardedRequests forwarded) {
     /** The header that marks the calls of a stream. Requests received over HTTP never have it. */
     static final String STREAM = "stream";
 
@@ -40,9 +32,6 @@ public record StreamConsumers(
     private static final BrokerCall<Call, CreatedConsumer> CREATE = call("consumer-create", CreatedConsumer.class);
     private static final BrokerCall<Call, None> SUBSCRIBE = call("consumer-subscribe", None.class);
     private static final BrokerCall<Call, Subscription> ASSIGNMENT = call("consumer-subscription", Subscription.class);
-    private static final BrokerCall<Call, ConsumerOffsets> COMMITTED =
-            call("consumer-committed", ConsumerOffsets.class);
-    private static final BrokerCall<Call, None> COMMIT = call("consumer-commit", None.class);
     private static final BrokerCall<Call, None> DELETE = call("consumer-delete", None.class);
 
     /** A hosted consumer, and the client for which it acts. */
@@ -92,30 +81,6 @@ public record StreamConsumers(
                         .flatMap(topic -> topic.values().stream())
                         .flatMap(List::stream)
                         .toList());
-    }
-
-    public Future<Map<Integer, Long>> committed(Member member, TopicRegistration topic) {
-        return route(
-                member,
-                () -> consume.committed(member.groupId(), topic).map(Problems::valueOf),
-                COMMITTED,
-                () -> new ConsumerMessages.ConsumerPartitions(topic.partitions().stream()
-                        .map(each -> new NamedPartition(topic.name(), each.partition()))
-                        .toList()),
-                found -> found.offsets().stream()
-                        .collect(Collectors.toMap(ConsumerOffset::partition, ConsumerOffset::offset)));
-    }
-
-    public Future<?> commit(Member member, TopicRegistration topic, Map<Integer, Long> offsets) {
-        return route(
-                member,
-                () -> find(member).commit(topic, offsets).map(BrokerCall.NONE),
-                COMMIT,
-                () -> new ConsumerOffsets(offsets.entrySet().stream()
-                        .map(at -> new ConsumerOffset(
-                                topic.name(), at.getKey(), at.getValue(), SkipRecords.STREAM_METADATA))
-                        .toList()),
-                Function.identity());
     }
 
     public Future<?> delete(Member member) {

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The partitions that a group assigns to a stream of the application API, from the committed offsets. Only the client commits, through
+ * The partitions that a group assigns to a stream, from the committed offsets. Only the client commits, through
  * {@link StreamOffsets}. Owned by the connection's event loop.
  *
  * <p>Invariant: every record before the positions of an event ID was committed or sent on this connection. Committing an ID
@@ -57,7 +57,7 @@ final class AcknowledgedStream implements PartitionSource {
             Map<Integer, Long> start = new HashMap<>(committed);
             start.putAll(positions.offsets());
             start.keySet().retainAll(partitions);
-            positions.assign(start, Map.of());
+            positions.assign(start);
             assigned = true;
             return start;
         });

@@ -1,7 +1,10 @@
 package io.millrace.http.stream;
 
 import io.millrace.http.MediaTypes;
+import io.millrace.http.ProblemCode;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RequiredPermissions;
+import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
 import io.millrace.http.StreamRoute;
 import io.millrace.http.app.AppRecordWriter;
@@ -12,7 +15,10 @@ import io.millrace.metadata.TopicRegistration;
 import io.millrace.security.access.Operation;
 import io.vertx.core.MultiMap;
 import io.vertx.ext.web.RoutingContext;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Serves the streams of the application API. Thread-safe because it has no mutable state. */
 public final class AppStreamResource {
@@ -23,14 +29,11 @@ public final class AppStreamResource {
 
     private final StreamConnections connections;
     private final StreamOffsets offsets;
-
     private final PayloadCodec codec;
 
     public AppStreamResource(StreamConnections connections, StreamOffsets offsets, PayloadCodec codec) {
-
         this.connections = connections;
         this.offsets = offsets;
-
         this.codec = codec;
     }
 
@@ -38,7 +41,7 @@ public final class AppStreamResource {
         routes
                 .get(
                         "/api/v1/topics/{topic}/stream",
-                        RequiredPermissions.onTopic(Operation.READ).and(TopicStreamResource::ofGroup),
+                        RequiredPermissions.onTopic(Operation.READ).and(AppStreamResource::ofGroup),
                         "Streams a topic as Server-Sent Events or over a WebSocket")
                 .application()
                 .description(
@@ -67,9 +70,15 @@ public final class AppStreamResource {
         offsets.addTo(routes);
     }
 
+    private static List<RoutePermission> ofGroup(Map<String, String> path, Map<String, String> query) {
+        return Stream.ofNullable(query.get("group"))
+                .map(name -> RoutePermission.onGroup(Operation.READ, name))
+                .toList();
+    }
+
     private void open(RoutingContext context) {
         MultiMap query = context.queryParams();
-        Optional<String> group = TopicStreamResource.group(query::get);
+        Optional<String> group = Optional.ofNullable(query.get("group"));
         TopicRegistration topic = connections.admit(context, group);
         AppRecordWriter writer = new AppRecordWriter(
                 codec.visibleTo(StreamRoute.permissions(context)),
@@ -82,7 +91,7 @@ public final class AppStreamResource {
                     context, topic, format, new StreamStart(query, topic, connections.offsets(), format), last);
             return;
         }
-        boolean fromLatest = TopicStreamResource.resetPolicy(query).equals(Optional.of("latest"));
+        boolean fromLatest = startsAtLatest(query);
         connections.open(
                 context,
                 topic,
@@ -99,5 +108,24 @@ public final class AppStreamResource {
         return Optional.ofNullable(values.get(parameter.name()))
                 .filter(text -> !text.isEmpty())
                 .map(text -> EventId.parse(parameter.name(), text));
+    }
+
+    /** Returns where a group without committed offsets starts. It cannot specify an offset, a timestamp or partitions. */
+    private static boolean startsAtLatest(MultiMap query) {
+        for (String other : List.of("timestamp", "partition")) {
+            if (query.contains(other)) {
+                throw new RequestRejectedException(
+                        ProblemCode.BAD_PARAMETER,
+                        "A stream with a group resumes from the group's committed offsets. Remove " + other
+                                + " from the request.");
+            }
+        }
+        String from = query.get("from");
+        if (from != null && !from.equals("earliest") && !from.equals("latest")) {
+            throw new RequestRejectedException(
+                    ProblemCode.BAD_PARAMETER,
+                    "from=" + from + " must be earliest or latest when a group is specified.");
+        }
+        return "latest".equals(from);
     }
 }

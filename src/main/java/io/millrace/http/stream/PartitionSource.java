@@ -1,10 +1,8 @@
 package io.millrace.http.stream;
 
-import io.millrace.http.cluster.OffsetSelector;
 import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import java.util.Map;
-import java.util.Optional;
 
 /** Decides which partitions a {@link TopicStream} reads, and where it starts. Owned by the connection's event loop. */
 interface PartitionSource {
@@ -29,20 +27,6 @@ interface PartitionSource {
 
     /** Returns the longest time between updates while there are no records. */
     int updateIntervalMs();
-
-    /** Returns whether the stream waits for a deleted topic to be created again. */
-    default boolean outlivesTopic() {
-        return false;
-    }
-
-    /**
-     * Returns where to continue after a position that is not in the log, or empty to end the stream.
-     *
-     * @param deleted whether the position is before the log start offset, rather than after the end
-     */
-    default Optional<OffsetSelector> onOutOfRange(int partition, boolean deleted) {
-        return Optional.empty();
-    }
 
     /** Called periodically, also while the client is not reading. */
     default void keepAlive() {}

@@ -7,7 +7,6 @@ import io.millrace.http.consumers.StreamConsumers;
 import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -17,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * The group member of a stream: a consumer that the group coordinator hosts only for its assignment. If the coordinator moves,
  * the stream rejoins at the new one. Owned by the connection's event loop.
  */
-final class StreamMember implements StreamGroup {
+final class StreamMember {
     private static final Logger log = LoggerFactory.getLogger(StreamMember.class);
 
     /** How often a stream checks its assignment. */
@@ -56,8 +55,8 @@ final class StreamMember implements StreamGroup {
         return groupId;
     }
 
-    @Override
-    public Future<Set<Integer>> assignment(TopicRegistration topic) {
+    /** Joins the group if necessary, and returns the assigned partitions. */
+    Future<Set<Integer>> assignment(TopicRegistration topic) {
         if (closed) {
             return Future.failedFuture(
                     new RequestRejectedException(ProblemCode.NOT_READY, "The broker is shutting down."));
@@ -85,18 +84,8 @@ final class StreamMember implements StreamGroup {
         });
     }
 
-    @Override
-    public Future<Map<Integer, Long>> committed(TopicRegistration topic) {
-        return here(consumers.committed(member(name), topic));
-    }
-
-    @Override
-    public Future<?> commit(TopicRegistration topic, Map<Integer, Long> offsets) {
-        return here(consumers.commit(member(name), topic, offsets));
-    }
-
-    @Override
-    public void keepAlive() {
+    /** Keeps the member from expiring as if its broker had failed. */
+    void keepAlive() {
         if (!name.isEmpty()) {
             consumers
                     .assignment(member(name))
@@ -105,14 +94,13 @@ final class StreamMember implements StreamGroup {
         }
     }
 
-    @Override
-    public void abandon() {
+    /** Replaces the member with a new one when the assignment is next requested. */
+    void abandon() {
         previousName = name.isEmpty() ? previousName : name;
         name = "";
     }
 
-    @Override
-    public void close() {
+    void close() {
         closed = true;
         joinedStreams.remove(this);
         abandon();

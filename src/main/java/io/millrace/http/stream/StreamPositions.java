@@ -5,7 +5,6 @@ import io.millrace.common.TopicId;
 import io.millrace.http.stream.EventPositions.Checkpoint;
 import io.vertx.core.Future;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -32,7 +31,6 @@ public final class StreamPositions {
     private final CheckpointStore checkpoints;
     private final Clock clock;
     private final Map<Integer, Long> offsets = new TreeMap<>();
-    private final Map<Integer, Long> limits = new HashMap<>();
 
     private Optional<Checkpoint> checkpoint = Optional.empty();
     private final Map<Integer, Long> changes = new TreeMap<>();
@@ -49,17 +47,10 @@ public final class StreamPositions {
         return Collections.unmodifiableMap(offsets);
     }
 
-    /** Returns the offset before which reading stops in a partition. */
-    long limit(int partition) {
-        return limits.getOrDefault(partition, Long.MAX_VALUE);
-    }
-
-    /** Replaces all partitions. Those without a limit are followed indefinitely. */
-    void assign(Map<Integer, Long> start, Map<Integer, Long> newLimits) {
+    /** Replaces all partitions. */
+    void assign(Map<Integer, Long> start) {
         offsets.clear();
         offsets.putAll(start);
-        limits.clear();
-        limits.putAll(newLimits);
         checkpoint = Optional.empty();
     }
 

@@ -128,7 +128,6 @@ final class StreamReader {
     private FetchCommand command(int waitMs) {
         int readBytes = broker.memory().isLowForStreams() ? Backlog.FREE_BYTES : READ_BYTES;
         List<PartitionRead> reads = positions.offsets().entrySet().stream()
-                .filter(at -> at.getValue() < positions.limit(at.getKey()))
                 .map(at -> new PartitionRead(topic.id(), topic.name(), at.getKey(), at.getValue(), readBytes, -1, -1))
                 .collect(Collectors.toCollection(ArrayList::new));
         Collections.rotate(reads, -firstRead);
@@ -228,29 +227,19 @@ final class StreamReader {
         if (problem.code() != ProblemCode.OFFSET_OUT_OF_RANGE) {
             return Future.succeededFuture();
         }
-        return find(read, new OffsetSelector.Earliest()).compose(start -> {
-            boolean deleted = start > read.offset();
-            if (deleted && format.hasNotices()) {
-                positions.move(read.partition(), start);
-                return notice(
-                        StreamNotice.GAP,
-                        "Offsets " + read.offset() + " to " + (start - 1) + " of " + topic.name() + "-"
-                                + read.partition() + " were deleted before they were streamed.");
-            }
-            return find(
-                            read,
-                            source.onOutOfRange(read.partition(), deleted)
-                                    .orElseThrow(() -> new RequestRejectedException(problem)))
-                    .map(offset -> {
-                        positions.move(read.partition(), offset);
-                        return null;
-                    });
-        });
-    }
-
-    private Future<Long> find(PartitionRead read, OffsetSelector selector) {
-        return selector.resolve(broker.offsets(), partition(read), format.isolation())
-                .map(Problems::valueOf);
+        return new OffsetSelector.Earliest()
+                .resolve(broker.offsets(), partition(read), format.isolation())
+                .map(Problems::valueOf)
+                .compose(start -> {
+                    if (start <= read.offset() || !format.hasNotices()) {
+                        throw new RequestRejectedException(problem);
+                    }
+                    positions.move(read.partition(), start);
+                    return notice(
+                            StreamNotice.GAP,
+                            "Offsets " + read.offset() + " to " + (start - 1) + " of " + topic.name() + "-"
+                                    + read.partition() + " were deleted before they were streamed.");
+                });
     }
 
     /** The events of one read. It does not keep the fetched batches while the client is slow. */
@@ -284,19 +273,16 @@ final class StreamReader {
 
         private void extract(
                 PartitionRead read, InMemoryFetchResult found, TransactionStates states, RecordBudget budget) {
-            long limit = positions.limit(read.partition());
             FetchedRecordExtractor records =
                     new FetchedRecordExtractor(topic.name(), read.partition(), read.offset(), found).within(budget);
             try {
-                records.forEach(record -> record.offset() >= limit
-                        || source.skips(record.timestampMs())
-                        || add(record, records.stateIn(states)));
+                records.forEach(record -> source.skips(record.timestampMs()) || add(record, records.stateIn(states)));
             } catch (RequestRejectedException unreadable) {
                 obstacle = Future.failedFuture(unreadable);
                 stopped = true;
             }
             if (records.nextOffset() != read.offset()) {
-                events.add(new Event(read.partition(), Math.min(limit, records.nextOffset()), null));
+                events.add(new Event(read.partition(), records.nextOffset(), null));
             }
         }
 
@@ -324,7 +310,7 @@ final class StreamReader {
         Future<Void> send() {
             // A partition without a leader ends every wait at once.
             boolean idle = events.isEmpty() && !errors.isEmpty();
-            // A group commits these events before the stream fails, in a later read that has nothing else to send.
+            // The stream fails only in a later read, which has nothing else to send.
             Future<?> cleared = events.isEmpty() ? obstacle : obstacle.otherwiseEmpty();
             String idPrefix = format.eventIdPrefix(topic.id());
             return AsyncLoop.forEach(events, event -> write(event, idPrefix))

@@ -71,7 +71,7 @@ final class StreamStart implements PartitionSource {
                             : startOf(partition.partition() > highest).resolve(offsets, partition, format.isolation());
                 })
                 .map(start -> {
-                    positions.assign(start, Map.of());
+                    positions.assign(start);
                     return true;
                 });
     }

@@ -142,7 +142,7 @@ final class TopicStream {
             resetCount = count;
             return true;
         }
-        if (resets.count() == resetCount && !source.outlivesTopic()) {
+        if (resets.count() == resetCount) {
             sink.fail("Topic '" + topic.name() + "' does not exist anymore. It was deleted.");
             return false;
         }

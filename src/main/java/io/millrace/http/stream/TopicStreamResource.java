@@ -6,11 +6,9 @@ import static io.millrace.security.access.Operation.READ;
 import io.millrace.http.MediaTypes;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
-import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
 import io.millrace.http.ServerSentEvent;
 import io.millrace.http.StreamRoute;
-import io.millrace.http.cluster.OffsetSelector;
 import io.millrace.http.decoding.PayloadCodec;
 import io.millrace.http.decoding.RecordFormatConverter;
 import io.millrace.http.proxy.ReadOptionsParser;
@@ -20,11 +18,7 @@ import io.millrace.http.spec.Param;
 import io.millrace.metadata.TopicRegistration;
 import io.vertx.core.MultiMap;
 import io.vertx.ext.web.RoutingContext;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Streams a topic as WebSocket messages, or as Server-Sent Events that a client can resume from its last event ID.
@@ -32,14 +26,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TopicStreamResource {
     private final StreamConnections connections;
-
-    private final StreamOffsets offsets;
     private final PayloadCodec codec;
 
-    public TopicStreamResource(StreamConnections connections, StreamOffsets offsets, PayloadCodec codec) {
-        this.offsets = offsets;
+    public TopicStreamResource(StreamConnections connections, PayloadCodec codec) {
         this.connections = connections;
-
         this.codec = codec;
     }
 
@@ -47,7 +37,7 @@ public final class TopicStreamResource {
         routes
                 .get(
                         "/topics/{topic}/stream",
-                        onTopic(READ).and(TopicStreamResource::ofGroup),
+                        onTopic(READ),
                         "Streams a topic as Server-Sent Events or over a WebSocket. Last-Event-ID resumes the stream")
                 .query(
                         Param.text("from", "Where to start, such as earliest or latest"),
@@ -59,8 +49,7 @@ public final class TopicStreamResource {
                                 "json",
                                 "text",
                                 "binary"),
-                        Param.text("group", "Consumer group to join"),
-                        StreamOffsets.TAKE_OVER,
+                        Param.text("group", "Rejected. A group uses `/api/v1/topics/{topic}/stream`"),
                         ReadOptionsParser.ISOLATION)
                 .produces(MediaTypes.EVENT_STREAM)
                 .returns(StreamedRecords.StreamedConsumerRecord.class)
@@ -68,20 +57,16 @@ public final class TopicStreamResource {
                 .stream(this::open);
     }
 
-    static List<RoutePermission> ofGroup(Map<String, String> path, Map<String, String> query) {
-        return group(query::get).map(name -> RoutePermission.onGroup(READ, name)).stream()
-                .toList();
-    }
-
-    /** Returns the group that a stream consumes for, if any. Shared by authorization and the stream. */
-    static Optional<String> group(Function<String, @Nullable String> query) {
-        return Optional.ofNullable(query.apply("group"));
-    }
-
     private void open(RoutingContext context) {
         MultiMap query = context.queryParams();
-        Optional<String> group = group(query::get);
-        TopicRegistration topic = connections.admit(context, group);
+        TopicRegistration topic = connections.admit(context, Optional.empty());
+        if (query.contains("group")) {
+            throw new RequestRejectedException(
+                    ProblemCode.BAD_PARAMETER,
+                    "This route has no acknowledgments, so a group would skip the records that its client has not handled. Use"
+                            + " /api/v1/topics/" + topic.name()
+                            + "/stream with the same group, and commit its events.");
+        }
         EmbeddedFormat embedded =
                 query.contains("format") ? EmbeddedFormat.named(query.get("format")) : EmbeddedFormat.TEXT;
         StreamFormat format = new StreamFormat.Proxy(
@@ -89,44 +74,12 @@ public final class TopicStreamResource {
                 new RecordWriter(embedded),
                 ReadOptionsParser.isolation(query),
                 connections.consume().cluster());
-        Optional<String> header = Optional.ofNullable(context.request().getHeader("Last-Event-ID"))
-                .filter(id -> !id.isEmpty());
-        Optional<EventId> last = header.flatMap(id -> EventId.parse(id, topic.id()));
-        // A group has its committed offsets, so it can ignore what is not an event ID, such as a client's initial 0.
-        if (header.isPresent() && last.isEmpty() && group.isEmpty()) {
-            throw new RequestRejectedException(
-                    ProblemCode.BAD_PARAMETER, "Last-Event-ID '" + header.get() + "' is not a valid stream event ID.");
-        }
-        PartitionSource source = group.isEmpty()
-                ? new StreamStart(query, topic, connections.offsets(), format)
-                : new GroupStream(
-                        connections.clock(),
-                        connections.member(context, group.get()),
-                        offsets.admission(group.get(), query),
-                        (selector, partition) -> selector.resolve(connections.offsets(), partition, format.isolation()),
-                        OffsetSelector.parse("from", resetPolicy(query).orElse("latest")));
-        connections.open(context, topic, format, source, last);
-    }
-
-    /**
-     * Returns the reset policy for a group without committed offsets. A group stream cannot specify an offset, a
-     * timestamp or partitions.
-     */
-    static Optional<String> resetPolicy(MultiMap query) {
-        for (String other : List.of("timestamp", "partition")) {
-            if (query.contains(other)) {
-                throw new RequestRejectedException(
-                        ProblemCode.BAD_PARAMETER,
-                        "A stream with a group resumes from the group's committed offsets. Remove " + other
-                                + " from the request.");
-            }
-        }
-        String from = query.get("from");
-        if (from != null && !from.equals("earliest") && !from.equals("latest")) {
-            throw new RequestRejectedException(
-                    ProblemCode.BAD_PARAMETER,
-                    "from=" + from + " must be earliest or latest when a group is specified.");
-        }
-        return Optional.ofNullable(from);
+        Optional<EventId> last = Optional.ofNullable(context.request().getHeader("Last-Event-ID"))
+                .filter(id -> !id.isEmpty())
+                .map(id -> EventId.parse(id, topic.id())
+                        .orElseThrow(() -> new RequestRejectedException(
+                                ProblemCode.BAD_PARAMETER,
+                                "Last-Event-ID '" + id + "' is not a valid stream event ID.")));
+        connections.open(context, topic, format, new StreamStart(query, topic, connections.offsets(), format), last);
     }
 }

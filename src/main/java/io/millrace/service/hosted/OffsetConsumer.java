@@ -4,7 +4,6 @@ import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.group.command.OffsetFetch;
-import io.millrace.coordinator.group.command.SkipRecords;
 import io.millrace.coordinator.group.event.ClientIdentity;
 import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.metadata.ClusterView;
@@ -16,7 +15,6 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -292,16 +290,6 @@ public final class OffsetConsumer extends HostedConsumer {
         offsets.forEach(each -> requireRead(each.partition().topic()));
         return positions.commit(offsets.stream()
                 .map(each -> Positions.toCommit(existing(each.partition()), each.offset(), each.metadata()))
-                .toList());
-    }
-
-    /** Commits a stream's offsets in exactly this topic, and not in a later one of its name. */
-    public Future<Void> commit(TopicRegistration topic, Map<Integer, Long> offsets) {
-        return positions.commit(offsets.entrySet().stream()
-                .map(at -> Positions.toCommit(
-                        new TopicIdPartition(topic.id(), topic.name(), at.getKey()),
-                        at.getValue(),
-                        SkipRecords.STREAM_METADATA))
                 .toList());
     }
 

@@ -100,14 +100,13 @@ class ReadersTest {
                         .toList());
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"/topics", "/api/v1/topics"})
-    void aStreamTakesOverAGroupOnlyOnRequest(String route) {
-        String name = "taken" + route.length();
+    @Test
+    void aStreamTakesOverAGroupOnlyOnRequest() {
+        String name = "taken";
         http.createTopic(name, 1);
         http.produceNumbers(name, 0, 3);
         http.post("/admin/groups/" + name + "/reset", "{\"topic\":\"" + name + "\",\"to\":\"earliest\"}");
-        String path = route + "/" + name + "/stream?group=" + name;
+        String path = "/api/v1/topics/" + name + "/stream?group=" + name;
 
         assertThat(http.get(path).body()).contains("take_over=true").doesNotContain("\"offset\"");
 

@@ -65,7 +65,7 @@ class StreamPositionsTest {
     private Map<Integer, Long> assign(int partitions) {
         Map<Integer, Long> offsets = new HashMap<>();
         IntStream.range(0, partitions).forEach(partition -> offsets.put(partition, 1_000_000_000L * partition));
-        positions.assign(offsets, Map.of());
+        positions.assign(offsets);
         return offsets;
     }
 
