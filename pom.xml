@@ -6,7 +6,7 @@
 
   <groupId>io.millrace</groupId>
   <artifactId>millrace</artifactId>
-  <version>1.0.0-rc2</version>
+  <version>1.0.0</version>
   <name>Millrace</name>
   <description>A distributed log broker that any Apache Kafka client can talk to, in one jar</description>
   <licenses>
