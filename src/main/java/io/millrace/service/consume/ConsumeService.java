@@ -66,7 +66,7 @@ public record ConsumeService(ClusterView cluster, GroupService groups, OffsetFin
     }
 
     /** Returns a group's committed offsets by partition. */
-    public Future<Outcome<Map<Integer, Long>>> committed(String groupId, TopicRegistration topic) {
+    private Future<Outcome<Map<Integer, Long>>> committed(String groupId, TopicRegistration topic) {
         return fetch(groupId, topic).map(outcome -> outcome.flatMap(ConsumeService::byPartition));
     }
 

@@ -275,6 +275,7 @@ public final class ConsumerGroup implements Group {
         if (unfenced || (stranger && commit.transaction().isPresent())) {
             return Optional.empty(); // Old versions of TxnOffsetCommit carry no member ID.
         }
+        // Only the streams of a 1.0.0-rc1 broker commit as members.
         if (member(commit.memberId())
                         .filter(member -> member.spec().client().isStream(member.memberId()))
                         .isPresent()
