@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -154,6 +155,33 @@ class BulkReaderTest {
                     .containsExactlyInAnyOrderElementsOf(
                             consumeAll(partitions).stream().filter(matches).toList());
         }
+    }
+
+    @Test
+    void keepsAMegabyteOfAResponseWhileFilteringAheadHoweverManyPartitionsItHas() throws Exception {
+        List<TopicPartition> partitions = createTopic("wide", 40);
+        try (var producer = producer(Map.of())) {
+            for (int count = 0; count < 800; count++) {
+                var unused = producer.send(new ProducerRecord<>("wide", count % 40, null, new byte[10_000]));
+            }
+        }
+        AtomicInteger kept = new AtomicInteger();
+        CompletableFuture<Thread> filtering = new CompletableFuture<>();
+        Predicate<ConsumedRecord> rejectsNone = record -> {
+            filtering.complete(Thread.currentThread());
+            return kept.incrementAndGet() < 0;
+        };
+        try (BoundedConsumer consumer = new BoundedConsumer(settings())) {
+            reader(consumer, assign(consumer, partitions), Optional.of(rejectsNone))
+                    .read(() -> true, record -> {
+                        Await.until(
+                                "the filter has stopped",
+                                () -> kept.get() >= 100 && filtering.join().getState() == Thread.State.WAITING);
+                        return false;
+                    });
+        }
+
+        assertThat(kept.get()).isBetween(100, 105);
     }
 
     @ParameterizedTest

@@ -5,16 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.cli.terminal.CapturedConsole;
 import io.millrace.cli.terminal.ExitCode;
+import io.millrace.security.own.GeneratedSecrets;
+import io.millrace.testkit.Await;
 import io.millrace.testkit.HttpNode;
+import io.millrace.testkit.ManualClock;
 import io.millrace.testkit.RequiresFeature;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -324,6 +329,59 @@ class ProduceConsumeTest {
         assertThat(reader.out().contains("new")).isFalse();
         if (options.contains("--group")) {
             assertThat(lines("consume " + topic + " --group " + topic).size()).isEqualTo(newRecords);
+        }
+    }
+
+    @Test
+    void aSlowReaderDoesNotCountAsASilentBroker() {
+        output("", "topic create slow -p 1");
+        output("first", "produce slow");
+        try (var producer = new KafkaProducer<>(
+                Map.<String, Object>of("bootstrap.servers", node().bootstrap(), "transactional.id", "slow"),
+                new ByteArraySerializer(),
+                new ByteArraySerializer())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            var unused = producer.send(new ProducerRecord<>("slow", new byte[1]));
+            producer.flush();
+            producer.abortTransaction();
+        }
+        output("last", "produce slow");
+        Await.until("the transaction has ended", () -> lines("consume slow").contains("last"));
+        ManualClock clock = new ManualClock(nowMs);
+        CapturedConsole reader = new CapturedConsole("", () -> clock.advanceMs(3_600_000));
+        // A rack turns the bulk reader off. Each fetch has one batch, so the aborted one makes a poll empty.
+        String command = "consume slow -X client.rack=a -X max.partition.fetch.bytes=1 -b " + node().bootstrap();
+
+        int exitCode = reader.runner(clock).run(command.split(" ", -1));
+
+        assertThat(exitCode).as(reader.err()).isZero();
+        assertThat(reader.out().lines()).containsExactly("first", "last");
+    }
+
+    @Test
+    void failsIfTheBrokersRejectTheLoginOfTheTopicCheck(@TempDir Path keys, @TempDir Path data) throws IOException {
+        GeneratedSecrets secrets = new GeneratedSecrets(keys);
+        secrets.createShared(secrets, "127.0.0.1:1", Instant.now());
+        try (HttpNode broker = HttpNode.start(
+                data, "listeners", "SASL_PLAINTEXT://127.0.0.1:0", "security.secrets.dir", keys.toString())) {
+            String login = " -X security.protocol=SASL_PLAINTEXT --command-config " + secrets.clientConfigFile()
+                    + " -b " + broker.bootstrap().split(" ", -1)[0];
+            Consumer<String> succeed = command -> {
+                CapturedConsole console = new CapturedConsole("a");
+                assertThat(console.runner().run((command + login).split(" ", -1)))
+                        .as(console::err)
+                        .isZero();
+            };
+            succeed.accept("topic create guarded -p 1");
+            succeed.accept("produce guarded");
+            CapturedConsole reader = new CapturedConsole("", () -> succeed.accept("user password admin"));
+
+            // This read ends with a check of its topic.
+            int exitCode = reader.runner().run(("consume guarded --read-uncommitted -n 1" + login).split(" ", -1));
+
+            assertThat(exitCode).isNotZero();
+            assertThat(reader.err()).containsIgnoringCase("authentication");
         }
     }
 

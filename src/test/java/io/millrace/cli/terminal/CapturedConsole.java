@@ -1,6 +1,7 @@
 package io.millrace.cli.terminal;
 
 import io.millrace.cli.CommandRunner;
+import io.millrace.common.Clock;
 import io.millrace.common.SystemClock;
 import io.millrace.server.CommandWiring;
 import java.io.ByteArrayInputStream;
@@ -51,11 +52,15 @@ public final class CapturedConsole {
 
     /** Runs commands on this console; none of them may start a node. */
     public CommandRunner runner() {
+        return runner(SystemClock.INSTANCE);
+    }
+
+    public CommandRunner runner(Clock clock) {
         return CommandWiring.runner(
                 console(),
                 request -> {
                     throw new AssertionError("nothing is started");
                 },
-                SystemClock.INSTANCE);
+                clock);
     }
 }

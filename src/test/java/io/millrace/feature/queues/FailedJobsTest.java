@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.millrace.testkit.Await;
+import io.millrace.testkit.ClientSession;
 import io.millrace.testkit.Clients;
 import io.millrace.testkit.HttpNode;
 import io.millrace.testkit.HttpProbe;
@@ -287,6 +288,37 @@ class FailedJobsTest {
                 .containsExactlyInAnyOrderElementsOf(
                         IntStream.range(0, jobs).boxed().toList());
         assertThat(records(http.get(queue + "failed"))).isEmpty();
+    }
+
+    /** Each of these jobs needs a range of its own in the ledger, which has room for 5,000. */
+    @Test
+    void aRedriveOfMoreScatteredJobsThanTheLedgerHoldsRedrivesTheFirstOnes() {
+        int jobs = 5_100;
+        String queue = create("scattered", "scattered", jobs);
+        fail(queue, "reject", jobs, new JsonObject());
+        try (var consumer = Clients.consumer(node.bootstrap(), Map.of("auto.offset.reset", "earliest"));
+                var producer = Clients.producer(node.bootstrap(), Map.of())) {
+            http.post(
+                    "/admin/topics",
+                    "{\"topic_name\":\"dlq.both\",\"partitions_count\":1,"
+                            + "\"configs\":{\"errors.deadletterqueue.group.enable\":\"true\"}}");
+            consumer.assign(List.of(new TopicPartition("dlq.queue.scattered", 0)));
+            for (var record : ClientSession.poll(consumer, jobs)) {
+                for (String group : List.of("scattered", "other")) {
+                    var copy = new ProducerRecord<>("dlq.both", 0, record.key(), record.value(), record.headers());
+                    copy.headers()
+                            .remove("__dlq.errors.group")
+                            .add("__dlq.errors.group", group.getBytes(StandardCharsets.UTF_8));
+                    var unused = producer.send(copy);
+                }
+            }
+        }
+        setConfig("scattered", "errors.deadletterqueue.topic.name", "dlq.both");
+
+        JsonObject result = http.post(queue + "redrive", "{\"all\":true}").json();
+
+        assertThat(result.getInteger("redriven")).as(result.encode()).isBetween(1, jobs - 1);
+        assertThat(result.getJsonArray("failures").encode()).contains("too many unresolved DLQ records");
     }
 
     @Test
